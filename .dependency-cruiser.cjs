@@ -17,7 +17,7 @@ const NODE = '^plugins/agent-workloads-node/';
 const PAGES = '^plugins/agent-workloads/src';
 // The folders of the pages. Each may import those after it.
 const PAGE_FOLDERS =
-  'workloads approvals insights home entity search setup tasks fields run launch batches schedules gate policies files list stop form shared'.split(
+  'workloads approvals insights pipelines home entity search setup tasks fields run launch batches schedules gate policies files list stop form shared'.split(
     ' ',
   );
 // tests reach further: they put parts together that the product keeps apart

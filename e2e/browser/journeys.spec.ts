@@ -98,13 +98,8 @@ test('people run an ended workload again, may not approve that themselves, and d
   await rita.getByRole('button', { name: 'Stop', exact: true }).click();
   await confirm(rita, 'Stop');
 
-  await open(adam, '/agent-workloads');
-  await adam
-    .getByRole('row')
-    .filter({ has: adam.getByText(name, { exact: true }) })
-    .getByRole('link')
-    .first()
-    .click();
+  await open(adam, `/agent-workloads?q=${name}`);
+  await adam.getByRole('row').getByRole('link').first().click();
   await adam.getByRole('button', { name: 'Run again', exact: true }).click();
   await confirm(adam, 'Run again');
   await expect(step(adam, 'gate Waiting')).toBeVisible();

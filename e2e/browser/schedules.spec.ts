@@ -41,8 +41,12 @@ test('a person repeats a workload, and it is launched at its time until they sus
   await expect(rita).toHaveURL(new RegExp(`/schedules/.*/${name}`));
 
   await missOneTime(name);
-  const run = rita.getByText(new RegExp(`^${name}-\\d+$`));
-  await expect(run.first()).toBeVisible();
+  await rita
+    .getByRole('link', { name: /^Refund the complaints/ })
+    .first()
+    .click();
+  await rita.getByRole('link', { name: 'on a schedule' }).click();
+  await expect(rita.getByText('Next runs')).toBeVisible();
 
   const press = async (action: string) => {
     await rita.getByRole('button', { name: action, exact: true }).click();

@@ -81,12 +81,7 @@ const click = (page: Page, name: string) =>
 test('three clicks from the gate let a small refund pass alone', async ({
   petra,
 }) => {
-  const { pipeline, rita, asks } = await aPipeline();
-  await untilEntity(
-    petra,
-    `embedded.agent-workloads-demo.${pipeline}`,
-    pipeline,
-  );
+  const { rita, asks } = await aPipeline();
   const first = await asks([refund(12)]);
   await approveAs(await Person.signIn(PORTAL, 'adam'), first.id);
   await endOf(rita, first.id);

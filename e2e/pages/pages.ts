@@ -48,7 +48,7 @@ const addComponents = async (page: Page) => {
 
 const POLICY = {
   user: USERS.platform,
-  path: '/catalog/default/resource/embedded.agent-workloads-demo.price-watch/agent-policy',
+  path: own(`/pipelines${pathOf('price-watch')}/policy`),
 };
 
 const tryExample = async (page: Page) => {
@@ -61,8 +61,20 @@ const openFacts = (page: Page) =>
 
 const scheduleOf = (name: string) => own(`/schedules${pathOf(name)}`);
 
-/** The requests of journeys can be newer than the examples. */
-const A_ROW = /^(price-check|approval)-/;
+const A_ROW = /^\d+ workloads$/;
+const ANALYSIS = /^Compare the assortment/;
+
+const MANY_PIPELINES = Array.from({ length: 1000 }, (_, index) => ({
+  cluster: 'embedded',
+  namespace: `team-${index % 250}`,
+  name: `invoices-${index}`,
+  kind: 'WorkflowTemplate',
+  title: `Check the invoices of supplier ${index}`,
+  budget: { runUsd: 2, monthUsd: 100 },
+  parameters: [],
+  gates: [],
+  problems: [],
+}));
 
 export const PAGES: Shown[] = [
   {
@@ -97,7 +109,7 @@ export const PAGES: Shown[] = [
     name: 'approvals',
     ...asAdam,
     path: own('/approvals'),
-    says: RUNS.waiting,
+    says: ANALYSIS,
   },
   {
     name: 'approvals-decided',
@@ -129,6 +141,34 @@ export const PAGES: Shown[] = [
     ...asRita,
     path: own('/schedules'),
     says: SCHEDULES.active,
+  },
+  {
+    name: 'pipelines',
+    ...asRita,
+    path: own('/pipelines'),
+    says: 'Price watch',
+  },
+  {
+    name: 'pipelines-large',
+    ...asRita,
+    path: own('/pipelines?q=supplier'),
+    answer: {
+      path: '/pipelines',
+      json: { items: MANY_PIPELINES, incomplete: [] },
+    },
+    says: /^Show more/,
+  },
+  {
+    name: 'pipelines-no-match',
+    ...asRita,
+    path: own('/pipelines?q=nothing-has-this-name'),
+    says: 'No matching pipelines',
+  },
+  {
+    name: 'budget',
+    user: USERS.platform,
+    path: own(`/pipelines${pathOf('price-watch')}/budget`),
+    says: 'No limit',
   },
   {
     name: 'setup',
@@ -173,7 +213,7 @@ export const PAGES: Shown[] = [
     name: 'list-1-row',
     ...asAdam,
     path: own(`?q=${RUNS.waiting}`),
-    says: RUNS.waiting,
+    says: ANALYSIS,
   },
   { name: 'list', ...asAdam, path: own(), says: A_ROW },
   {
@@ -389,13 +429,13 @@ export const PAGES: Shown[] = [
     name: 'entity-card',
     ...asRita,
     path: '/catalog/default/component/visual-analysis',
-    says: RUNS.completed,
+    says: ANALYSIS,
   },
   {
     name: 'entity',
     ...asRita,
     path: '/catalog/default/component/visual-analysis/agent-workloads',
-    says: RUNS.completed,
+    says: ANALYSIS,
   },
   {
     name: 'policy-empty',

@@ -1,4 +1,4 @@
-import { type ComponentType, lazy, Suspense } from 'react';
+import { type ComponentType, lazy, Suspense, type JSX } from 'react';
 import {
   Outlet,
   Route,
@@ -6,67 +6,76 @@ import {
   useLocation,
   useParams,
 } from 'react-router-dom';
-import { runPathOf } from './approvals/tidyInbox';
-import { useTidyInbox } from './approvals/useTidyInbox';
+import { useTidyInbox, useRunPath } from './approvals/useTidyInbox';
+import { type MainTab, MAIN_TABS, MainTabs } from './list/MainTabs';
 import { batchRouteRef } from './routes';
 import { PageContent } from './shared/components/PageContent';
 import { RunSkeleton } from './shared/components/RunSkeleton';
 import { useLastValue } from './shared/hooks/useKept';
+import { APPROVAL_PATH } from './shared/hooks/useLinks';
 import { WorkloadsPage } from './workloads/WorkloadsPage';
 
 /** A page whose code loads separately, so that the list does not wait for the drawing and for cron expressions. */
 function page(load: () => Promise<ComponentType>) {
   const Page = lazy(async () => ({ default: await load() }));
   return (
-    <Suspense
-      fallback={
-        <PageContent>
-          <RunSkeleton />
-        </PageContent>
-      }
-    >
+    <Suspense fallback={<RunSkeleton />}>
       <Page />
     </Suspense>
   );
 }
 
+const TABS: Record<MainTab, JSX.Element> = {
+  workloads: <WorkloadsPage />,
+  approvals: page(() =>
+    import('./approvals/ApprovalsPage').then(m => m.ApprovalsPage),
+  ),
+  schedules: page(() =>
+    import('./schedules/SchedulesPage').then(m => m.SchedulesPage),
+  ),
+  batches: page(() => import('./batches/BatchesPage').then(m => m.BatchesPage)),
+  pipelines: page(() =>
+    import('./pipelines/PipelinesPage').then(m => m.PipelinesPage),
+  ),
+  insights: page(() =>
+    import('./insights/InsightsPage').then(m => m.InsightsPage),
+  ),
+  setup: page(() => import('./setup/SetupPage').then(m => m.SetupPage)),
+};
+
+const workloadPage = page(() =>
+  import('./run/WorkloadPage').then(m => m.WorkloadPage),
+);
+
 const PAGES = {
   '/launch': page(() => import('./launch/LaunchPage').then(m => m.LaunchPage)),
   '/change': page(() => import('./fields/ChangePage').then(m => m.ChangePage)),
-  '/approvals': page(() =>
-    import('./approvals/ApprovalsPage').then(m => m.ApprovalsPage),
-  ),
+
   '/retry/:task': page(() =>
     import('./tasks/RetryPage').then(m => m.RetryPage),
   ),
-  '/setup': page(() => import('./setup/SetupPage').then(m => m.SetupPage)),
-  '/insights': page(() =>
-    import('./insights/InsightsPage').then(m => m.InsightsPage),
-  ),
+
   '/emergency-stops': page(() =>
     import('./workloads/StoppedRunsPage').then(m => m.StoppedRunsPage),
   ),
-  '/batches': page(() =>
-    import('./batches/BatchesPage').then(m => m.BatchesPage),
-  ),
+
   [batchRouteRef.path]: page(() =>
     import('./batches/BatchPage').then(m => m.BatchPage),
   ),
-  '/schedules': page(() =>
-    import('./schedules/SchedulesPage').then(m => m.SchedulesPage),
+  '/pipelines/:cluster/:namespace/:name/:tab': page(() =>
+    import('./pipelines/PipelinePage').then(m => m.PipelinePage),
   ),
   '/schedules/:cluster/:namespace/:name': page(() =>
     import('./schedules/SchedulePage').then(m => m.SchedulePage),
   ),
-  '/:cluster/:namespace/:name/*': page(() =>
-    import('./run/WorkloadPage').then(m => m.WorkloadPage),
-  ),
+  [APPROVAL_PATH]: workloadPage,
+  '/:cluster/:namespace/:name/*': workloadPage,
 };
 
 /** The plugin's pages. */
 export const AgentWorkloadsRouter = () => {
-  const { pathname, search } = useLocation();
-  useTidyInbox(runPathOf(pathname));
+  const { search } = useLocation();
+  useTidyInbox(useRunPath());
   const segment = useParams()['*'];
   const name = segment === '' ? 'workloads' : segment;
   const isList = name === 'workloads' || name === 'approvals';
@@ -74,8 +83,20 @@ export const AgentWorkloadsRouter = () => {
   const list = useLastValue(isList ? { name, search } : undefined);
   return (
     <Routes>
-      <Route element={<Outlet context={list} />}>
-        <Route path="/" element={<WorkloadsPage />} />
+      <Route
+        element={
+          <PageContent>
+            <Outlet context={list} />
+          </PageContent>
+        }
+      >
+        {MAIN_TABS.map(tab => (
+          <Route
+            key={tab}
+            path={tab === 'workloads' ? '/' : `/${tab}`}
+            element={<MainTabs value={tab}>{TABS[tab]}</MainTabs>}
+          />
+        ))}
         {Object.entries(PAGES).map(([path, element]) => (
           <Route key={path} path={path} element={element} />
         ))}

@@ -33,7 +33,7 @@ export const AgentWorkloadsPage: () => JSX.Element =
     createRoutableExtension({
       name: 'AgentWorkloadsPage',
       component: () =>
-        import('./AgentWorkloadsPage').then(m => m.AgentWorkloadsPage),
+        import('./AgentWorkloadsRouter').then(m => m.AgentWorkloadsRouter),
       mountPoint: rootRouteRef,
     }),
   );

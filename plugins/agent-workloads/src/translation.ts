@@ -7,6 +7,7 @@ import { gateMessages } from './gate/texts';
 import { insightMessages } from './insights/texts';
 import { launchMessages } from './launch/texts';
 import { listMessages } from './list/texts';
+import { pipelineMessages } from './pipelines/texts';
 import { policyMessages } from './policies/texts';
 import { controlMessages } from './run/controlTexts';
 import { workloadMessages } from './run/texts';
@@ -27,6 +28,7 @@ export const messages = {
   gate: gateMessages,
   approvals: approvalMessages,
   insights: insightMessages,
+  pipelines: pipelineMessages,
   policy: policyMessages,
   fields: fieldMessages,
   entity: entityMessages,

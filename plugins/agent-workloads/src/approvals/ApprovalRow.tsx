@@ -1,35 +1,32 @@
-import { Fragment, useRef } from 'react';
+import { EntityDisplayName } from '@backstage/plugin-catalog-react';
+import { useRef } from 'react';
 import Checkbox from '@material-ui/core/Checkbox';
 import { makeStyles } from '@material-ui/core/styles';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { PAPER } from '../files/ArtifactImage';
+import { RowFacts } from '../list/RowFacts';
+import { ButtonRow } from '../shared/components/ButtonRow';
+import { Muted } from '../shared/components/Muted';
+import { TimeLeft } from '../shared/components/Times';
+import { toHeadline } from '../shared/format/headline';
+import { toneColor } from '../shared/theme/toneColors';
+import { ApprovableDetails } from './ApprovableDetails';
+import { formatTotal } from './formatTotal';
 import { useThumbnail, useWaitingFiles, useWaitingGate } from './useGates';
 import { useInView } from '../shared/hooks/useInView';
 import { useLinks } from '../shared/hooks/useLinks';
-import { type Approvable, fitsRow, needsPage } from './approvable';
-import { Clipped } from '../shared/components/Clipped';
-import { EntityLink } from '../shared/components/EntityLink';
+import { type Approvable, needsPage } from './approvable';
 import { GateChip, type WaitingGate } from '../list/GateChip';
-import { ListRow, useListStyles } from '../list/ListRow';
-import { TargetName } from '../list/TargetName';
+import { ListRow } from '../list/ListRow';
 import { draftName, readDraft } from '../gate/decision/keptDrafts';
-import { formatActions } from './formatActions';
-import { formatReasons } from './formatReasons';
-import { formatValue } from './formatValue';
 import { keptText } from '../shared/keptTexts';
 import { useMe } from '../shared/hooks/usePeople';
 import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
-  box: { padding: theme.spacing(0.25) },
-  // Reserves its line, so that the row doesn't grow when the details load.
-  facts: { minHeight: '1.5em' },
-  end: {
-    display: 'flex',
-    alignItems: 'flex-end',
-    gap: theme.spacing(0.5),
-    [theme.breakpoints.up('sm')]: { flexDirection: 'column' },
-  },
+  box: { padding: 0, marginRight: theme.spacing(1.5) },
+  warning: { color: toneColor(theme, 'waiting') },
+  danger: { color: toneColor(theme, 'failed'), fontWeight: 600 },
   picture: {
     width: 72,
     height: 36,
@@ -43,6 +40,8 @@ const useStyles = makeStyles(theme => ({
 export const ApprovalRow = (props: {
   workload: WorkloadSummary;
   waiting: WaitingGate;
+  /** Only if another row has the same title. */
+  id?: string;
   isChosen: boolean;
   /** Undefined if the user can't decide here. */
   onChoose?(gate: Approvable | undefined): void;
@@ -50,7 +49,7 @@ export const ApprovalRow = (props: {
   const { workload, waiting, isChosen, onChoose } = props;
   const t = useText();
   const classes = useStyles();
-  const { quiet } = useListStyles();
+
   const links = useLinks();
   const row = useRef<HTMLLIElement>(null);
   const seen = useInView(row);
@@ -69,16 +68,23 @@ export const ApprovalRow = (props: {
     : undefined;
   const to = links.gate(workload, waiting);
   const actions = dossier?.actions.flatMap(({ runs }) => runs ?? []);
-  const what = actions
-    ? formatActions(t, actions)
-    : waiting.actions !== undefined &&
-      t('approvals.actions', { count: waiting.actions });
-  const why = dossier && formatReasons(t, dossier);
-  // Titles aren't unique, and a run can wait at several gates.
-  const id =
-    workload.gates.length > 1
-      ? `${workload.name}, ${waiting.name}`
-      : workload.name;
+  const isApprovable = Boolean(onChoose && me && isLoaded && !reason);
+  const destructive = actions?.filter(one => one.destructive).length ?? 0;
+  const warning =
+    onChoose &&
+    reason &&
+    !(destructive && reason === 'destructive') &&
+    t(`approvals.needsPage.${reason}`);
+  const count = actions?.length ?? waiting.actions;
+  // A change is always one action, so only its summary says how large it is.
+  const size =
+    workload.target && dossier?.summary ? (
+      <bdi>{toHeadline(dossier.summary)}</bdi>
+    ) : (
+      count !== undefined && t('approvals.actions', { count })
+    );
+  const gateName = workload.gates.length > 1 && waiting.name;
+  const id = [workload.name, gateName].filter(Boolean).join(', ');
   const label = `${workload.objective} (${id})`;
   return (
     <ListRow
@@ -91,7 +97,9 @@ export const ApprovalRow = (props: {
             color="primary"
             className={classes.box}
             checked={isChosen}
-            disabled={!me || !isLoaded || reason !== undefined}
+            disabled={!isApprovable}
+            // It keeps its room, so that the titles stay aligned.
+            style={{ visibility: isApprovable ? undefined : 'hidden' }}
             inputProps={{ 'aria-label': t('control.choose', { name: label }) }}
             onChange={(_, is) =>
               onChoose(
@@ -104,8 +112,7 @@ export const ApprovalRow = (props: {
         )
       }
       end={
-        <div className={classes.end}>
-          <GateChip gate={waiting} to={to} />
+        <ButtonRow gap={12}>
           {picture && (
             <img
               src={picture}
@@ -114,44 +121,45 @@ export const ApprovalRow = (props: {
               style={PAPER}
             />
           )}
-        </div>
+          {onChoose ? (
+            <Muted>
+              <TimeLeft deadline={waiting.deadline} />
+            </Muted>
+          ) : (
+            <GateChip gate={waiting} to={to} />
+          )}
+        </ButtonRow>
       }
     >
-      <div className={classes.facts}>
-        <TargetName of={workload} />
-        {me && dossier?.gate.claimedBy === me && (
-          <strong>{t('approvals.yours')} · </strong>
-        )}
-        {what}
-        {onChoose && reason && (
-          <span className={quiet}> · {t(`approvals.needsPage.${reason}`)}</span>
-        )}
-      </div>
-      {/* These can be approved from the list, so nothing is clipped. */}
-      {actions &&
-        fitsRow(actions) &&
-        actions.map(({ id: key, title, kind, use, parameters = {} }) => (
-          <div key={key}>
-            <bdi>{title}</bdi>
-            {kind && !use && ` · ${t('gate.actions.kind', { kind })}`}
-            {Object.entries(parameters).map(([name, value]) => (
-              <Fragment key={name}>
-                {' · '}
-                <span className={quiet}>{name}</span>{' '}
-                <bdi>{formatValue(value)}</bdi>
-              </Fragment>
-            ))}
-          </div>
-        ))}
-      <div className={quiet}>
-        {workload.requester && (
-          <>
-            <EntityLink entityRef={workload.requester} /> ·{' '}
-          </>
-        )}
-        {workload.pipeline.title ?? workload.pipeline.name} · {id}
-        {why && <Clipped text={why} lines={2} />}
-      </div>
+      <RowFacts
+        target={workload.target}
+        items={[
+          me && dossier?.gate.claimedBy === me && (
+            <strong>{t('approvals.yours')}</strong>
+          ),
+          workload.requester && (
+            <EntityDisplayName
+              entityRef={workload.requester}
+              hideIcon
+              disableTooltip
+            />
+          ),
+          workload.pipeline.title ?? workload.pipeline.name,
+          gateName && t('workload.banner.gate', { gate: gateName }),
+          props.id,
+          size,
+          actions && formatTotal(t, actions),
+          destructive > 0 && (
+            <span className={classes.danger}>
+              {t('approvals.destructive', { number: String(destructive) })}
+            </span>
+          ),
+          warning && <span className={classes.warning}>{warning}</span>,
+        ]}
+      />
+      {isApprovable && dossier && actions && (
+        <ApprovableDetails dossier={dossier} actions={actions} />
+      )}
     </ListRow>
   );
 };

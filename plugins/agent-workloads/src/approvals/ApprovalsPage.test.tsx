@@ -37,10 +37,12 @@ describe('ApprovalsPage', () => {
       artifacts: [],
       proposal: { actions: [pay('Lee', 4800), pay('Kim', 0.5)] },
     });
-    await screen.findAllByText('2 actions · 4,800.50 EUR');
+    await waitFor(() =>
+      expect(screen.getAllByText('Refund Lee')).toHaveLength(2),
+    );
     const [row] = screen.getAllByRole('listitem');
     expect(row).toHaveTextContent(
-      /Refund Lee.*4800.*The tent leaks.*Refund Kim/,
+      /2 actions · 4,800.50 EUR.*Refund Lee.*4800.*The tent leaks.*Refund Kim/,
     );
     for (const box of screen.getAllByRole('checkbox', { name: /\)$/ }))
       await userEvent.click(box);
@@ -112,9 +114,8 @@ describe('ApprovalsPage', () => {
     });
     const [why] = await screen.findAllByText(/Open to answer a question/);
     expect(why).toBeVisible();
-    screen
-      .getAllByRole('checkbox', { name: /\)$/ })
-      .forEach(box => expect(box).toBeDisabled());
+    expect(screen.queryByRole('checkbox')).toBeNull();
+    expect(screen.queryByText('Refund')).toBeNull();
   });
 
   it('sends people to the gate if they have a draft there', async () => {
@@ -126,9 +127,9 @@ describe('ApprovalsPage', () => {
     await renderPages(PATH, { workloads: TWO, ...SIMPLE });
     const why = await screen.findAllByText(/Open to continue your draft/);
     expect(why).toHaveLength(1);
-    const box = (name: RegExp) => screen.getByRole('checkbox', { name });
-    expect(box(/\(first\)$/)).toBeDisabled();
-    expect(box(/\(second\)$/)).toBeEnabled();
+    expect(await screen.findByRole('checkbox')).toHaveAccessibleName(
+      /\(second\)$/,
+    );
   });
 
   it('sends people to the gate if it has evidence', async () => {
@@ -136,7 +137,20 @@ describe('ApprovalsPage', () => {
     expect(
       await screen.findByText(/Open to review the evidence/),
     ).toBeVisible();
-    expect(screen.getByRole('checkbox', { name: /\)$/ })).toBeDisabled();
+    expect(screen.queryByRole('checkbox')).toBeNull();
+  });
+
+  it('stays in Approvals while a gate is open', async () => {
+    await renderPages(`${PATH}?q=compare`);
+    const gates = await screen.findByRole('list', { name: 'Approvals' });
+    await userEvent.click(within(gates).getByRole('link'));
+    expect(await screen.findByRole('tab', { name: 'Details' })).toHaveAttribute(
+      'href',
+      '/agent-workloads/approvals/embedded/agent-workloads-demo/competitor-analysis/details',
+    );
+    expect(
+      screen.getByRole('link', { name: 'Back to approvals' }),
+    ).toHaveAttribute('href', '/agent-workloads/approvals?q=compare');
   });
 
   it('shows the first picture of a run', async () => {
@@ -164,7 +178,7 @@ describe('ApprovalsPage', () => {
       workloads: [],
     });
     await userEvent.click(
-      screen.getByRole('tab', { name: 'Waiting for others' }),
+      await screen.findByRole('tab', { name: 'Waiting for others' }),
     );
     await waitFor(() =>
       expect(api.queries).toContainEqual(

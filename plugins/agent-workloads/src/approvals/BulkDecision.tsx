@@ -1,10 +1,10 @@
 import { useRef, useState } from 'react';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
-import Alert from '@material-ui/lab/Alert';
+import { Notice } from '../shared/components/Notice';
+import { formatTotal } from './formatTotal';
 import { type Decided, useDecideAll } from './useDecideAll';
 import type { Approvable } from './approvable';
-import { formatTotal } from './formatActions';
 import { CommentField } from '../gate/decision/CommentField';
 import { commentProblem, type Vote } from '../gate/gates';
 import { ControlBar } from '../shared/components/ControlBar';
@@ -12,7 +12,6 @@ import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles({
   comment: { flex: '1 1 240px' },
-  result: { overflowWrap: 'anywhere' },
 });
 
 /** Approves or rejects the chosen gates, one after the other. Shows a result for each. */
@@ -83,13 +82,9 @@ export const BulkDecision = (props: {
       )}
       <div aria-live="polite">
         {results.map(({ name, problem }) => (
-          <Alert
-            key={name}
-            severity={problem ? 'error' : 'success'}
-            className={classes.result}
-          >
+          <Notice key={name} severity={problem ? 'error' : 'success'}>
             <strong>{name}:</strong> {problem ?? t('approvals.saved')}
-          </Alert>
+          </Notice>
         ))}
       </div>
     </>

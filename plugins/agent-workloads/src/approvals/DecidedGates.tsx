@@ -1,18 +1,20 @@
 import { makeStyles } from '@material-ui/core/styles';
 import type { DecidedGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { RowFacts } from '../list/RowFacts';
+import { findNeededIds } from '../list/rowIds';
+import { DividedList } from '../shared/components/DividedList';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useDecidedGates } from './useGates';
 import { changed, isNarrowed, type ListFilters } from '../list/listFilters';
 import { Await } from '../shared/components/Await';
 import { ControlBar } from '../shared/components/ControlBar';
-import { Nothing } from '../shared/components/Nothing';
+import { EmptyState } from '../shared/components/EmptyState';
 import { Pager } from '../shared/components/Pager';
-import { GateStateLabel } from '../shared/components/PhaseLabel';
+import { GateStateLabel, StateLabel } from '../shared/components/PhaseLabel';
 import { PickedFields } from '../list/PickedFields';
-import { TargetName } from '../list/TargetName';
 import { RefText } from '../shared/components/RefText';
-import { ListRow, ListSkeleton, useListStyles } from '../list/ListRow';
-import { Moment } from '../shared/components/Times';
+import { ListRow, ListSkeleton } from '../list/ListRow';
+import { RelativeTime } from '../shared/components/Times';
 import { useCursorTrail } from '../shared/hooks/useCursorTrail';
 import { useText } from '../shared/hooks/useText';
 
@@ -20,20 +22,33 @@ const FILTERS = ['pipeline', 'namespace', 'cluster'] as const;
 
 const useStyles = makeStyles({ field: { flex: '1 1 140px', maxWidth: 220 } });
 
-function DecidedRow({ gate }: { gate: DecidedGate }) {
+function DecidedRow({ gate, id }: { gate: DecidedGate; id?: string }) {
   const t = useText();
+  const { attempt, nodeId, target, gateName, nothingProposed } = gate;
   const by = t('approvals.by', { people: gate.by.join(', ') });
   return (
     <ListRow
       title={gate.objective}
-      to={useLinks().workload(gate, 'gate', { attempt: gate.attempt })}
-      end={<GateStateLabel state={gate.outcome} />}
+      to={useLinks().workload(gate, 'gate', { attempt, gate: nodeId })}
+      end={
+        nothingProposed ? (
+          <StateLabel
+            of={{ state: 'Completed', standing: 'NothingFound', target }}
+          />
+        ) : (
+          <GateStateLabel state={gate.outcome} />
+        )
+      }
     >
-      <div className={useListStyles().quiet}>
-        <TargetName of={gate} />
-        {gate.name} · {gate.by.length > 0 && <RefText text={`${by} · `} />}
-        <Moment at={gate.at} />
-      </div>
+      <RowFacts
+        target={target}
+        items={[
+          gateName && t('workload.banner.gate', { gate: gateName }),
+          !nothingProposed && gate.by.length > 0 && <RefText text={by} />,
+          <RelativeTime at={gate.at} />,
+          id,
+        ]}
+      />
     </ListRow>
   );
 }
@@ -46,10 +61,11 @@ export const DecidedGates = (props: {
   const { filters, onChange } = props;
   const t = useText();
   const classes = useStyles();
-  const { list, inset } = useListStyles();
+
   const change = (what: Partial<ListFilters>) =>
     onChange(changed(filters, what));
   const query = useDecidedGates(filters);
+  const getId = findNeededIds(query.data?.items ?? []);
   const trail = useCursorTrail(filters, onChange);
   return (
     <>
@@ -68,7 +84,7 @@ export const DecidedGates = (props: {
       >
         {({ items: gates, nextCursor }) =>
           gates.length === 0 && !nextCursor ? (
-            <Nothing
+            <EmptyState
               title={t(
                 isNarrowed(filters)
                   ? 'list.noMatch.title'
@@ -78,14 +94,15 @@ export const DecidedGates = (props: {
             />
           ) : (
             <>
-              <ul
-                className={`${list} ${inset}`}
-                aria-label={t('approvals.view.decided')}
-              >
+              <DividedList inset aria-label={t('approvals.view.decided')}>
                 {gates.map(gate => (
-                  <DecidedRow key={`${gate.at}/${gate.nodeId}`} gate={gate} />
+                  <DecidedRow
+                    key={`${gate.at}/${gate.nodeId}`}
+                    gate={gate}
+                    id={getId(gate)}
+                  />
                 ))}
-              </ul>
+              </DividedList>
               <Pager trail={trail} next={nextCursor} />
             </>
           )

@@ -1,20 +1,20 @@
 import { type KeyboardEvent, useRef, useState } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
-import type {
-  WorkloadPage,
-  WorkloadSummary,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findNeededIds } from '../list/rowIds';
+import { useWorkloads } from '../list/useWorkloads';
+import { DividedList } from '../shared/components/DividedList';
+import { Muted } from '../shared/components/Muted';
 import { ApprovalRow } from './ApprovalRow';
 import { Await } from '../shared/components/Await';
 import { BulkDecision } from './BulkDecision';
 import { ListFilterBar } from '../list/ListFilterBar';
 import { pressListKey } from './listKeys';
 import { NoMatches } from '../list/NoMatches';
-import { Nothing } from '../shared/components/Nothing';
+import { EmptyState } from '../shared/components/EmptyState';
 import { Pager } from '../shared/components/Pager';
-import { ListSkeleton, useListStyles } from '../list/ListRow';
+import { ListSkeleton } from '../list/ListRow';
 import { useText } from '../shared/hooks/useText';
-import type { ServerQuery } from '../shared/hooks/useServerQuery';
 import { useCursorTrail } from '../shared/hooks/useCursorTrail';
 import type { Approvable } from './approvable';
 import { isNarrowed, type ListFilters } from '../list/listFilters';
@@ -23,7 +23,7 @@ const useStyles = makeStyles(theme => ({
   keys: {
     margin: 0,
     padding: theme.spacing(1, 2, 0),
-    color: theme.palette.text.secondary,
+
     // Phones have no such keys.
     '@media (hover: none)': { display: 'none' },
     [theme.breakpoints.down('xs')]: { display: 'none' },
@@ -45,14 +45,18 @@ const toRows = (workloads: readonly WorkloadSummary[], forMe: boolean) =>
 /** The gates that wait for the user or for others, with filters. */
 export const WaitingGates = (props: {
   forMe: boolean;
-  query: ServerQuery<WorkloadPage>;
+
   filters: ListFilters;
   onChange(filters: ListFilters): void;
 }) => {
-  const { forMe, query, filters, onChange } = props;
+  const { forMe, filters, onChange } = props;
+  const query = useWorkloads(filters, {
+    waitingForMe: forMe,
+    sort: 'deadline',
+  });
   const t = useText();
   const classes = useStyles();
-  const { list, inset } = useListStyles();
+
   const trail = useCursorTrail(filters, onChange);
   const frame = useRef<HTMLDivElement>(null);
   const [chosen, setChosen] = useState<ReadonlyMap<string, Approvable>>(
@@ -60,6 +64,7 @@ export const WaitingGates = (props: {
   );
   const [showsKeys, setShowsKeys] = useState(false);
   const rows = toRows(query.data?.items ?? [], forMe);
+  const getId = findNeededIds(query.data?.items ?? []);
   const choose = (key: string, gate: Approvable | undefined) =>
     setChosen(before => {
       const after = new Map(before);
@@ -85,7 +90,7 @@ export const WaitingGates = (props: {
         gates={rows.flatMap(({ key }) => chosen.get(key) ?? [])}
         onDone={() => {
           setChosen(new Map());
-          query.refetch();
+
           find('ul')?.focus({ preventScroll: true });
         }}
       />
@@ -99,12 +104,12 @@ export const WaitingGates = (props: {
             <NoGates {...props} />
           ) : (
             <>
-              <p className={classes.keys} role="status">
+              <Muted as="p" className={classes.keys} role="status">
                 {t(showsKeys ? 'approvals.keys' : 'approvals.keysHint')}
-              </p>
+              </Muted>
               <div role="presentation" onKeyDown={press}>
-                <ul
-                  className={`${list} ${inset}`}
+                <DividedList
+                  inset
                   aria-label={t('approvals.title')}
                   tabIndex={-1}
                 >
@@ -113,11 +118,12 @@ export const WaitingGates = (props: {
                       key={key}
                       workload={workload}
                       waiting={gate}
+                      id={getId(workload)}
                       isChosen={chosen.has(key)}
                       onChoose={forMe ? one => choose(key, one) : undefined}
                     />
                   ))}
-                </ul>
+                </DividedList>
               </div>
               <Pager
                 total={t('approvals.total', { count: waitingGates })}
@@ -136,7 +142,7 @@ function NoGates(props: Parameters<typeof WaitingGates>[0]) {
   const t = useText();
   if (isNarrowed(props.filters)) return <NoMatches {...props} />;
   return (
-    <Nothing
+    <EmptyState
       title={t(props.forMe ? 'approvals.noneForMe' : 'approvals.noneForOthers')}
       text={t('approvals.noneText')}
     />

@@ -24,7 +24,7 @@ export type Approvable = {
 };
 
 /** Whether a row has room for these actions with all their parameters. */
-export function fitsRow(actions: readonly ProposedAction[]): boolean {
+function fitsRow(actions: readonly ProposedAction[]): boolean {
   const letters = actions.flatMap(({ title, parameters = {} }) => [
     title,
     ...Object.entries(parameters).flatMap(([name, value]) => [

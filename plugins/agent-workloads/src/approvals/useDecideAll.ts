@@ -1,7 +1,7 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { agentWorkloadsApiRef } from '../api';
 import type { Approvable } from './approvable';
-import { useCountAgain } from '../list/useWorkloads';
+import { useInvalidateWorkloads } from '../list/useWorkloads';
 import { newIdempotencyKey } from '../shared/idempotencyKey';
 import { asError } from '../shared/format/errors';
 
@@ -11,7 +11,7 @@ export type Decided = { name: string; problem?: string };
 /** Returns a function that decides at gates, one after the other, and tells the results so far. */
 export function useDecideAll() {
   const api = useApi(agentWorkloadsApiRef);
-  const countAgain = useCountAgain();
+  const invalidate = useInvalidateWorkloads();
   return async (
     gates: readonly Approvable[],
     input: { decision: 'approve' | 'reject'; comment: string },
@@ -31,6 +31,6 @@ export function useDecideAll() {
       }
       onResult([...results]);
     }
-    countAgain();
+    invalidate();
   };
 }

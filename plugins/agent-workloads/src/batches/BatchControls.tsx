@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import Box from '@material-ui/core/Box';
 import Button from '@material-ui/core/Button';
 import type { Batch } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
@@ -17,7 +16,7 @@ export const BatchControls = ({ batch: { id, targets } }: { batch: Batch }) => {
   const [isConfirming, setConfirming] = useState(false);
   const offered = ACTIONS.filter(action => countAffected(targets, action) > 0);
   return (
-    <Box display="flex" flexWrap="wrap" alignItems="center" gridGap={8}>
+    <>
       {start.error && (
         <Failure title={t('batch.controlFailed')} error={start.error} />
       )}
@@ -46,6 +45,6 @@ export const BatchControls = ({ batch: { id, targets } }: { batch: Batch }) => {
           {t('batch.stopText')}
         </ConfirmDialog>
       )}
-    </Box>
+    </>
   );
 };

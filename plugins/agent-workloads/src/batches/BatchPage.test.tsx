@@ -115,7 +115,7 @@ describe('BatchPage', () => {
   it('can be found again from the list of workloads', async () => {
     const answers = new Map([['/batches', { items: [aBatch(MIXED)] }]]);
     await renderPages('', { answers });
-    await userEvent.click(await screen.findByRole('link', { name: 'Batches' }));
+    await userEvent.click(await screen.findByRole('tab', { name: 'Batches' }));
     expect(
       await screen.findByRole('link', { name: 'Upgrade Node.js' }),
     ).toHaveAttribute('href', '/agent-workloads/batches/b1');

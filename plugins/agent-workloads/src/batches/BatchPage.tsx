@@ -8,10 +8,10 @@ import {
 import { Await } from '../shared/components/Await';
 import { Definitions } from '../shared/components/Definitions';
 import { EntityLink } from '../shared/components/EntityLink';
-import { PageContent } from '../shared/components/PageContent';
-import { PageTitle } from '../shared/components/PageTitle';
+import { PageHeader } from '../shared/components/PageHeader';
 import { Section } from '../shared/components/Section';
-import { Moment } from '../shared/components/Times';
+import { RelativeTime } from '../shared/components/Times';
+import { toHeadline } from '../shared/format/headline';
 import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { BatchControls } from './BatchControls';
@@ -19,19 +19,14 @@ import { TargetList } from './TargetList';
 import { useBatch } from './useBatch';
 import { StopBanner } from '../stop/StopBanner';
 
-const MAX_TITLE = 200;
-
 /** One change to many components, with the state of each. */
 export const BatchPage = () => {
   const t = useText();
   const { id = '' } = useParams();
   return (
-    <PageContent>
-      <Link to={useLinks().batches()}>{t('batch.back')}</Link>
-      <Await query={useBatch(id)} failed={t('batch.failed')} skeleton={360}>
-        {batch => <BatchDetails key={batch.id} batch={batch} />}
-      </Await>
-    </PageContent>
+    <Await query={useBatch(id)} failed={t('batch.failed')} skeleton={360}>
+      {batch => <BatchDetails key={batch.id} batch={batch} />}
+    </Await>
   );
 };
 
@@ -39,9 +34,10 @@ function BatchDetails({ batch }: { batch: Batch }) {
   const t = useText();
   const { launch, canControl } = batch;
   const { objective, parameters = {} } = launch;
-  const title = objective.split('\n')[0]?.slice(0, MAX_TITLE) ?? '';
+  const title = toHeadline(objective);
   const getLabel = labelsOf(Object.keys(parameters));
-  const editLink = useLinks().launch({
+  const links = useLinks();
+  const editLink = links.launch({
     pipeline: pipelineKey({
       ...launch,
       kind: 'WorkflowTemplate',
@@ -51,9 +47,11 @@ function BatchDetails({ batch }: { batch: Batch }) {
   });
   return (
     <div style={{ overflowWrap: 'anywhere' }}>
-      <PageTitle action={canControl && <BatchControls batch={batch} />}>
-        {title}
-      </PageTitle>
+      <PageHeader
+        title={title}
+        back={{ to: links.batches(), label: t('batch.back') }}
+        actions={canControl && <BatchControls batch={batch} />}
+      />
       <StopBanner target={launch} />
       <Section
         title={t('batch.change')}
@@ -76,7 +74,7 @@ function BatchDetails({ batch }: { batch: Batch }) {
                 t('batch.createdBy'),
                 <EntityLink entityRef={batch.createdBy} />,
               ],
-              [t('batch.createdAt'), <Moment at={batch.createdAt} />],
+              [t('batch.createdAt'), <RelativeTime at={batch.createdAt} />],
             ]}
           />
         </Box>

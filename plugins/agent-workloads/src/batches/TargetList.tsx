@@ -1,7 +1,7 @@
 import Box from '@material-ui/core/Box';
 import Chip from '@material-ui/core/Chip';
 import type { Batch } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useListStyles } from '../list/ListRow';
+import { DividedList } from '../shared/components/DividedList';
 import { Section } from '../shared/components/Section';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useText } from '../shared/hooks/useText';
@@ -12,7 +12,6 @@ import { countAffected, groupByState, type TargetState } from './targetStates';
 export const TargetList = ({ batch }: { batch: Batch }) => {
   const { targets, targetCount, launch } = batch;
   const t = useText();
-  const classes = useListStyles();
   const [filter, setFilter] = useSearchParam('state');
   const groups = groupByState(targets);
   // When the last target leaves the chosen state, the list shows all again.
@@ -43,7 +42,7 @@ export const TargetList = ({ batch }: { batch: Batch }) => {
         {renderCount(targets.length)}
         {groups.map(group => renderCount(group.targets.length, group.state))}
       </div>
-      <ul className={classes.list} aria-label={t('batch.targets')}>
+      <DividedList aria-label={t('batch.targets')}>
         {(chosen ? [chosen] : groups).flatMap(group =>
           group.targets.map(target => (
             <TargetRow
@@ -55,7 +54,7 @@ export const TargetList = ({ batch }: { batch: Batch }) => {
             />
           )),
         )}
-      </ul>
+      </DividedList>
     </Section>
   );
 };

@@ -1,11 +1,15 @@
 import { useApi } from '@backstage/core-plugin-api';
-import type { Batch } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  Batch,
+  BatchPage,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { agentWorkloadsApiRef } from '../api';
 import {
   type ServerQuery,
   useLiveQuery,
   useQueryClient,
   useServerMutation,
+  useServerQuery,
 } from '../shared/hooks/useServerQuery';
 import { type BatchAction, countAffected } from './targetStates';
 
@@ -29,3 +33,9 @@ export function useBatchControl(id: string) {
     stop: () => control('stop'),
   };
 }
+
+/** One page of the user's batches, newest first. */
+export const useBatches = (cursor?: string): ServerQuery<BatchPage> =>
+  useServerQuery(['batches', cursor], (api, options) =>
+    api.listBatches({ cursor }, options),
+  );

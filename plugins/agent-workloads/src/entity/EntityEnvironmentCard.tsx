@@ -1,60 +1,41 @@
 import { EntityInfoCard, useEntity } from '@backstage/plugin-catalog-react';
 import { Link } from '@backstage/core-components';
-import { useRouteRef } from '@backstage/core-plugin-api';
-import Box from '@material-ui/core/Box';
 import Skeleton from '@material-ui/lab/Skeleton';
-import {
-  type EnvironmentDetail,
-  pipelineEntityName,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { templateRouteRef } from '../routes';
+import type { EnvironmentDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Await } from '../shared/components/Await';
+import { ButtonRow } from '../shared/components/ButtonRow';
+import { ChangeEnvironmentLink } from '../shared/components/ChangeLink';
 import { Definitions } from '../shared/components/Definitions';
-import { EntityLink } from '../shared/components/EntityLink';
 import { Readable } from '../shared/components/Readable';
 import { CheckSummary } from '../setup/CheckSummary';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useEnvironment } from '../shared/hooks/useEnvironments';
+import { useTemplateLink } from '../shared/hooks/useTemplateLink';
 import { useText } from '../shared/hooks/useText';
 import { placeOfEntity } from './entityPlace';
 
 /** Limits, pipelines, state and version of an environment, with links to the templates that change it. */
 export const EntityEnvironmentCard = () => {
   const t = useText();
-  const links = useLinks();
   const { cluster = '', namespace = '' } =
     placeOfEntity(useEntity().entity) ?? {};
   const place = { cluster, namespace };
   const query = useEnvironment(place);
-  const templateRoute = useRouteRef(templateRouteRef);
-  const formData = new URLSearchParams({ formData: JSON.stringify(place) });
-  const renderTemplateLink = (templateName: string, label: string) =>
-    templateRoute && (
-      <Link
-        to={`${templateRoute({
-          namespace: 'default',
-          templateName,
-        })}?${formData}`}
-      >
-        {label}
-      </Link>
-    );
+  const getTemplateLink = useTemplateLink();
+  const renderTemplateLink = (name: string, label: string) =>
+    getTemplateLink && <Link to={getTemplateLink(name, place)}>{label}</Link>;
   return (
     <EntityInfoCard
       title={t('entity.environment')}
       footerActions={
         query.data && (
-          <Box display="flex" flexWrap="wrap" gridGap="8px 16px">
+          <ButtonRow gap={16}>
             {renderTemplateLink('new-pipeline', t('entity.addPipeline'))}
-            {query.data.form && (
-              <Link to={links.change(place)}>
-                {t('common.changeEnvironment')}
-              </Link>
-            )}
+            <ChangeEnvironmentLink {...place} />
             {/* Only users who may change or remove it get its content. */}
             {query.data.content &&
               renderTemplateLink('remove-environment', t('entity.remove'))}
-          </Box>
+          </ButtonRow>
         )
       }
     >
@@ -95,21 +76,13 @@ function Facts(environment: EnvironmentDetail) {
           t('entity.pipelines'),
           pipelines.length === 0
             ? t('entity.noPipelines')
-            : pipelines.map(name => {
-                const kind = 'WorkflowTemplate' as const;
-                const pipeline = { cluster, namespace, kind, name };
-                return (
-                  <div key={name}>
-                    <EntityLink
-                      entityRef={`resource:default/${pipelineEntityName(
-                        pipeline,
-                      )}`}
-                    >
-                      {name}
-                    </EntityLink>
-                  </div>
-                );
-              }),
+            : pipelines.map(name => (
+                <div key={name}>
+                  <Link to={links.pipeline({ cluster, namespace, name })}>
+                    {name}
+                  </Link>
+                </div>
+              )),
         ],
         ...Object.entries(limits).map(
           ([name, { limit, used }]) =>

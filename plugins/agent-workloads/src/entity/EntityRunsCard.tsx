@@ -7,9 +7,9 @@ import {
   useEntity,
 } from '@backstage/plugin-catalog-react';
 import Skeleton from '@material-ui/lab/Skeleton';
-import { makeStyles } from '@material-ui/core/styles';
 import { Await } from '../shared/components/Await';
 import { ButtonLink } from '../shared/components/ButtonLink';
+import { ButtonRow } from '../shared/components/ButtonRow';
 import { ChangeLink } from '../shared/components/ChangeLink';
 import { RunList } from '../list/RunList';
 import { useText } from '../shared/hooks/useText';
@@ -22,15 +22,6 @@ import { type EntityRuns, useEntityRuns } from './useEntityRuns';
 
 /** A card has room for this many runs. */
 const SHOWN = 5;
-
-const useStyles = makeStyles(theme => ({
-  links: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    gap: theme.spacing(0.5, 2),
-  },
-}));
 
 /** The latest agent workloads of the page's entity. Waiting ones come first. */
 export const EntityRunsCard = () => {
@@ -56,9 +47,8 @@ export const EntityRunsCard = () => {
 
 function Runs({ value }: { value: EntityRuns }) {
   const t = useText();
-  const links = useLinks();
   return value.runs.length > 0 ? (
-    <RunList runs={value.runs} links={links} />
+    <RunList runs={value.runs} />
   ) : (
     <>{t('entity.empty')}</>
   );
@@ -66,7 +56,6 @@ function Runs({ value }: { value: EntityRuns }) {
 
 function CardLinks() {
   const t = useText();
-  const classes = useStyles();
   const links = useLinks();
   const { entity } = useEntity();
   const page = useRouteRef(entityRouteRef)(entityRouteParams(entity));
@@ -74,7 +63,7 @@ function CardLinks() {
   const mayLaunch = useMayLaunch(place);
   const change = useChangeLink(entity);
   return (
-    <div className={classes.links}>
+    <ButtonRow gap={16}>
       {change && (
         <ButtonLink to={change} variant="outlined" color="primary" size="small">
           {t('entity.change')}
@@ -85,6 +74,6 @@ function CardLinks() {
       )}
       {place?.pipeline && <ChangeLink {...place} pipeline={place.pipeline} />}
       <Link to={`${page}/agent-workloads`}>{t('entity.all')}</Link>
-    </div>
+    </ButtonRow>
   );
 }

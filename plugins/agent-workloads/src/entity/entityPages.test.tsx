@@ -99,7 +99,7 @@ describe('the card of an environment', () => {
     expect(screen.getByText(/^Outdated/)).toBeVisible();
     expect(screen.getByRole('link', { name: 'refunds' })).toHaveAttribute(
       'href',
-      expect.stringContaining('embedded.team-a.refunds'),
+      expect.stringContaining('/pipelines/embedded/team-a/refunds'),
     );
     expect(
       screen.getByRole('link', { name: 'Change this environment' }),

@@ -4,6 +4,7 @@ import type {
   ListWorkloadsQuery,
   PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isSameEnvironment } from '../shared/isSameEnvironment';
 import { isComponent, placeOfEntity, refOf } from './entityPlace';
 
 /** A query for some of the entity's runs. */
@@ -45,11 +46,7 @@ export function scopeOf(entity: Entity, inventory: Inventory): ScopeQuery[] {
     sameRef(each.system, ref, 'System'),
   );
   const covered = (pipeline: PipelineView) =>
-    environments.some(
-      each =>
-        each.cluster === pipeline.cluster &&
-        each.namespace === pipeline.namespace,
-    );
+    environments.some(each => isSameEnvironment(each, pipeline));
   const pipelines = inventory.pipelines.filter(
     each =>
       !covered(each) &&

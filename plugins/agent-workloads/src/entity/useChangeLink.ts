@@ -6,6 +6,7 @@ import type {
 import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
 import { useServerQuery } from '../shared/hooks/useServerQuery';
 import { newIdempotencyKey } from '../shared/idempotencyKey';
+import { isSameEnvironment } from '../shared/isSameEnvironment';
 import { isComponent, refOf } from './entityPlace';
 
 /** Limits the dry runs for one page view. */
@@ -40,10 +41,7 @@ async function findPipeline(
   const candidates = pipelines.items
     .filter(each => each.targetParameter && !each.forPrograms)
     .filter(
-      ({ cluster, namespace }) =>
-        !refused.some(
-          each => each.cluster === cluster && each.namespace === namespace,
-        ),
+      pipeline => !refused.some(each => isSameEnvironment(each, pipeline)),
     )
     .slice(0, MAX_CANDIDATES);
   if (candidates.length < 2) return candidates[0];

@@ -5,7 +5,6 @@ import { Navigate, useSearchParams } from 'react-router-dom';
 import type { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { templateRouteRef } from '../routes';
 import { Await } from '../shared/components/Await';
-import { PageContent } from '../shared/components/PageContent';
 import { useText } from '../shared/hooks/useText';
 import { placeIn } from './fieldProps';
 import { useExisting } from './useExisting';
@@ -16,23 +15,21 @@ export const ChangePage = () => {
   const [params] = useSearchParams();
   const place = placeIn(Object.fromEntries(params));
   return (
-    <PageContent>
-      <Await
-        query={useExisting(place, place.pipeline !== undefined)}
-        failed={t('fields.changes.failed')}
-        skeleton={360}
-      >
-        {({ existing, refusal }) =>
-          existing ? (
-            <OpenForm {...existing.form} />
-          ) : (
-            <Alert severity="warning">
-              {refusal ?? t('fields.changes.gone')}
-            </Alert>
-          )
-        }
-      </Await>
-    </PageContent>
+    <Await
+      query={useExisting(place, place.pipeline !== undefined)}
+      failed={t('fields.changes.failed')}
+      skeleton={360}
+    >
+      {({ existing, refusal }) =>
+        existing ? (
+          <OpenForm {...existing.form} />
+        ) : (
+          <Alert severity="warning">
+            {refusal ?? t('fields.changes.gone')}
+          </Alert>
+        )
+      }
+    </Await>
   );
 };
 

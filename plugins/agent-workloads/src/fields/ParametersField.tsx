@@ -13,7 +13,7 @@ import { sentText } from '../form/sentText';
 import { usePipelines } from '../shared/hooks/usePipelines';
 import { Await } from '../shared/components/Await';
 import { Readable } from '../shared/components/Readable';
-import { sayProblem } from '../form/sayProblem';
+import { formatProblem } from '../form/formatProblem';
 import { useText } from '../shared/hooks/useText';
 import { type FieldProps, frameOf, placeOf } from './fieldProps';
 import { pipelineAt } from './pipelinesIn';
@@ -81,13 +81,13 @@ function Parameters(
     <ParameterList
       pipeline={pipeline}
       values={typed}
-      say={name => {
+      getProblem={name => {
         const parameter = own.get(name);
         const value = parameterValue(typed, name);
         // Report missing values only when the user continues, not at the start.
         const isSilent = value === '' && rawErrors.length === 0;
         return parameter && !isSilent
-          ? sayProblem(t, parameterProblem(parameter, value))
+          ? formatProblem(t, parameterProblem(parameter, value))
           : undefined;
       }}
       onChange={change}

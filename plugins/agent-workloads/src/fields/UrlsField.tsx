@@ -4,7 +4,7 @@ import { urlProblems } from '../launch/launchProblems';
 import { UrlListField } from '../launch/UrlListField';
 import { usePipelines } from '../shared/hooks/usePipelines';
 import { Readable } from '../shared/components/Readable';
-import { sayProblem } from '../form/sayProblem';
+import { formatProblem } from '../form/formatProblem';
 import { useText } from '../shared/hooks/useText';
 import { type FieldProps, placeOf } from './fieldProps';
 import { takesPages } from './pipelinesIn';
@@ -28,11 +28,11 @@ export const UrlsField = (props: FieldProps<string[]>) => {
     <Readable>
       <UrlListField
         urls={rows}
-        say={field =>
+        getProblem={field =>
           // Report an empty list only when the user continues.
           field === 'targetUrls' && rawErrors.length === 0
             ? undefined
-            : sayProblem(t, problems[field])
+            : formatProblem(t, problems[field])
         }
         onChange={next => {
           setRows(next);

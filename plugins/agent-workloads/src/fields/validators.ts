@@ -8,7 +8,7 @@ import { agentWorkloadsApiRef } from '../api';
 import { urlProblems } from '../launch/launchProblems';
 import { parameterProblem } from '../form/parameterProblem';
 import { parameterValue } from '../form/parameterValue';
-import { sayProblem } from '../form/sayProblem';
+import { formatProblem } from '../form/formatProblem';
 import type { Text } from '../shared/hooks/useText';
 import { agentWorkloadsTranslationRef } from '../translation';
 import {
@@ -72,7 +72,7 @@ export const validateParameters = validator<ParameterValues>(
       ({ parameter, field }) => {
         const { title: name = parameter.name } = field;
         const value = parameterValue(values, parameter.name);
-        const problem = sayProblem(t, parameterProblem(parameter, value));
+        const problem = formatProblem(t, parameterProblem(parameter, value));
         return problem && t('fields.parameters.problem', { name, problem });
       },
     );
@@ -85,7 +85,7 @@ export const validateUrls = validator<string[]>(
     const { items } = await api.listPipelines();
     if (!takesPages(items, place)) return [];
     const problems = urlProblems(urls.filter(Boolean));
-    return Object.values(problems).map(problem => sayProblem(t, problem));
+    return Object.values(problems).map(problem => formatProblem(t, problem));
   },
 );
 

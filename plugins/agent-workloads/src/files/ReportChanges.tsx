@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import Alert from '@material-ui/lab/Alert';
+import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
 import { compareReports } from './compareReports';
 
@@ -10,11 +10,11 @@ export const ReportChanges = (props: { before: string; after: string }) => {
   const changes = useMemo(() => compareReports(before, after), [before, after]);
   if (!changes?.length) {
     return (
-      <Alert severity="info">
+      <Notice severity="info">
         {changes
           ? t('workload.artifacts.unchanged')
           : t('workload.artifacts.incomparable')}
-      </Alert>
+      </Notice>
     );
   }
   return (

@@ -4,7 +4,7 @@ import Switch from '@material-ui/core/Switch';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Section } from '../shared/components/Section';
 import { useText } from '../shared/hooks/useText';
-import { useTimeWords } from '../shared/hooks/useTimeWords';
+import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 import { ReportChanges } from './ReportChanges';
 import { ReportView } from './ReportView';
 import { StoredText } from './StoredText';
@@ -20,7 +20,7 @@ export const ReportSection = (
   const { workload, attempt, ...view } = props;
   const { report } = view;
   const t = useText();
-  const say = useTimeWords();
+  const timeFormat = useTimeFormat();
   const earlier = useEarlierReport(workload, attempt);
   const [isCompared, setCompared] = useState(false);
   const failed = t('workload.artifacts.reportFailed');
@@ -34,7 +34,7 @@ export const ReportSection = (
             checked={isCompared}
             onChange={(_, checked) => setCompared(checked)}
             label={t('workload.artifacts.changes', {
-              time: say.exact(earlier.at),
+              time: timeFormat.exact(earlier.at),
             })}
           />
         )

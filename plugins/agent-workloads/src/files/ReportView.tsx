@@ -1,4 +1,4 @@
-import Alert from '@material-ui/lab/Alert';
+import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
 import { isHeavyMarkdown } from './heavyMarkdown';
 import { LongText } from './LongText';
@@ -22,7 +22,7 @@ export const ReportView = (
         isHeavyMarkdown(text) ? (
           !onlyLead && (
             <>
-              <Alert severity="info">{t('workload.artifacts.heavy')}</Alert>
+              <Notice severity="info">{t('workload.artifacts.heavy')}</Notice>
               <LongText text={text} />
             </>
           )

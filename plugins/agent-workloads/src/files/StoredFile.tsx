@@ -1,7 +1,7 @@
 import { withoutTerminalCodes } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useMemo } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
-import Alert from '@material-ui/lab/Alert';
+import { Notice } from '../shared/components/Notice';
 import { type Artifact, artifactTitle } from './artifacts';
 import { formatJson } from './formatJson';
 import { ArtifactImage } from './ArtifactImage';
@@ -34,7 +34,7 @@ export const StoredFile = (props: {
     );
   }
   if (artifact.problem)
-    return <Alert severity="info">{artifact.problem}</Alert>;
+    return <Notice severity="info">{artifact.problem}</Notice>;
   if (artifact.view === 'download') return <UnknownFile artifact={artifact} />;
   return artifact.view === 'markdown' ? (
     <ReportView report={artifact} artifacts={artifacts} />
@@ -62,9 +62,9 @@ function UnknownFile(props: { artifact: Artifact }) {
       {text => <LongText isCode text={withoutTerminalCodes(text)} />}
     </StoredText>
   ) : (
-    <Alert severity="info" action={<DownloadButton {...props} />}>
+    <Notice severity="info" action={<DownloadButton {...props} />}>
       {t('workload.artifacts.onlyDownload')}
-    </Alert>
+    </Notice>
   );
 }
 
@@ -80,7 +80,7 @@ function Shown({ view, text }: { view: Artifact['view']; text: string }) {
     case 'html':
       return (
         <>
-          <Alert severity="info">{t('workload.artifacts.htmlNote')}</Alert>
+          <Notice severity="info">{t('workload.artifacts.htmlNote')}</Notice>
           <LongText isCode text={text} />
         </>
       );
@@ -95,7 +95,7 @@ function Json({ text }: { text: string }) {
   return (
     <>
       {json === undefined && (
-        <Alert severity="warning">{t('workload.artifacts.badJson')}</Alert>
+        <Notice severity="warning">{t('workload.artifacts.badJson')}</Notice>
       )}
       <LongText isCode text={json ?? text} />
     </>

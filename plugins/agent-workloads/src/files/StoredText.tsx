@@ -1,6 +1,6 @@
+import { Notice } from '../shared/components/Notice';
 import type { Artifact } from './artifacts';
 import type { ReactNode } from 'react';
-import Alert from '@material-ui/lab/Alert';
 import Skeleton from '@material-ui/lab/Skeleton';
 import { useArtifactText } from './useStoredFile';
 import { DownloadButton } from './DownloadButton';
@@ -25,18 +25,18 @@ export const StoredText = (props: {
   }
   if (data === null) {
     return (
-      <Alert severity="info" action={<DownloadButton artifact={artifact} />}>
+      <Notice severity="info" action={<DownloadButton artifact={artifact} />}>
         {t('workload.artifacts.tooBig')}
-      </Alert>
+      </Notice>
     );
   }
   const { text, encoding, guessed } = data;
   return (
     <>
       {guessed && (
-        <Alert severity="warning">
+        <Notice severity="warning">
           {t('workload.artifacts.guessed', { encoding })}
-        </Alert>
+        </Notice>
       )}
       {children(text)}
     </>

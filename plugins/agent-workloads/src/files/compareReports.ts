@@ -44,7 +44,7 @@ function linesOf(markdown: string): Map<string, Line> {
   let head: string[] = [];
   const lines = markdown.split('\n').map((line): [string, Line] => {
     const row = /^\s*\|(.*)\|\s*$/.exec(line)?.[1];
-    const cells = (row?.split(/(?<!\\)\|/) ?? [line]).map(wordsOf);
+    const cells = (row?.split(/(?<!\\)\|/) ?? [line]).map(formats);
     const text = cells.filter(Boolean).join(' · ');
     const isHead = head.length === 0;
     if (!row) head = [];
@@ -60,7 +60,7 @@ function linesOf(markdown: string): Map<string, Line> {
 }
 
 /** The text without the marks of Markdown and the addresses of links. */
-function wordsOf(markdown: string): string {
+function formats(markdown: string): string {
   return markdown
     .trim()
     .replace(/^(?:[#>*-]+\s+)+/, '')

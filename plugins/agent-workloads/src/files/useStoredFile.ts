@@ -18,7 +18,7 @@ export function useArtifacts(workload: WorkloadDetail, attempt: number) {
     ['artifacts', workload.uid, attempt],
     (api, options) => listArtifacts(api, workload, attempt, options),
     {
-      concerns: uid => uid === workload.uid,
+      isAffectedBy: uid => uid === workload.uid,
       isFinal: hasAllFiles(workload, attempt),
     },
   );

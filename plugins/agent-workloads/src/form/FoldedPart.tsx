@@ -5,6 +5,7 @@ import AccordionSummary from '@material-ui/core/AccordionSummary';
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import ExpandMoreIcon from '@material-ui/icons/ExpandMore';
+import { Muted } from '../shared/components/Muted';
 
 const useStyles = makeStyles(theme => ({
   root: {
@@ -43,14 +44,9 @@ export const FoldedPart = (props: {
       </AccordionSummary>
       <AccordionDetails style={{ display: 'block' }}>
         {props.help && (
-          <Typography
-            variant="body2"
-            color="textSecondary"
-            component="div"
-            className={classes.help}
-          >
+          <Muted as="div" className={classes.help}>
             {props.help}
-          </Typography>
+          </Muted>
         )}
         <div className={classes.fields}>{props.children}</div>
       </AccordionDetails>

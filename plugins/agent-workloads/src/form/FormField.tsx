@@ -40,7 +40,10 @@ export const FormField = (props: {
       // The browser draws the clock and the calendar.
       inputProps={{ inputMode, style: { colorScheme } }}
       // A select does not say by itself that it is wrong.
-      SelectProps={{ SelectDisplayProps: { 'aria-invalid': isWrong } }}
+      SelectProps={{
+        displayEmpty: Boolean(rest.placeholder),
+        SelectDisplayProps: { 'aria-invalid': isWrong },
+      }}
       error={isWrong}
       helperText={problem ?? help}
       InputLabelProps={

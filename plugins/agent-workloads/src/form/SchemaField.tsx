@@ -46,7 +46,8 @@ export const SchemaField = (props: {
     <FormField
       label={schema.title}
       {...field}
-      help={[help, preset && empty].filter(Boolean).join(' ')}
+      placeholder={preset ? empty : undefined}
+      help={[help, preset && value && empty].filter(Boolean).join(' ')}
       options={named && (props.required ? named : [['', empty], ...named])}
       multiline={schema['ui:widget'] === 'textarea'}
       minRows={look?.rows}

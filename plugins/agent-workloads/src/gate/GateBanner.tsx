@@ -1,5 +1,7 @@
 import { makeStyles, type Theme } from '@material-ui/core/styles';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ButtonRow } from '../shared/components/ButtonRow';
+import { Muted } from '../shared/components/Muted';
 import { TimeLeft } from '../shared/components/Times';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { toneColor, toneTint } from '../shared/theme/toneColors';
@@ -11,10 +13,6 @@ import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles<Theme>(theme => ({
   banner: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    gap: theme.spacing(1.5),
     padding: theme.spacing(1.25, 2),
     marginBottom: theme.spacing(2),
     borderRadius: theme.shape.borderRadius,
@@ -27,14 +25,6 @@ const useStyles = makeStyles<Theme>(theme => ({
     color: toneColor(theme, 'waiting'),
   },
   text: { fontWeight: 600 },
-  left: { color: theme.palette.text.secondary },
-  actions: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    gap: theme.spacing(1.5),
-    marginLeft: 'auto',
-  },
 }));
 
 /** Says that a run waits at a gate, for whom, and how long. */
@@ -50,7 +40,7 @@ export const GateBanner = (props: {
     ({ nodeId }) => nodeId === gate.nodeId,
   );
   return (
-    <div className={classes.banner} role="status">
+    <ButtonRow gap={12} className={classes.banner} role="status">
       <span className={classes.icon}>
         <ToneIcon tone="waiting" />
       </span>
@@ -72,10 +62,10 @@ export const GateBanner = (props: {
       {workload.gateHistory.length > 1 && (
         <span>{t('workload.banner.gate', { gate: gate.name })}</span>
       )}
-      <span className={classes.left} aria-live="off">
+      <Muted aria-live="off">
         <TimeLeft deadline={gate.deadline} />
-      </span>
-      <div className={classes.actions}>
+      </Muted>
+      <ButtonRow style={{ marginLeft: 'auto' }}>
         {view && <RemindButton workload={workload} gate={view} />}
         <ButtonLink
           to={links.gate(workload, gate)}
@@ -85,7 +75,7 @@ export const GateBanner = (props: {
         >
           {t('workload.banner.open')}
         </ButtonLink>
-      </div>
-    </div>
+      </ButtonRow>
+    </ButtonRow>
   );
 };

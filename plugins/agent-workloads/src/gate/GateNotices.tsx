@@ -1,18 +1,15 @@
 import { Fragment } from 'react';
 import { Link } from '@backstage/core-components';
-import Alert from '@material-ui/lab/Alert';
-import AlertTitle from '@material-ui/lab/AlertTitle';
 import type {
   GateView,
   NodeView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Notice } from '../shared/components/Notice';
+import { RefText } from '../shared/components/RefText';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-import { ApproverProblems } from './decision/ApproverProblems';
 import { LeftOverPolicyNotice } from './rules/LeftOverPolicyNotice';
-
-const STYLE = { marginBottom: 16, overflowWrap: 'anywhere' } as const;
 const MAX_NAMED = 5;
 const NO_ANSWER = 'engine-unavailable';
 const LEFT_OVER = 'policy-left-over';
@@ -35,27 +32,39 @@ export const GateNotices = (props: {
   return (
     <>
       {(incomplete || workload.usage?.limitReached) && (
-        <Alert severity="warning" style={STYLE}>
-          <AlertTitle>{t('gate.notice.incomplete')}</AlertTitle>
+        <Notice
+          severity="warning"
+          title={t('gate.notice.incomplete')}
+          gutterBottom
+        >
           <bdi>{incomplete || t('gate.notice.limitReached')}</bdi>
-        </Alert>
+        </Notice>
       )}
       {gate.policy?.reasons.some(({ code }) => code === NO_ANSWER) && (
-        <Alert severity="warning" style={STYLE}>
+        <Notice severity="warning" gutterBottom>
           {t('gate.notice.noAnswer')}
-        </Alert>
+        </Notice>
       )}
       {gate.policy?.reasons.some(({ code }) => code === LEFT_OVER) && (
         <LeftOverPolicyNotice workload={workload} />
       )}
-      <ApproverProblems problems={gate.approverProblems} />
+      {Boolean(gate.approverProblems?.length) && (
+        <Notice
+          severity="warning"
+          title={t('launch.terms.approverProblems')}
+          items={gate.approverProblems?.map(text => (
+            <RefText text={text} />
+          ))}
+          gutterBottom
+        />
+      )}
       {warnings.map(warning => (
-        <Alert key={warning} severity="warning" style={STYLE}>
+        <Notice key={warning} severity="warning" gutterBottom>
           {warning}
-        </Alert>
+        </Notice>
       ))}
       {failed.length > 0 && (
-        <Alert severity="warning" style={STYLE}>
+        <Notice severity="warning" gutterBottom>
           {t('gate.notice.failed', { count: failed.length })}{' '}
           {failed.slice(0, MAX_NAMED).map(({ id, displayName }, at) => (
             <Fragment key={id}>
@@ -70,7 +79,7 @@ export const GateNotices = (props: {
             </Fragment>
           ))}
           {failed.length > MAX_NAMED && ', …'}
-        </Alert>
+        </Notice>
       )}
     </>
   );

@@ -7,6 +7,7 @@ import type {
 import { artifactKey, artifactTitle } from '../files/artifacts';
 import { useArtifacts } from '../files/useStoredFile';
 import { Await } from '../shared/components/Await';
+import { Muted } from '../shared/components/Muted';
 import { Section } from '../shared/components/Section';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
@@ -52,16 +53,14 @@ const useStyles = makeStyles(theme => ({
       overflowY: 'auto',
     },
   },
-  quiet: { color: theme.palette.text.secondary },
 }));
 
 /** One gate as two cards: what will happen, and the user's decision. */
 export const GatePanel = (props: {
   workload: WorkloadDetail;
   gate: GateView;
-  onChanged(): void;
 }) => {
-  const { workload, gate, onChanged } = props;
+  const { workload, gate } = props;
   const t = useText();
   const classes = useStyles();
   const artifactsLink = useLinks().workload(workload, 'artifacts', {
@@ -74,7 +73,7 @@ export const GatePanel = (props: {
   const dossier = useDossier(workload, gate);
   const facts = dossier.data;
   const actions = useMemo(() => (facts ? judgedActions(facts) : []), [facts]);
-  const decision = useDecision(workload, gate, actions, onChanged);
+  const decision = useDecision(workload, gate, actions);
   const offer = useOffer(workload, gate);
   const earlier = usePreviousProposal(workload, gate);
   const changes = useMemo(
@@ -132,11 +131,11 @@ export const GatePanel = (props: {
           title={t(isOpen ? 'gate.title' : 'gate.titleClosed')}
           aside={
             confidence !== undefined && (
-              <span className={classes.quiet}>
+              <Muted>
                 {t('gate.actions.confidence', {
                   value: formatPercent(confidence),
                 })}
-              </span>
+              </Muted>
             )
           }
         >
@@ -222,7 +221,6 @@ export const GatePanel = (props: {
           isDiffLarge={diffs.isLarge}
           headingRef={heading}
           offer={<OfferedRule workload={workload} {...offer} />}
-          onChanged={onChanged}
         />
       </div>
     </div>

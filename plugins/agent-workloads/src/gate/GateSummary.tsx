@@ -1,8 +1,10 @@
 import type { ReactNode } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import type { GateView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { BulletList } from '../shared/components/BulletList';
+import { Muted } from '../shared/components/Muted';
 import { QuotingText } from '../shared/components/RefText';
-import { Moment } from '../shared/components/Times';
+import { RelativeTime } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
 import { explainGate, isSpotCheck } from './explainGate';
 import { formatGateEnd } from './gates';
@@ -16,9 +18,6 @@ const useStyles = makeStyles(theme => ({
     whiteSpace: 'pre-wrap',
     '& > p': { margin: 0 },
   },
-  quiet: { color: theme.palette.text.secondary },
-  mark: { fontWeight: 600 },
-  objections: { margin: 0, paddingLeft: theme.spacing(2.5) },
   feedback: {
     margin: 0,
     paddingLeft: theme.spacing(1.5),
@@ -45,26 +44,24 @@ export const GateSummary = (props: {
       {!isOpen && (
         <p>
           <QuotingText text={formatGateEnd(gate)} />{' '}
-          <span className={classes.quiet}>
-            · <Moment at={gate.resolvedAt ?? gate.openedAt} />
-          </span>
+          <Muted>
+            · <RelativeTime at={gate.resolvedAt ?? gate.openedAt} />
+          </Muted>
         </p>
       )}
       {why && (
-        <p className={isSpotCheck(gate.policy) ? classes.mark : classes.quiet}>
-          {why.sentence}
+        <p>
+          {isSpotCheck(gate.policy) ? (
+            <strong>{why.sentence}</strong>
+          ) : (
+            <Muted>{why.sentence}</Muted>
+          )}
         </p>
       )}
-      {why && why.objections.length > 0 && (
-        <ul className={classes.objections}>
-          {why.objections.map((text, index) => (
-            <li key={index}>{text}</li>
-          ))}
-        </ul>
-      )}
+      {why && <BulletList items={why.objections} />}
       {feedback && (
         <>
-          <p className={classes.quiet}>{t('gate.feedback')}</p>
+          <Muted as="p">{t('gate.feedback')}</Muted>
           <blockquote className={classes.feedback}>{feedback}</blockquote>
         </>
       )}

@@ -1,4 +1,4 @@
-import { useCallback, useId } from 'react';
+import { useId } from 'react';
 import MenuItem from '@material-ui/core/MenuItem';
 import TextField from '@material-ui/core/TextField';
 import {
@@ -6,32 +6,23 @@ import {
   isFinalPhase,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Nothing } from '../shared/components/Nothing';
+import { EmptyState } from '../shared/components/EmptyState';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useText } from '../shared/hooks/useText';
 import { GatePanel } from './GatePanel';
 import { chooseGate } from './gates';
 
 /** The gates of the current attempt, with evidence and decision form. */
-export const GateTab = (props: {
-  workload: WorkloadDetail;
-  onChanged(): void;
-}) => {
-  const { workload, onChanged } = props;
+export const GateTab = ({ workload }: { workload: WorkloadDetail }) => {
   const t = useText();
   const [gateInUrl, setGateInUrl] = useSearchParam('gate');
   const gate = chooseGate(workload.gateHistory, gateInUrl);
-  const nodeId = gate?.nodeId;
-  // Keep this gate selected. Otherwise a new gate would hide the result of the decision.
-  const decided = useCallback(() => {
-    setGateInUrl(nodeId);
-    onChanged();
-  }, [setGateInUrl, nodeId, onChanged]);
+
   if (!gate) {
     return isFinalPhase(workload.phase) ? (
-      <Nothing title={t('gate.never')} text={t('gate.neverText')} />
+      <EmptyState title={t('gate.never')} text={t('gate.neverText')} />
     ) : (
-      <Nothing title={t('gate.none')} text={t('gate.noneText')} />
+      <EmptyState title={t('gate.none')} text={t('gate.noneText')} />
     );
   }
   return (
@@ -47,7 +38,6 @@ export const GateTab = (props: {
         key={`${gate.workflowUid}/${gate.nodeId}`}
         workload={workload}
         gate={gate}
-        onChanged={decided}
       />
     </>
   );

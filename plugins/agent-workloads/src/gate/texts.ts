@@ -72,6 +72,7 @@ export const gateMessages = {
     noValue: 'no value',
     shared: {
       all: 'All {{number}} actions:',
+      both: 'Both actions:',
       some: 'The {{number}} {{verdict}} actions:',
       most: 'The {{verdict}} actions, unless noted:',
       review: 'flagged',
@@ -277,6 +278,7 @@ export const gateMessages = {
     title: 'Proposed actions',
     confidence: 'Confidence {{value}}',
     kind: 'Agent-reported kind: {{kind}}',
+    usualKind: 'Agent-reported kind, unless noted: {{kind}}',
     completeness: 'Data {{value}} complete',
     destructive: 'Can’t be undone',
     maybeDestructive: 'This may not be reversible.',

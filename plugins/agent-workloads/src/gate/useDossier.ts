@@ -16,7 +16,7 @@ export function useDossier(
     ['gate', workflowUid, nodeId],
     (api, options) => api.getGate(workload, { attempt, nodeId }, options),
     {
-      concerns: changed => changed === workload.uid,
+      isAffectedBy: changed => changed === workload.uid,
       isWaiting: ({ gate, actions }) =>
         gate.state === 'Waiting' || actions.some(isOnItsWay),
     },

@@ -32,7 +32,7 @@ export const Content = () => {
             t('approvals.noneForMe')
           ) : (
             <>
-              <RunList runs={items} links={links} />
+              <RunList runs={items} />
               <div style={{ marginTop: 8 }}>
                 <Link to={links.approvals()}>
                   {t('approvals.waiting', { count: total })}

@@ -3,15 +3,13 @@ import IconButton from '@material-ui/core/IconButton';
 import Typography from '@material-ui/core/Typography';
 import ChevronLeft from '@material-ui/icons/ChevronLeft';
 import ChevronRight from '@material-ui/icons/ChevronRight';
-import Alert from '@material-ui/lab/Alert';
 import type { Insights } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { ListTitle } from '../list/ListTitle';
-import { useWaitingCount } from '../list/useWorkloads';
 import { Await } from '../shared/components/Await';
 import { EntityLink } from '../shared/components/EntityLink';
 import { GapNotice } from '../shared/components/GapNotice';
-import { Nothing } from '../shared/components/Nothing';
-import { PageContent } from '../shared/components/PageContent';
+import { EmptyState } from '../shared/components/EmptyState';
+import { Muted } from '../shared/components/Muted';
+import { Notice } from '../shared/components/Notice';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useText } from '../shared/hooks/useText';
 import { FigureTable } from './FigureTable';
@@ -29,8 +27,7 @@ export const InsightsPage = () => {
   const query = useInsights(weeksAgo);
   const { data } = query;
   return (
-    <PageContent>
-      <ListTitle page="insights" waiting={useWaitingCount()} />
+    <>
       <Box display="flex" alignItems="center" mb={1}>
         <IconButton
           aria-label={t('insights.earlier')}
@@ -53,7 +50,7 @@ export const InsightsPage = () => {
       <Await query={query} failed={t('insights.failed')} skeleton={320}>
         {insights => <Week {...insights} />}
       </Await>
-    </PageContent>
+    </>
   );
 };
 
@@ -71,14 +68,17 @@ function Week(insights: Insights) {
   return (
     <>
       {notices.map(text => (
-        <Alert key={text} severity="info" style={{ marginBottom: 16 }}>
+        <Notice key={text} severity="info" gutterBottom>
           {text}
-        </Alert>
+        </Notice>
       ))}
       <GapNotice title={t('insights.incomplete')} gaps={insights.incomplete} />
       {pipelines.length === 0 ? (
         notices.length === 0 && (
-          <Nothing title={t('insights.empty')} text={t('insights.emptyText')} />
+          <EmptyState
+            title={t('insights.empty')}
+            text={t('insights.emptyText')}
+          />
         )
       ) : (
         <>
@@ -90,13 +90,9 @@ function Week(insights: Insights) {
             renderName={({ title, pipeline, cluster, namespace }) => (
               <>
                 {title ?? pipeline}
-                <Typography
-                  variant="caption"
-                  color="textSecondary"
-                  component="div"
-                >
+                <Muted as="div" small>
                   {cluster}/{namespace}
-                </Typography>
+                </Muted>
               </>
             )}
           />
@@ -108,9 +104,9 @@ function Week(insights: Insights) {
               owner ? <EntityLink entityRef={owner} /> : t('insights.noOwner')
             }
           />
-          <Typography variant="body2" color="textSecondary">
+          <Muted as="div">
             {t('insights.legend')} {t('insights.timeZone', { timeZone })}
-          </Typography>
+          </Muted>
         </>
       )}
     </>

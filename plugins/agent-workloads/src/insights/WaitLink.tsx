@@ -2,12 +2,12 @@ import { Link } from '@backstage/core-components';
 import type { LongestWait } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-import { useTimeWords } from '../shared/hooks/useTimeWords';
+import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 
 /** How long a gate waited, as a link to it. */
 export const WaitLink = ({ wait }: { wait: LongestWait }) => {
   const t = useText();
-  const time = useTimeWords().duration(wait.seconds * 1000);
+  const time = useTimeFormat().duration(wait.seconds * 1000);
   const query = { attempt: wait.attempt, gate: wait.nodeId };
   return (
     <Link

@@ -6,9 +6,16 @@ import type { Insights } from '@agent-workloads/backstage-plugin-agent-workloads
 import { Section } from '../shared/components/Section';
 import { useText } from '../shared/hooks/useText';
 import { toneColor } from '../shared/theme/toneColors';
-import { FIGURES, useFigures, type Figure } from './useFigures';
+import { useFigures, type Figure } from './useFigures';
 import { WaitLink } from './WaitLink';
 
+const TILES: Figure[] = [
+  'runs',
+  'failed',
+  'costUsd',
+  'autoApproved',
+  'medianSeconds',
+];
 const BAR_HEIGHT = 110;
 
 const useStyles = makeStyles(theme => ({
@@ -68,7 +75,7 @@ export const WeekSummary = ({ total, days }: Insights) => {
   return (
     <>
       <div className={classes.tiles}>
-        {FIGURES.map(name => (
+        {TILES.map(name => (
           <ButtonBase
             key={name}
             className={classes.tile}

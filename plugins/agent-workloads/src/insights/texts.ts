@@ -15,6 +15,7 @@ export const insightMessages = {
   incomplete: 'Gates that are still waiting may be missing',
   figure: {
     runs: 'Runs',
+    failed: 'Failed',
     costUsd: 'Cost',
     autoApproved: 'Auto-approved',
     approved: 'Approved',
@@ -25,7 +26,7 @@ export const insightMessages = {
     medianSeconds: 'Median time to decide',
   },
   legend:
-    'Approved, Changed and Rejected count people’s decisions. Changed means that they edited or excluded an action, or sent the run back.',
+    'Approved, Changed and Rejected count people’s decisions. Changed means that they edited or excluded an action, or sent the run back. A run with nothing to do isn’t an auto-approval.',
   longestWait: 'Longest wait',
   stillWaiting: '{{time}}, still waiting',
   perDay: '{{figure}} per day',

@@ -2,7 +2,7 @@ import type { InsightFigures } from '@agent-workloads/backstage-plugin-agent-wor
 import { formatCost } from '../shared/format/formatCost';
 import { localeFor } from '../shared/format/time';
 import { useText } from '../shared/hooks/useText';
-import { useTimeWords } from '../shared/hooks/useTimeWords';
+import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 import { insightMessages } from './texts';
 
 export type Figure = keyof typeof insightMessages.figure;
@@ -11,18 +11,23 @@ export const FIGURES = Object.keys(insightMessages.figure) as Figure[];
 /** Formats figures and days in the language of the page. */
 export function useFigures() {
   const t = useText();
-  const { duration } = useTimeWords();
+  const { duration } = useTimeFormat();
   const locale = localeFor(t('common.locale'), navigator.languages);
   return {
     format(figures: InsightFigures, name: Figure): string {
       const { [name]: value, isCostLowerBound } = figures;
-      if (name === 'costUsd' && (value !== undefined || isCostLowerBound))
-        return formatCost(t, value, isCostLowerBound);
+      if (name === 'costUsd')
+        return value || isCostLowerBound
+          ? formatCost(t, value, isCostLowerBound)
+          : '–';
       if (value === undefined) return '–';
       if (name !== 'medianSeconds') return value.toLocaleString(locale);
       // The median is an estimate, so a second unit would claim too much.
       const unit = [3600, 60].find(size => value >= 3 * size) ?? 1;
-      return duration(Math.round(value / unit) * unit * 1000);
+      const longest = figures.longestWait?.seconds ?? Infinity;
+      return duration(
+        Math.min(Math.round(value / unit) * unit, longest) * 1000,
+      );
     },
     /** A day such as 2026-12-24 is the same day in every time zone. */
     formatDay: (

@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import Box from '@material-ui/core/Box';
 import Button from '@material-ui/core/Button';
-import Alert from '@material-ui/lab/Alert';
 import { Failure } from '../shared/components/Failure';
+import { Notice } from '../shared/components/Notice';
 import { ValuePicker } from '../shared/components/ValuePicker';
 import { useText } from '../shared/hooks/useText';
 import { MAX_TARGETS } from './targets';
@@ -48,20 +48,21 @@ export const ComponentFilters = (props: {
         <Failure error={failed.error} onRetry={failed.refetch} />
       )}
       {matches.data && (
-        <Alert
+        <Notice
           severity={fits ? 'info' : 'warning'}
           action={
             fits &&
             added.length > 0 && (
               <Button color="inherit" onClick={() => props.onAdd(added)}>
-                {t('launch.targets.add', { count: added.length })}
+                {' '}
+                {t('launch.targets.add', { count: added.length })}{' '}
               </Button>
             )
           }
         >
           {t('launch.targets.matches', { count: total })}{' '}
           {!fits && t('launch.targets.narrow', { max: String(MAX_TARGETS) })}
-        </Alert>
+        </Notice>
       )}
     </>
   );

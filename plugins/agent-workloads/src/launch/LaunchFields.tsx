@@ -29,7 +29,7 @@ type Props = {
   /** Who can own the run. The first one is the default. */
   owners?: readonly string[];
   /** Says what is wrong with a field. */
-  say(field: string): string | undefined;
+  getProblem(field: string): string | undefined;
   onChange(change: Partial<LaunchForm>): void;
 };
 
@@ -45,14 +45,14 @@ export const TaskFields = (props: Props) => {
 
 /** The parameters of a pipeline that users can set. */
 export const ParameterFields = (props: Props & { names?: string[] }) => {
-  const { pipeline, names, form, say, onChange } = props;
+  const { pipeline, names, form, getProblem, onChange } = props;
   if ((names ?? ownParameters(pipeline)).length === 0) return null;
   return (
     <ParameterList
       pipeline={pipeline}
       names={names}
       values={form.parameters}
-      say={name => say(`parameters.${name}`)}
+      getProblem={name => getProblem(`parameters.${name}`)}
       onChange={parameters => onChange({ parameters })}
     />
   );
@@ -69,7 +69,7 @@ export const LaunchFields = (
     manifest?: string;
   },
 ) => {
-  const { pipeline, form, owners = [], say, hasName, manifest } = props;
+  const { pipeline, form, owners = [], getProblem, hasName, manifest } = props;
   const t = useText();
   const { gates, terms = {}, gateSeconds = 1800 } = pipeline;
   const { fixedParameters: fixed = [] } = pipeline;
@@ -83,7 +83,27 @@ export const LaunchFields = (
     each => targetParameter || each.required || each.default === undefined,
   );
   const preset = own.filter(each => !asked.includes(each));
-  const rules = fieldsOf(approval, form);
+  const defaults: Record<string, string | number | undefined> = {
+    mode: terms.mode,
+    opaPolicy: terms.opaPolicy,
+    autoApproveThreshold: terms.threshold,
+    requiredApprovals: terms.requiredApprovals,
+    onTimeout: terms.onTimeout,
+    gateMinutes: Math.ceil(gateSeconds / 60),
+    runMinutes: Math.ceil((pipeline.runSeconds ?? 1800) / 60),
+  };
+  // The terms come from a dry run, so they are defaults only for fields that are empty.
+  const rules = fieldsOf(approval, form).map(field =>
+    form[field.name]
+      ? field
+      : {
+          ...field,
+          schema: {
+            ...field.schema,
+            default: defaults[field.name]?.toString(),
+          },
+        },
+  );
   const advanced = [
     ...fieldsOf(task, form).filter(isAdvanced),
     ...fieldsOf(storage, form),
@@ -97,7 +117,7 @@ export const LaunchFields = (
     isFilled: fields.some(({ name }) =>
       name === 'owner' ? form.owner !== owners[0] : form[name].length > 0,
     ),
-    hasProblem: fields.some(({ name }) => say(name)),
+    hasProblem: fields.some(({ name }) => getProblem(name)),
   });
   return (
     <>
@@ -116,7 +136,9 @@ export const LaunchFields = (
               props.isChanged ||
               preset.some(({ name }) => Object.hasOwn(form.parameters, name))
             }
-            hasProblem={preset.some(({ name }) => say(`parameters.${name}`))}
+            hasProblem={preset.some(({ name }) =>
+              getProblem(`parameters.${name}`),
+            )}
           >
             <ParameterFields
               {...props}
@@ -184,7 +206,7 @@ function Fields({
 
 /** A field with the texts of this page. */
 function Field(props: Props & { field: ShownField }) {
-  const { form, owners = [], say, onChange } = props;
+  const { form, owners = [], getProblem, onChange } = props;
   const { name, schema, required } = props.field;
   const t = useText();
   const value = form[name];
@@ -194,13 +216,19 @@ function Field(props: Props & { field: ShownField }) {
       name === 'objective' && props.pipeline.targetParameter
         ? t('launch.targets.objective')
         : t(`launch.field.${name}.description`),
-    problem: say(name),
+    problem: getProblem(name),
     required,
     onChange: (next: string | string[]) =>
       onChange(Object.fromEntries([[name, next]])),
   };
   if (name === 'targetUrls')
-    return <UrlListField {...common} urls={form.targetUrls} say={say} />;
+    return (
+      <UrlListField
+        {...common}
+        urls={form.targetUrls}
+        getProblem={getProblem}
+      />
+    );
   if (typeof value !== 'string') {
     const { catalogFilter = {} } = schema['ui:options'] ?? {};
     return <PeoplePicker {...common} filter={[catalogFilter]} value={value} />;

@@ -1,13 +1,6 @@
-import { makeStyles } from '@material-ui/core/styles';
-import Alert from '@material-ui/lab/Alert';
-import AlertTitle from '@material-ui/lab/AlertTitle';
+import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
 import { useText } from '../shared/hooks/useText';
-
-const useStyles = makeStyles(theme => ({
-  // A command in a message has its own line.
-  list: { margin: 0, paddingLeft: theme.spacing(2.5), whiteSpace: 'pre-line' },
-}));
 
 const KINDS = [
   ['problems', 'error'],
@@ -20,19 +13,18 @@ export const LaunchNotices = (props: {
   warnings: readonly string[];
 }) => {
   const t = useText();
-  const classes = useStyles();
   return KINDS.filter(([kind]) => props[kind].length > 0).map(
     ([kind, severity]) => (
-      <Alert key={kind} severity={severity}>
-        <AlertTitle>{t(`launch.dryRun.${kind}`)}</AlertTitle>
-        <ul className={classes.list}>
-          {[...new Set(props[kind])].map(message => (
-            <li key={message}>
-              <RefText text={message} />
-            </li>
-          ))}
-        </ul>
-      </Alert>
+      <Notice
+        key={kind}
+        severity={severity}
+        title={t(`launch.dryRun.${kind}`)}
+        items={[...new Set(props[kind])].map(text => (
+          <RefText text={text} />
+        ))}
+        // A command in a message has its own line.
+        style={{ whiteSpace: 'pre-line' }}
+      />
     ),
   );
 };

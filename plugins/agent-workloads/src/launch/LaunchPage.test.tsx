@@ -146,7 +146,7 @@ describe('LaunchPage', () => {
     const launch = jest.spyOn(api, 'launch');
     await press('Launch');
     expect(await screen.findByText(/^The pipeline has changed/)).toBeVisible();
-    expect(screen.getByText(/Default: 50/)).toBeVisible();
+    expect(screen.getByPlaceholderText('Default: 50')).toBeVisible();
     expect(await field(/^Objective/)).toHaveValue('Look');
     expect(launch).not.toHaveBeenCalled();
     await press('Launch');
@@ -247,7 +247,7 @@ describe('LaunchPage', () => {
     expect(
       await screen.findByText(/CPU and memory settings aren’t copied/),
     ).toBeVisible();
-    expect(screen.getAllByText('Stays empty')).toHaveLength(2);
+    expect(screen.getAllByPlaceholderText('Stays empty')).toHaveLength(2);
     await userEvent.type(await field(/^Place/), 'x{Backspace}');
     expect(screen.getAllByText('Stays empty')).toHaveLength(1);
     const launch = jest.spyOn(api, 'launch');

@@ -1,57 +1,55 @@
-import { Link } from '@backstage/core-components';
-import { makeStyles } from '@material-ui/core/styles';
-import Alert from '@material-ui/lab/Alert';
-import AlertTitle from '@material-ui/lab/AlertTitle';
 import Skeleton from '@material-ui/lab/Skeleton';
 import { useSearchParams } from 'react-router-dom';
 import { Await } from '../shared/components/Await';
 import { GapNotice } from '../shared/components/GapNotice';
-import { Nothing } from '../shared/components/Nothing';
-import { PageContent } from '../shared/components/PageContent';
-import { PageTitle } from '../shared/components/PageTitle';
+import { EmptyState } from '../shared/components/EmptyState';
+import { Notice } from '../shared/components/Notice';
+import { PageHeader } from '../shared/components/PageHeader';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-import { formParams, likeOf } from './launchStart';
+import { formParams, parseSourceRef } from './launchStart';
 import { LaunchPanel } from './LaunchPanel';
 import { useLaunchStart } from './useLaunchStart';
 import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 
-const useStyles = makeStyles(theme => ({
-  notice: { maxWidth: 860, marginBottom: theme.spacing(2) },
-}));
-
 /** Launches a workload. Loads the pipelines, the user and the earlier run in the URL first. */
 export const LaunchPage = () => {
   const t = useText();
-  const classes = useStyles();
   const links = useLinks();
   const [params] = useSearchParams();
-  const like = likeOf(params);
-  const changed = likeOf(params, 'schedule');
+  const source = parseSourceRef(params);
+  const changed = parseSourceRef(params, 'schedule');
   return (
-    <PageContent>
-      {changed ? (
-        <Link to={links.schedule(changed)}>{t('schedule.change.back')}</Link>
-      ) : (
-        <Link to={links.workloads()}>{t('launch.back')}</Link>
-      )}
-      <PageTitle>
-        {changed
-          ? t('schedule.change.title', { name: changed.name })
-          : t('launch.title')}
-      </PageTitle>
+    <div style={{ maxWidth: 860 }}>
+      <PageHeader
+        title={
+          changed
+            ? t('schedule.change.title', { name: changed.name })
+            : t('launch.title')
+        }
+        back={
+          changed
+            ? { to: links.schedule(changed), label: t('schedule.change.back') }
+            : { to: links.workloads(), label: t('launch.back') }
+        }
+      />
       {!useMayLaunch() && (
-        <Alert severity="warning" className={classes.notice}>
-          <AlertTitle>{t('launch.refused.short')}</AlertTitle>
+        <Notice
+          severity="warning"
+          gutterBottom
+          title={t('launch.refused.short')}
+        >
           {t('launch.refused.next')}
-        </Alert>
+        </Notice>
       )}
       <Await
-        query={useLaunchStart(like, changed, params.get('batch') ?? undefined)}
+        query={useLaunchStart(
+          source,
+          changed,
+          params.get('batch') ?? undefined,
+        )}
         failed={t('launch.pipeline.failed')}
-        skeleton={
-          <Skeleton variant="rect" height={360} className={classes.notice} />
-        }
+        skeleton={<Skeleton variant="rect" height={360} />}
       >
         {({
           pipelines: { items, incomplete },
@@ -61,18 +59,14 @@ export const LaunchPage = () => {
           batch,
         }) => (
           <>
-            <GapNotice
-              title={t('fields.gaps')}
-              gaps={incomplete}
-              className={classes.notice}
-            />
-            {like && earlier instanceof Error && (
-              <Alert severity="warning" className={classes.notice}>
+            <GapNotice title={t('fields.gaps')} gaps={incomplete} />
+            {source && earlier instanceof Error && (
+              <Notice severity="warning" gutterBottom>
                 {t('launch.likeFailed', {
-                  name: like.name,
+                  name: source.name,
                   message: earlier.message,
                 })}
-              </Alert>
+              </Notice>
             )}
             {items.length > 0 ? (
               <LaunchPanel
@@ -84,7 +78,7 @@ export const LaunchPage = () => {
                 batch={batch}
               />
             ) : (
-              <Nothing
+              <EmptyState
                 title={t('launch.pipeline.empty')}
                 text={t('launch.pipeline.emptyText')}
               />
@@ -92,6 +86,6 @@ export const LaunchPage = () => {
           </>
         )}
       </Await>
-    </PageContent>
+    </div>
   );
 };

@@ -1,12 +1,10 @@
 import { useState } from 'react';
 import type { BackstageUserIdentity } from '@backstage/core-plugin-api';
-import Box from '@material-ui/core/Box';
 import Button from '@material-ui/core/Button';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
 import Paper from '@material-ui/core/Paper';
 import { makeStyles } from '@material-ui/core/styles';
 import Switch from '@material-ui/core/Switch';
-import Alert from '@material-ui/lab/Alert';
 import { useSearchParams } from 'react-router-dom';
 import type {
   Batch,
@@ -14,12 +12,14 @@ import type {
   ScheduleView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { sayProblem } from '../form/sayProblem';
+import { formatProblem } from '../form/formatProblem';
 import { useTries } from '../form/useTries';
 import { TimingFields } from '../schedules/TimingFields';
 import { repeatProblems, startTiming } from '../schedules/timingForm';
+import { ButtonRow } from '../shared/components/ButtonRow';
 import { ChangeLink } from '../shared/components/ChangeLink';
 import { Failure } from '../shared/components/Failure';
+import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
 import { pipelineKey } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
@@ -47,22 +47,16 @@ import { getTargets, MAX_TARGETS, toTargetForm, withTargets } from './targets';
 import { useLaunch } from './useLaunch';
 import { useLaunchDraft } from './useLaunchDraft';
 import { StopBanner } from '../stop/StopBanner';
+import { usePipelineChoices } from './usePipelineChoices';
 
 const useStyles = makeStyles(theme => ({
   form: {
     display: 'grid',
     gridTemplateColumns: 'minmax(0, 1fr)',
     gap: theme.spacing(2),
-    maxWidth: 860,
+
     padding: theme.spacing(2),
     overflowWrap: 'anywhere',
-  },
-  buttons: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    gap: theme.spacing(1, 2),
-    '& > :first-child': { marginRight: 'auto' },
   },
 }));
 
@@ -82,14 +76,7 @@ export const LaunchPanel = (props: {
   const classes = useStyles();
   const tries = useTries<HTMLDivElement>();
   const [params, setParams] = useSearchParams();
-  const chosen = params.get('pipeline');
-  const pipelines = props.pipelines.filter(
-    each =>
-      (!each.forPrograms || pipelineKey(each) === chosen) &&
-      (!schedule ||
-        (each.cluster === schedule.cluster &&
-          each.namespace === schedule.namespace)),
-  );
+  const { pipelines, chosen } = usePipelineChoices(props.pipelines, schedule);
   const [changed, setChanged] = useState<PipelineView>();
   const isChanged = changed !== undefined && pipelineKey(changed) === chosen;
   const pipeline = isChanged
@@ -161,9 +148,9 @@ export const LaunchPanel = (props: {
   const fields = {
     form,
     owners,
-    say: (field: string) =>
+    getProblem: (field: string) =>
       placed.byField.get(field) ??
-      (tries.isTried ? sayProblem(t, problems[field]) : undefined),
+      (tries.isTried ? formatProblem(t, problems[field]) : undefined),
     onChange: (change: Partial<typeof form>) =>
       draft.change({
         typed: withTargets(pipeline, { ...typed, ...change }, targets),
@@ -190,21 +177,21 @@ export const LaunchPanel = (props: {
   return (
     <Paper variant="outlined" className={classes.form} ref={tries.form}>
       {chosen && !pipeline && (
-        <Alert severity="warning">
+        <Notice severity="warning">
           {t('launch.pipeline.gone', {
             name: chosen.slice(chosen.lastIndexOf('/') + 1),
           })}
-        </Alert>
+        </Notice>
       )}
       {schedule?.owner && !owners.includes(schedule.owner) && (
-        <Alert severity="warning">
+        <Notice severity="warning">
           <RefText
             text={t('schedule.change.owner', { owner: schedule.owner })}
           />
-        </Alert>
+        </Notice>
       )}
       {earlier?.spec.resources !== undefined && (
-        <Alert severity="info">{t('launch.notCopied')}</Alert>
+        <Notice severity="info">{t('launch.notCopied')}</Notice>
       )}
       <PipelineSelect
         pipelines={pipelines}
@@ -272,7 +259,7 @@ export const LaunchPanel = (props: {
         />
       )}
       {isChanged && launch.data === 'changed' && (
-        <Alert severity="warning">{t('launch.pipeline.changed')}</Alert>
+        <Notice severity="warning">{t('launch.pipeline.changed')}</Notice>
       )}
       <LaunchNotices
         problems={dryRun ? placed.others : pipeline?.problems ?? []}
@@ -292,8 +279,8 @@ export const LaunchPanel = (props: {
           />
         </div>
       )}
-      <div className={classes.buttons}>
-        <Box display="flex" flexWrap="wrap" gridGap={8}>
+      <ButtonRow gap={16}>
+        <ButtonRow style={{ marginRight: 'auto' }}>
           <Button
             variant="contained"
             color="primary"
@@ -313,7 +300,7 @@ export const LaunchPanel = (props: {
               {t('launch.targets.launchAll', { total: String(targets.length) })}
             </Button>
           )}
-        </Box>
+        </ButtonRow>
         {pipeline?.kind === 'WorkflowTemplate' && !schedule && (
           <ChangeLink {...pipeline} pipeline={pipeline.name} />
         )}
@@ -328,7 +315,7 @@ export const LaunchPanel = (props: {
             {t('launch.form.reset')}
           </Button>
         )}
-      </div>
+      </ButtonRow>
     </Paper>
   );
 };

@@ -28,10 +28,10 @@ export const ParameterList = (props: {
   names?: readonly string[];
   values: Record<string, string>;
   /** Says what is wrong with a parameter. */
-  say(name: string): string | undefined;
+  getProblem(name: string): string | undefined;
   onChange(values: Record<string, string>): void;
 }) => {
-  const { pipeline, names, values, say, onChange } = props;
+  const { pipeline, names, values, getProblem, onChange } = props;
   const classes = useStyles();
   return (
     <div className={classes.fields}>
@@ -56,7 +56,7 @@ export const ParameterList = (props: {
                 required={parameter.required}
                 value={parameterValue(values, parameter.name)}
                 staysEmpty={values[parameter.name] === ''}
-                problem={say(parameter.name)}
+                problem={getProblem(parameter.name)}
                 onChange={value => {
                   const { [parameter.name]: _, ...others } = values;
                   // Who clears a field wants the default.

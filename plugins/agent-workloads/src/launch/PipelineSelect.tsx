@@ -1,12 +1,12 @@
 import { useId, useMemo } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import TextField from '@material-ui/core/TextField';
-import Typography from '@material-ui/core/Typography';
 import Autocomplete from '@material-ui/lab/Autocomplete';
 import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findPipelines } from '../list/findPipelines';
+import { Muted } from '../shared/components/Muted';
 import { useEnvironments } from '../shared/hooks/useEnvironments';
 import { useText } from '../shared/hooks/useText';
-import { findPipelines } from './findPipelines';
 import { placesOf } from './placesOf';
 
 const useStyles = makeStyles({
@@ -53,11 +53,11 @@ export const PipelineSelect = (props: {
       renderOption={pipeline => (
         <div className={classes.option}>
           <strong>{pipeline.title}</strong> · {formatPlace(pipeline)}
-          <Typography variant="body2" color="textSecondary">
+          <Muted as="div">
             {pipeline.problems.length > 0
               ? t('launch.pipeline.problems')
               : pipeline.description}
-          </Typography>
+          </Muted>
         </div>
       )}
       renderInput={params => (

@@ -28,11 +28,11 @@ const isPasted = (event: Event) =>
 export const UrlListField = (props: {
   urls: readonly string[];
   /** Says what is wrong with `targetUrls` or one of them, e.g. `targetUrls.0`. */
-  say(field: string): string | undefined;
+  getProblem(field: string): string | undefined;
   onChange(urls: string[]): void;
 }) => {
-  const { urls, say, onChange } = props;
-  const problem = say('targetUrls');
+  const { urls, getProblem, onChange } = props;
+  const problem = getProblem('targetUrls');
   const [leftOut, setLeftOut] = useState<readonly string[]>([]);
   const t = useText();
   const classes = useStyles();
@@ -61,7 +61,7 @@ export const UrlListField = (props: {
         {t('launch.field.targetUrls.title')}
       </legend>
       {urls.map((url, i) => {
-        const wrong = say(`targetUrls.${i}`);
+        const wrong = getProblem(`targetUrls.${i}`);
         return (
           // Rows have no id, so their index is the key.
           // eslint-disable-next-line react/no-array-index-key

@@ -1,7 +1,12 @@
 import { aPipeline, aWorkload } from '../../dev/examples';
 import { linksBelow } from '../shared/hooks/useLinks';
 import { EMPTY_FORM, toLaunchRequest } from './launchForm';
-import { likeOf, startOf, startOfSchedule, withHidden } from './launchStart';
+import {
+  parseSourceRef,
+  startOf,
+  startOfSchedule,
+  withHidden,
+} from './launchStart';
 
 const NONE = new URLSearchParams();
 const SPEC = {
@@ -106,11 +111,11 @@ describe('a schedule that gets another workload', () => {
   });
 });
 
-describe('likeOf', () => {
+describe('parseSourceRef', () => {
   it('finds the run that a link to launch again names', () => {
     const { cluster, namespace, name } = aWorkload(0);
     const [, query] = linksBelow('').launchAgain(aWorkload(0)).split('?');
-    expect(likeOf(new URLSearchParams(query))).toEqual({
+    expect(parseSourceRef(new URLSearchParams(query))).toEqual({
       cluster,
       namespace,
       name,
@@ -119,10 +124,12 @@ describe('likeOf', () => {
 
   it('finds the attempt that the user looked at', () => {
     const [, query] = linksBelow('').launchAgain(aWorkload(0), 2).split('?');
-    expect(likeOf(new URLSearchParams(query))).toMatchObject({ attempt: 2 });
+    expect(parseSourceRef(new URLSearchParams(query))).toMatchObject({
+      attempt: 2,
+    });
   });
 
   it.each(['', 'like=', 'like=only/two'])('finds none in "%s"', query => {
-    expect(likeOf(new URLSearchParams(query))).toBeUndefined();
+    expect(parseSourceRef(new URLSearchParams(query))).toBeUndefined();
   });
 });

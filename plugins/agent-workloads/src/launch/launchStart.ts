@@ -28,7 +28,7 @@ const TEXTS = {
 } as const satisfies Record<string, keyof LaunchForm>;
 
 /** The earlier run in the URL, or the schedule that the user changes. */
-export function likeOf(
+export function parseSourceRef(
   params: URLSearchParams,
   key: 'like' | 'schedule' = 'like',
 ): (WorkloadRef & { attempt?: number }) | undefined {

@@ -6,22 +6,22 @@ import type {
 import { asError } from '../shared/format/errors';
 import { useServerQuery } from '../shared/hooks/useServerQuery';
 
-/** What the launch page needs first. `like` is the earlier run in the URL, `changed` the schedule, and `batchId` the earlier batch. */
+/** What the launch page needs first. `source` is the earlier run in the URL, `changed` the schedule, and `batchId` the earlier batch. */
 export function useLaunchStart(
-  like: (WorkloadRef & { attempt?: number }) | undefined,
+  source: (WorkloadRef & { attempt?: number }) | undefined,
   changed: ScheduleRef | undefined,
   batchId: string | undefined,
 ) {
   const identity = useApi(identityApiRef);
   return useServerQuery(
-    ['launch', like, changed, batchId],
+    ['launch', source, changed, batchId],
     async (api, options) => {
       const [pipelines, user, earlier, schedule, batch] = await Promise.all([
         api.listPipelines(options),
         identity.getBackstageIdentity(),
-        like &&
+        source &&
           api
-            .getWorkload(like, { attempt: like.attempt, ...options })
+            .getWorkload(source, { attempt: source.attempt, ...options })
             .catch(asError),
         changed && api.getSchedule(changed, options),
         batchId ? api.getBatch(batchId, options) : undefined,

@@ -7,6 +7,9 @@ import useMediaQuery from '@material-ui/core/useMediaQuery';
 import FilterListIcon from '@material-ui/icons/FilterList';
 import ToggleButton from '@material-ui/lab/ToggleButton';
 import ToggleButtonGroup from '@material-ui/lab/ToggleButtonGroup';
+import { ButtonRow } from '../shared/components/ButtonRow';
+import { ControlBar } from '../shared/components/ControlBar';
+import { useIsNarrow } from '../shared/hooks/useIsNarrow';
 import {
   changed,
   cleared,
@@ -27,26 +30,11 @@ import { useText } from '../shared/hooks/useText';
 const ANY = 'any';
 
 const useStyles = makeStyles(theme => ({
-  bar: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    gap: theme.spacing(1.5),
-    padding: theme.spacing(1.5, 2),
-    borderBottom: `1px solid ${theme.palette.divider}`,
-  },
   search: {
     flex: '1 1 240px',
     maxWidth: 480,
     '& > *': { width: '100%' },
     [theme.breakpoints.down('xs')]: { flexBasis: 140 },
-  },
-  fields: {
-    flexBasis: '100%',
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    gap: theme.spacing(1.5),
   },
   field: {
     flex: '1 1 140px',
@@ -69,12 +57,13 @@ type Props = {
   onlyWaiting?: boolean;
 };
 
-/** All filters of the list. On phones most of them are folded. */
+/** All filters of the list. On phones and in the inbox, most of them are folded. */
 export const ListFilterBar = (props: Props) => {
   const { filters, onChange, onlyWaiting } = props;
   const t = useText();
   const classes = useStyles();
   const phone = useMediaQuery<Theme>(theme => theme.breakpoints.down('xs'));
+  const isFolded = phone || onlyWaiting;
   const [open, setOpen] = useState(false);
   const count = countFilters(filters);
   const setText = useCallback(
@@ -82,7 +71,7 @@ export const ListFilterBar = (props: Props) => {
     [filters, onChange],
   );
   return (
-    <div className={classes.bar} role="search">
+    <ControlBar role="search">
       <div className={classes.search}>
         <SearchField
           label={t('list.filter.text')}
@@ -90,7 +79,7 @@ export const ListFilterBar = (props: Props) => {
           onChange={setText}
         />
       </div>
-      {phone && (
+      {isFolded && (
         <Button
           variant="outlined"
           startIcon={<FilterListIcon />}
@@ -107,19 +96,19 @@ export const ListFilterBar = (props: Props) => {
           <HistoryToggle filters={filters} onChange={onChange} />
         </div>
       )}
-      {(!phone || open) && <Fields {...props} />}
-    </div>
+      {(!isFolded || open) && <Fields {...props} />}
+    </ControlBar>
   );
 };
 
 function Fields({ filters, onChange, onlyWaiting }: Props) {
   const t = useText();
   const classes = useStyles();
-  const narrow = useMediaQuery<Theme>(theme => theme.breakpoints.down('sm'));
+  const narrow = useIsNarrow();
   const change = (what: Partial<ListFilters>) =>
     onChange(changed(filters, what));
   return (
-    <div className={classes.fields}>
+    <ButtonRow gap={12} style={{ flexBasis: '100%', rowGap: 12 }}>
       {!onlyWaiting && (
         <Select
           label={t('list.filter.state')}
@@ -184,7 +173,7 @@ function Fields({ filters, onChange, onlyWaiting }: Props) {
           {t('list.filter.clear')}
         </Button>
       )}
-    </div>
+    </ButtonRow>
   );
 }
 

@@ -1,27 +1,9 @@
-import type { ReactNode, Ref } from 'react';
-import { Link } from '@backstage/core-components';
-import { makeStyles } from '@material-ui/core/styles';
 import Skeleton from '@material-ui/lab/Skeleton';
-import { Clipped } from '../shared/components/Clipped';
+import type { ReactNode, Ref } from 'react';
+import { ButtonRow } from '../shared/components/ButtonRow';
+import { TitleLink } from '../shared/components/TitleLink';
 
-export const useListStyles = makeStyles(theme => ({
-  list: { listStyle: 'none', margin: 0, padding: 0, outline: 'none' },
-  inset: { padding: theme.spacing(0, 2) },
-  row: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'flex-start',
-    gap: theme.spacing(0.5, 1.5),
-    padding: theme.spacing(1.25, 0),
-    '& + &': { borderTop: `1px solid ${theme.palette.divider}` },
-  },
-  text: { flex: '1 1 240px', minWidth: 0, overflowWrap: 'anywhere' },
-  // Touch targets need 24 pixels, and the line below can have a link too.
-  title: { display: 'block', lineHeight: '24px', fontWeight: 600 },
-  quiet: { color: theme.palette.text.secondary },
-}));
-
-/** An item of a list: a linked title with details below it. */
+/** An item of a `DividedList`: a linked title with details below it. */
 export const ListRow = (props: {
   title: string;
   to: string;
@@ -29,27 +11,22 @@ export const ListRow = (props: {
   end: ReactNode;
   rowRef?: Ref<HTMLLIElement>;
   children: ReactNode;
-}) => {
-  const classes = useListStyles();
-  return (
-    <li ref={props.rowRef} className={classes.row}>
-      {props.start}
-      <div className={classes.text}>
-        <Clipped text={props.title} lines={2}>
-          <Link to={props.to} className={classes.title}>
-            {props.title}
-          </Link>
-        </Clipped>
+}) => (
+  <li ref={props.rowRef} style={{ display: 'flex', alignItems: 'start' }}>
+    {props.start}
+    <ButtonRow gap={12} style={{ flex: 1, minWidth: 0, alignItems: 'start' }}>
+      <div style={{ flex: '1 1 240px', minWidth: 0 }}>
+        <TitleLink title={props.title} to={props.to} />
         {props.children}
       </div>
       {props.end}
-    </li>
-  );
-};
+    </ButtonRow>
+  </li>
+);
 
 /** The placeholder for a list or a table while it loads. */
 export const ListSkeleton = () => (
-  <div className={useListStyles().inset}>
+  <div style={{ padding: '0 16px' }}>
     {[0, 1, 2, 3, 4, 5].map(row => (
       <Skeleton key={row} height={64} />
     ))}

@@ -1,5 +1,5 @@
 import Button from '@material-ui/core/Button';
-import { Nothing } from '../shared/components/Nothing';
+import { EmptyState } from '../shared/components/EmptyState';
 import { useText } from '../shared/hooks/useText';
 import { cleared, type ListFilters } from './listFilters';
 
@@ -11,7 +11,7 @@ export const NoMatches = (props: {
   const t = useText();
   const clear = () => props.onChange(cleared(props.filters));
   return (
-    <Nothing
+    <EmptyState
       title={t('list.noMatch.title')}
       text={t('list.noMatch.text')}
       action={

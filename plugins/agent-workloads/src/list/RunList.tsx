@@ -1,39 +1,42 @@
-import { memo } from 'react';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Links } from '../shared/hooks/useLinks';
-import { ListRow, useListStyles } from './ListRow';
-import { RunProblem, RunState } from './RunState';
-import { TargetName } from './TargetName';
-import { Moment } from '../shared/components/Times';
+import { DividedList } from '../shared/components/DividedList';
+import { RelativeTime } from '../shared/components/Times';
+import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
+import { ListRow } from './ListRow';
+import { RowFacts } from './RowFacts';
+import { findNeededIds } from './rowIds';
+import { RunState, RunProblem } from './RunState';
 
-/** Memoized, so that only changed runs render again. */
-const Run = memo(({ run, links }: { run: WorkloadSummary; links: Links }) => (
-  <ListRow
-    title={run.objective}
-    to={links.workload(run)}
-    end={<RunState run={run} links={links} />}
-  >
-    <div className={useListStyles().quiet}>
-      <TargetName of={run} />
-      <span>{run.name}</span> · <Moment at={run.createdAt} short />
-    </div>
-    <RunProblem run={run} />
-  </ListRow>
-));
+export const getRunKey = ({ cluster, uid, attempt }: WorkloadSummary): string =>
+  `${cluster}/${uid}/${attempt}`;
 
 /** A list of runs for cards and narrow screens. */
-export const RunList = (props: {
+export const RunList = ({
+  runs,
+  inset,
+}: {
   runs: readonly WorkloadSummary[];
-  links: Links;
-}) => (
-  <ul className={useListStyles().list} aria-label={useText()('list.table')}>
-    {props.runs.map(run => (
-      <Run
-        key={`${run.cluster}/${run.uid}/${run.attempt}`}
-        run={run}
-        links={props.links}
-      />
-    ))}
-  </ul>
-);
+  inset?: boolean;
+}) => {
+  const links = useLinks();
+  const getId = findNeededIds(runs);
+  return (
+    <DividedList inset={inset} aria-label={useText()('list.table')}>
+      {runs.map(run => (
+        <ListRow
+          key={getRunKey(run)}
+          title={run.objective}
+          to={links.workload(run)}
+          end={<RunState run={run} links={links} />}
+        >
+          <RowFacts
+            target={run.target}
+            items={[getId(run), <RelativeTime at={run.createdAt} short />]}
+          />
+          <RunProblem run={run} />
+        </ListRow>
+      ))}
+    </DividedList>
+  );
+};

@@ -1,125 +1,174 @@
-import { useCallback, useRef } from 'react';
-import type { Theme } from '@material-ui/core/styles';
-import TableCell from '@material-ui/core/TableCell';
-import TableSortLabel from '@material-ui/core/TableSortLabel';
-import useMediaQuery from '@material-ui/core/useMediaQuery';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Links } from '../shared/hooks/useLinks';
-import { type ListSort, sortedBy } from './listFilters';
-import { ChoiceCell } from './ChoiceCell';
-import { ListFrame } from './ListFrame';
-import { useListStyles } from './ListRow';
-import { RunList } from './RunList';
+import Checkbox from '@material-ui/core/Checkbox';
+import TableSortLabel from '@material-ui/core/TableSortLabel';
+import { Clipped } from '../shared/components/Clipped';
+import { type Column, DataTable } from '../shared/components/DataTable';
+import { EntityLink } from '../shared/components/EntityLink';
+import { Muted } from '../shared/components/Muted';
+import { ProgressBar } from '../shared/components/ProgressBar';
+import { RelativeTime, Elapsed } from '../shared/components/Times';
+import { TitleLink } from '../shared/components/TitleLink';
+import { useIsNarrow } from '../shared/hooks/useIsNarrow';
+import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-import { WorkloadRow } from './WorkloadRow';
-
-/** Column, sort key of the server, and width. The name gets the remaining width. */
-const COLUMNS = [
-  ['workload', 'name', undefined],
-  ['state', 'state', 312],
-  ['pipeline', 'pipeline', '14%'],
-  ['owner', 'owner', '12%'],
-  ['launched', 'created', 144],
-] as const;
+import { type ListSort, sortedBy } from './listFilters';
+import { RowFacts } from './RowFacts';
+import { findNeededIds } from './rowIds';
+import { RunList, getRunKey } from './RunList';
+import { RunState, RunProblem } from './RunState';
 
 /** The chosen workloads, by uid. */
-export type Selection = {
+type Selection = {
   chosen: ReadonlySet<string>;
   onChoose(uids: ReadonlySet<string>): void;
 };
 
-type Sorting = {
+/** The server's sort key for each column. */
+const SORT_KEYS = {
+  workload: 'name',
+  state: 'state',
+  pipeline: 'pipeline',
+  owner: 'owner',
+  launched: 'created',
+} as const;
+
+/** One page of workloads. */
+export const WorkloadTable = (props: {
+  workloads: readonly WorkloadSummary[];
+  /** Without it, people can't choose workloads. */
+  selection?: Selection;
   sort?: ListSort;
   /** Without it, people can't change the order. */
   onSort?(sort: ListSort): void;
+}) => {
+  const { workloads, sort = '-created', onSort, selection } = props;
+  const t = useText();
+  const links = useLinks();
+  if (useIsNarrow()) return <RunList runs={workloads} inset />;
+
+  const getId = findNeededIds(workloads);
+  const heading = (name: keyof typeof SORT_KEYS) => {
+    const key = SORT_KEYS[name];
+    const title = t(`list.column.${name}`);
+    if (!onSort) return { title };
+    const active = sort.replace('-', '') === key;
+    const direction = active && sort.startsWith('-') ? 'desc' : 'asc';
+    return {
+      sortDirection: active && direction,
+      title: (
+        <TableSortLabel
+          active={active}
+          direction={direction}
+          title={key === 'name' ? t('list.sortById') : undefined}
+          onClick={() => onSort(sortedBy(key, sort))}
+        >
+          {title}
+        </TableSortLabel>
+      ),
+    } as const;
+  };
+  const columns: Array<Column<WorkloadSummary>> = [
+    {
+      ...heading('workload'),
+      render: run => (
+        <>
+          <TitleLink title={run.objective} to={links.workload(run)} />
+          <RowFacts
+            target={run.target}
+            items={[
+              run.attempt > 1 &&
+                t('list.attempt', { attempt: String(run.attempt) }),
+              getId(run),
+            ]}
+          />
+        </>
+      ),
+    },
+    {
+      ...heading('state'),
+      width: 312,
+      render: run => (
+        <div title={run.blocked ? undefined : run.message}>
+          <RunState run={run} links={links} />
+          <RunProblem run={run} />
+          {run.progress && run.state === 'Running' && !run.blocked && (
+            <ProgressBar progress={run.progress} of={run} />
+          )}
+        </div>
+      ),
+    },
+    {
+      ...heading('pipeline'),
+      width: '15%',
+      render: ({ pipeline }) => (
+        <Clipped text={pipeline.title ?? pipeline.name} />
+      ),
+    },
+    {
+      ...heading('owner'),
+      width: '12%',
+      render: ({ owner }) => <EntityLink entityRef={owner} />,
+    },
+    {
+      ...heading('launched'),
+      width: 152,
+      render: ({ createdAt, startedAt, finishedAt }) => (
+        <>
+          <RelativeTime at={createdAt} before={finishedAt} short />
+          {startedAt && finishedAt && (
+            <Muted as="div">
+              {t('list.took', {
+                duration: <Elapsed from={startedAt} to={finishedAt} />,
+              })}
+            </Muted>
+          )}
+        </>
+      ),
+    },
+  ];
+  if (selection)
+    columns.unshift({
+      width: 52,
+      title: (
+        <RowCheckbox
+          {...selection}
+          label={t('control.chooseAll')}
+          uids={workloads.map(({ uid }) => uid)}
+        />
+      ),
+      render: ({ objective, name, uid }) => (
+        <RowCheckbox
+          {...selection}
+          label={t('control.choose', { name: `${objective} (${name})` })}
+          uids={[uid]}
+        />
+      ),
+    });
+  return (
+    <DataTable
+      label={t('list.table')}
+      columns={columns}
+      rows={workloads}
+      getKey={getRunKey}
+      getDeps={run => [t, links, getId(run), selection?.chosen]}
+      rowHeight={64}
+    />
+  );
 };
 
-function ColumnHead(props: Sorting & { column: (typeof COLUMNS)[number] }) {
-  const { column, sort = '-created', onSort } = props;
-  const [name, by, width] = column;
-  const t = useText();
-  const label = t(`list.column.${name}`);
-  if (!onSort) {
-    return <TableCell style={{ width }}>{label}</TableCell>;
-  }
-  const active = sort.replace('-', '') === by;
-  const direction = sort.startsWith('-') ? 'desc' : 'asc';
+function RowCheckbox(props: Selection & { label: string; uids: string[] }) {
+  const { chosen, uids } = props;
+  const others = [...chosen].filter(uid => !uids.includes(uid));
   return (
-    <TableCell style={{ width }} sortDirection={active && direction}>
-      <TableSortLabel
-        active={active}
-        direction={active ? direction : 'asc'}
-        title={by === 'name' ? t('list.sortById') : undefined}
-        onClick={() => onSort(sortedBy(by, sort))}
-      >
-        {label}
-      </TableSortLabel>
-    </TableCell>
+    <Checkbox
+      size="small"
+      color="primary"
+      style={{ padding: 4 }}
+      checked={uids.every(uid => chosen.has(uid))}
+      inputProps={{ 'aria-label': props.label }}
+      onChange={(_, checked) =>
+        props.onChoose(new Set(checked ? [...others, ...uids] : others))
+      }
+    />
   );
 }
-
-/** One page of workloads. On narrow screens it is a list instead of a table. */
-export const WorkloadTable = (
-  props: Sorting & {
-    workloads: readonly WorkloadSummary[];
-    links: Links;
-    /** Without it, people can't choose workloads. */
-    selection?: Selection;
-  },
-) => {
-  const { workloads, links, sort, onSort, selection } = props;
-  const t = useText();
-  const latest = useRef(selection);
-  latest.current = selection;
-  // The same function in every render, so that only changed rows render again.
-  const choose = useCallback((uid: string, is: boolean) => {
-    const chosen = new Set(latest.current?.chosen);
-    if (is) chosen.add(uid);
-    else chosen.delete(uid);
-    latest.current?.onChoose(chosen);
-  }, []);
-  const classes = useListStyles();
-  const narrow = useMediaQuery<Theme>(theme => theme.breakpoints.down('sm'));
-  if (narrow) {
-    return (
-      <div className={classes.inset}>
-        <RunList runs={workloads} links={links} />
-      </div>
-    );
-  }
-  return (
-    <ListFrame
-      label={t('list.table')}
-      head={
-        <>
-          {selection && (
-            <ChoiceCell
-              label={t('control.chooseAll')}
-              checked={workloads.every(({ uid }) => selection.chosen.has(uid))}
-              onChange={all =>
-                selection.onChoose(
-                  new Set(all ? workloads.map(({ uid }) => uid) : []),
-                )
-              }
-            />
-          )}
-          {COLUMNS.map(column => (
-            <ColumnHead key={column[0]} {...{ column, sort, onSort }} />
-          ))}
-        </>
-      }
-    >
-      {workloads.map(workload => (
-        <WorkloadRow
-          key={`${workload.cluster}/${workload.uid}/${workload.attempt}`}
-          workload={workload}
-          links={links}
-          chosen={selection?.chosen.has(workload.uid)}
-          onChoose={choose}
-        />
-      ))}
-    </ListFrame>
-  );
-};
-
-export { ListSkeleton as WorkloadTableSkeleton } from './ListRow';

@@ -1,7 +1,6 @@
 export const listMessages = {
   title: 'Workloads',
-  about: 'Agent runs and approval requests.',
-  setup: 'Check the setup',
+
   launch: 'Launch workload',
   summary: {
     label: 'What needs attention',

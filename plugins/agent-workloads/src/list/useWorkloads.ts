@@ -1,9 +1,13 @@
 import type { ListWorkloadsQuery } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useLiveQuery, useQueryClient } from '../shared/hooks/useServerQuery';
+import {
+  useLiveQuery,
+  useQueryClient,
+  useInvalidate,
+} from '../shared/hooks/useServerQuery';
 import { type ListFilters, queryFrom } from './listFilters';
 
 /** Number of workloads that wait for the user. */
-const WAITING = ['waiting for me'];
+const WAITING = ['workloads', 'waiting for me'];
 /** People with many open tabs must not keep the portal busy. */
 const COUNT_EVERY_MS = 15_000;
 
@@ -29,12 +33,10 @@ export function useWaitingCount(): number | undefined {
       const query = { waitingForMe: true, limit: 1 };
       return (await api.listWorkloads(query, options)).counts.waitingForMe;
     },
-    { concerns: () => false, staleTime: COUNT_EVERY_MS },
+    { isAffectedBy: () => false, staleTime: COUNT_EVERY_MS },
   ).data;
 }
 
-/** Returns a function to call after the user's decision, so that the number is right at once. */
-export function useCountAgain(): () => void {
-  const client = useQueryClient();
-  return () => void client.refetchQueries({ queryKey: WAITING });
-}
+/** Returns a function to call after the user has changed a workload, so that all that shows it is right at once. */
+export const useInvalidateWorkloads = (): (() => void) =>
+  useInvalidate('workload', 'workloads', 'stopped runs');

@@ -1,5 +1,5 @@
-import Typography from '@material-ui/core/Typography';
 import type { PipelineRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Muted } from '../shared/components/Muted';
 import { useText } from '../shared/hooks/useText';
 import { StillWaiting } from './StillWaiting';
 import { useForecast } from './usePolicy';
@@ -13,13 +13,9 @@ export const DraftForecast = (props: {
   const t = useText();
   const { data, error } = useForecast(pipeline, text);
   const quiet = (line: string) => (
-    <Typography
-      variant="body2"
-      color="textSecondary"
-      style={{ marginTop: 16, overflowWrap: 'anywhere' }}
-    >
+    <Muted as="div" style={{ marginTop: 16, overflowWrap: 'anywhere' }}>
       {line}
-    </Typography>
+    </Muted>
   );
   if (error) return quiet(t('policy.waiting.failed', { why: error.message }));
   if (!data) return quiet(t('policy.waiting.trying'));

@@ -4,7 +4,7 @@ import type {
   EnvironmentRef,
   GateLink,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Moment } from '../shared/components/Times';
+import { RelativeTime } from '../shared/components/Times';
 import { useLinks } from '../shared/hooks/useLinks';
 
 const useStyles = makeStyles(theme => ({
@@ -44,7 +44,7 @@ export const GateLinks = (props: Props & { gates?: readonly PastGate[] }) => {
       {props.gates.map((gate, index) => (
         <li key={index}>
           <PastGateLink environment={props.environment} gate={gate} />{' '}
-          <Moment at={gate.at} />
+          <RelativeTime at={gate.at} />
         </li>
       ))}
     </ul>

@@ -1,14 +1,12 @@
 import Button from '@material-ui/core/Button';
-import Alert from '@material-ui/lab/Alert';
 import type {
   PipelinePolicy,
   PipelineRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Failure } from '../shared/components/Failure';
+import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
 import { useLeftOverAnswer } from './usePolicy';
-
-const STYLE = { marginBottom: 16, overflowWrap: 'anywhere' } as const;
 
 /** Policies whose pipeline is gone. If one may be for this pipeline, people say whether it is. */
 export const LeftOverPolicies = (props: {
@@ -30,7 +28,7 @@ export const LeftOverPolicies = (props: {
       {leftOvers
         .filter(({ isAsked }) => isAsked)
         .map(({ pipeline: replaces, text, tests }) => (
-          <Alert key={replaces} severity="warning" style={STYLE}>
+          <Notice key={replaces} severity="warning" gutterBottom>
             {t('policy.leftOver.asked', { name: replaces })}{' '}
             {!text && t('policy.leftOver.unread')}{' '}
             {!mayEdit && t('policy.leftOver.readOnly')}
@@ -51,14 +49,14 @@ export const LeftOverPolicies = (props: {
                 </Button>
               </div>
             )}
-          </Alert>
+          </Notice>
         ))}
       {others.length > 0 && (
-        <Alert severity="info" style={STYLE}>
+        <Notice severity="info" gutterBottom>
           {t('policy.leftOver.named', {
             names: others.map(one => `${one.pipeline}.rego`).join(', '),
           })}
-        </Alert>
+        </Notice>
       )}
     </>
   );

@@ -1,10 +1,11 @@
 import Button from '@material-ui/core/Button';
 import type { PipelinePolicy } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { DividedList } from '../shared/components/DividedList';
 import { EntityLink } from '../shared/components/EntityLink';
+import { Muted } from '../shared/components/Muted';
 import { Section } from '../shared/components/Section';
-import { Moment } from '../shared/components/Times';
+import { RelativeTime } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
-import { useListStyles } from './useListStyles';
 
 /** Who changed a policy and when. */
 export const PolicyChanges = (props: {
@@ -15,22 +16,21 @@ export const PolicyChanges = (props: {
   const { policy: saved, onLoad } = props;
   const { changes, revision: current } = saved;
   const t = useText();
-  const classes = useListStyles();
   return (
     <Section title={t('policy.changes.title')}>
       {current && current !== changes[0]?.revision && (
-        <p className={classes.quiet}>
+        <Muted as="p">
           {t('policy.changes.elsewhere', { revision: current })}
-        </p>
+        </Muted>
       )}
       {changes.length === 0 && t('policy.changes.none')}
-      <ul className={classes.list}>
+      <DividedList>
         {changes.map(({ at, author, revision, policy }) => (
-          <li key={at + revision} className={classes.item}>
+          <li key={at + revision}>
             <EntityLink entityRef={author} />{' '}
             {t(policy ? 'policy.changes.changed' : 'policy.changes.removed')}{' '}
-            <Moment at={at} />
-            <div className={classes.quiet}>
+            <RelativeTime at={at} />
+            <Muted as="div">
               {revision && t('policy.changes.revision', { revision })}{' '}
               {policy && onLoad && (
                 <Button
@@ -41,10 +41,10 @@ export const PolicyChanges = (props: {
                   {t('policy.changes.load')}
                 </Button>
               )}
-            </div>
+            </Muted>
           </li>
         ))}
-      </ul>
+      </DividedList>
     </Section>
   );
 };

@@ -2,22 +2,21 @@ import { lazy, Suspense, useState } from 'react';
 import Button from '@material-ui/core/Button';
 import Grid from '@material-ui/core/Grid';
 import { makeStyles } from '@material-ui/core/styles';
-import Typography from '@material-ui/core/Typography';
-import Alert from '@material-ui/lab/Alert';
-import AlertTitle from '@material-ui/lab/AlertTitle';
 import Skeleton from '@material-ui/lab/Skeleton';
 import type {
   PipelinePolicy,
   PipelineRef,
   PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ButtonRow } from '../shared/components/ButtonRow';
 import { FoldedSection } from '../shared/components/FoldedSection';
-import { Nothing } from '../shared/components/Nothing';
+import { EmptyState } from '../shared/components/EmptyState';
+import { Muted } from '../shared/components/Muted';
+import { Notice } from '../shared/components/Notice';
 import type { RuleContext } from './groupRules';
 import { LeftOverPolicies } from './LeftOverPolicies';
 import { PolicyChanges } from './PolicyChanges';
 import { PolicyEffect } from './PolicyEffect';
-import { PolicyWarnings } from './PolicyWarnings';
 import { Section } from '../shared/components/Section';
 import { useText } from '../shared/hooks/useText';
 import { POLICY_EXAMPLES } from './policyExamples.generated';
@@ -43,12 +42,6 @@ const useStyles = makeStyles(theme => ({
       maxHeight: `calc(100vh - ${theme.spacing(4)}px)`,
       overflowY: 'auto',
     },
-  },
-  examples: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    justifyContent: 'center',
-    gap: theme.spacing(1),
   },
   note: { marginBottom: theme.spacing(2) },
 }));
@@ -109,9 +102,7 @@ export const PolicyEditor = (props: {
     setOpen(Boolean(next.text || next.tests));
     setDraft(draftOf(next));
   };
-  const onRuleChanged = (next?: PipelinePolicy) => {
-    rules.refetch();
-    if (!next) return;
+  const onRuleSaved = (next: PipelinePolicy) => {
     setSaved(next);
     if (next.text) setOpen(true);
     // Somebody can have typed since the click.
@@ -120,12 +111,12 @@ export const PolicyEditor = (props: {
   const hint = mayEdit ? 'text' : 'readOnly';
   const empty = (
     <Section title={t('policy.title')}>
-      <Nothing
+      <EmptyState
         title={t(`policy.empty.${saved.problem ? 'unread' : 'title'}`)}
         text={t(`policy.empty.${saved.problem ? 'unreadText' : hint}`)}
         action={
           mayEdit && (
-            <div className={classes.examples}>
+            <ButtonRow style={{ justifyContent: 'center' }}>
               {POLICY_EXAMPLES.map(({ name, ...example }) => (
                 <Button
                   key={name}
@@ -136,7 +127,7 @@ export const PolicyEditor = (props: {
                   {t(`policy.example.${name}`)}
                 </Button>
               ))}
-            </div>
+            </ButtonRow>
           )
         }
       />
@@ -157,27 +148,30 @@ export const PolicyEditor = (props: {
     <Grid container spacing={2}>
       <Grid item xs={12} md={isOpen ? 8 : 12}>
         {saved.problem && (
-          <Alert severity="error" className={classes.note}>
-            <AlertTitle>{t('policy.problem')}</AlertTitle>
+          <Notice severity="error" title={t('policy.problem')} gutterBottom>
             {saved.problem}
-          </Alert>
+          </Notice>
         )}
         <UpgradeReview
           pipeline={pipeline}
           policy={saved}
           onConfirmed={setSaved}
         />
-        <PolicyWarnings warnings={saved.warnings} className={classes.note} />
+        {Boolean(saved.warnings?.length) && (
+          <Notice
+            severity="warning"
+            title={t('policy.warnings')}
+            items={saved.warnings}
+            gutterBottom
+          />
+        )}
         {kept.isRestored && (
-          <Alert
-            severity={isOutdated ? 'warning' : 'info'}
-            className={classes.note}
-          >
+          <Notice severity={isOutdated ? 'warning' : 'info'} gutterBottom>
             {t(`policy.kept.${isOutdated ? 'outdated' : 'restored'}`)}{' '}
             <Button size="small" color="inherit" onClick={() => show(saved)}>
               {t('policy.kept.discard')}
             </Button>
-          </Alert>
+          </Notice>
         )}
         <LeftOverPolicies pipeline={pipeline} policy={saved} onSaved={show} />
         <RulesSection
@@ -187,20 +181,16 @@ export const PolicyEditor = (props: {
           version={saved.version}
           hasDraft={isChanged}
           onDiscard={() => setDraft(draftOf(saved))}
-          onChanged={onRuleChanged}
+          onSaved={onRuleSaved}
         />
         {!isOpen ? (
           empty
         ) : (
           <>
             <FoldedSection title={t('policy.text')} isOpen={isUnfolded}>
-              <Typography
-                variant="body2"
-                color="textSecondary"
-                className={classes.note}
-              >
+              <Muted as="div" className={classes.note}>
                 {t('policy.platform')} {!mayEdit && t('policy.readOnly')}
-              </Typography>
+              </Muted>
               {editor('text')}
             </FoldedSection>
             <FoldedSection title={t('policy.tests')} isOpen={isUnfolded}>

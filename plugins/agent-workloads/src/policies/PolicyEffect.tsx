@@ -1,15 +1,15 @@
 import { useId, useState } from 'react';
 import Button from '@material-ui/core/Button';
-import { makeStyles } from '@material-ui/core/styles';
 import TextField from '@material-ui/core/TextField';
-import Typography from '@material-ui/core/Typography';
-import Alert from '@material-ui/lab/Alert';
 import Skeleton from '@material-ui/lab/Skeleton';
 import type {
   PipelinePolicy,
   PipelineRef,
   PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ButtonRow } from '../shared/components/ButtonRow';
+import { Muted } from '../shared/components/Muted';
+import { Notice } from '../shared/components/Notice';
 import { Section } from '../shared/components/Section';
 import { useText } from '../shared/hooks/useText';
 import { DraftForecast } from './DraftForecast';
@@ -17,16 +17,6 @@ import type { TextPlace } from './policyProblem';
 import { PolicyProblem, PolicyTrialView } from './PolicyTrialView';
 import { StillWaiting } from './StillWaiting';
 import { useSavePolicy, useTrial } from './usePolicy';
-
-const useStyles = makeStyles(theme => ({
-  buttons: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    gap: theme.spacing(1),
-    margin: theme.spacing(2, 0, 1),
-  },
-  alert: { marginTop: theme.spacing(2) },
-}));
 
 /** Tries and saves a draft. */
 export const PolicyEffect = (props: {
@@ -45,7 +35,6 @@ export const PolicyEffect = (props: {
   const { pipeline, saved, draft, onSaved, onDraft, onShow } = props;
   const { isChanged, needsAuthor } = props;
   const t = useText();
-  const classes = useStyles();
   const [proposal, setProposal] = useState('');
   const trial = useTrial(pipeline);
   // Only who has seen what the portal has now may replace it.
@@ -74,7 +63,7 @@ export const PolicyEffect = (props: {
         value={proposal}
         onChange={event => setProposal(event.target.value)}
       />
-      <div className={classes.buttons}>
+      <ButtonRow style={{ margin: '16px 0 8px' }}>
         <Button
           variant="outlined"
           color="primary"
@@ -91,12 +80,12 @@ export const PolicyEffect = (props: {
         >
           {t('policy.save')}
         </Button>
-      </div>
-      <Typography variant="body2" color="textSecondary" role="status">
+      </ButtonRow>
+      <Muted as="div" role="status">
         {t(effectOfSaving())}
-      </Typography>
+      </Muted>
       {theirs && isChanged && (
-        <Alert severity="warning" className={classes.alert}>
+        <Notice severity="warning" style={{ marginTop: 16 }}>
           <div>{t('policy.conflict.text')}</div>
           <Button
             color="inherit"
@@ -105,7 +94,7 @@ export const PolicyEffect = (props: {
           >
             {t('policy.conflict.load')}
           </Button>
-        </Alert>
+        </Notice>
       )}
       {saving.error && (
         <PolicyProblem message={saving.error.message} onShow={onShow} />
@@ -125,9 +114,9 @@ export const PolicyEffect = (props: {
       {tried && (
         <>
           {tried.of !== draft && (
-            <Alert severity="info" className={classes.alert}>
+            <Notice severity="info" style={{ marginTop: 16 }}>
               {t('policy.trial.old')}
-            </Alert>
+            </Notice>
           )}
           <PolicyTrialView
             trial={tried.result}

@@ -1,19 +1,19 @@
 import { type ReactNode, useId } from 'react';
 import Button from '@material-ui/core/Button';
 import Typography from '@material-ui/core/Typography';
-import Alert from '@material-ui/lab/Alert';
 import type {
   EnvironmentRef,
   PolicyTrial,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { DividedList } from '../shared/components/DividedList';
+import { Muted } from '../shared/components/Muted';
+import { Notice } from '../shared/components/Notice';
 import { PastGateLink } from './GateLinks';
 import { placeOfProblem, type TextPlace } from './policyProblem';
-import { PolicyWarnings } from './PolicyWarnings';
 import { VERDICT_TONES } from '../shared/theme/tone';
 import { StatusLabel } from '../shared/components/StatusLabel';
-import { Moment } from '../shared/components/Times';
+import { RelativeTime } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
-import { useListStyles } from './useListStyles';
 
 type Replay = NonNullable<PolicyTrial['past']>;
 type Verdict = keyof Replay['verdicts'];
@@ -28,17 +28,16 @@ export const PolicyProblem = (props: {
 }) => {
   const { message, onShow } = props;
   const t = useText();
-  const classes = useListStyles();
   const place = placeOfProblem(message);
   return (
-    <Alert severity="error" className={classes.part}>
+    <Notice severity="error" style={{ marginTop: 16 }}>
       <div>{message}</div>
       {place && (
         <Button color="inherit" size="small" onClick={() => onShow(place)}>
           {t('policy.trial.show', { line: String(place.line) })}
         </Button>
       )}
-    </Alert>
+    </Notice>
   );
 };
 
@@ -50,12 +49,19 @@ export const PolicyTrialView = (props: {
 }) => {
   const { trial, environment, onShow } = props;
   const { problem, warnings, tests, past, proposed } = trial;
-  const classes = useListStyles();
+  const t = useText();
   if (problem !== undefined)
     return <PolicyProblem message={problem} onShow={onShow} />;
   return (
     <>
-      <PolicyWarnings warnings={warnings} className={classes.part} />
+      {Boolean(warnings?.length) && (
+        <Notice
+          severity="warning"
+          title={t('policy.warnings')}
+          items={warnings}
+          style={{ marginTop: 16 }}
+        />
+      )}
       <Tests tests={tests} />
       {past && <Past past={past} environment={environment} />}
       {proposed && <Proposed proposed={proposed} />}
@@ -64,9 +70,8 @@ export const PolicyTrialView = (props: {
 };
 
 function Part({ title, children }: { title: string; children: ReactNode }) {
-  const classes = useListStyles();
   return (
-    <div className={classes.part}>
+    <div style={{ marginTop: 16 }}>
       <Typography variant="subtitle2" component="h3" gutterBottom>
         {title}
       </Typography>
@@ -77,7 +82,6 @@ function Part({ title, children }: { title: string; children: ReactNode }) {
 
 function Tests({ tests }: Pick<PolicyTrial, 'tests'>) {
   const t = useText();
-  const classes = useListStyles();
   const failed = tests.filter(({ passed }) => !passed);
   const count = tests.length;
   if (count === 0)
@@ -89,13 +93,11 @@ function Tests({ tests }: Pick<PolicyTrial, 'tests'>) {
           ? t('policy.trial.failed', { count, failed: String(failed.length) })
           : t('policy.trial.passed', { count })}
       </StatusLabel>
-      <ul className={classes.list}>
+      <DividedList>
         {failed.map(({ name }) => (
-          <li key={name} className={classes.item}>
-            {name}
-          </li>
+          <li key={name}>{name}</li>
         ))}
-      </ul>
+      </DividedList>
     </Part>
   );
 }
@@ -104,7 +106,6 @@ function Past(props: { past: Replay; environment: EnvironmentRef }) {
   const { past, environment } = props;
   const { gates, automatic, verdicts, changed } = past;
   const t = useText();
-  const classes = useListStyles();
   const title = useId();
   if (gates === 0) {
     return (
@@ -130,19 +131,17 @@ function Past(props: { past: Replay; environment: EnvironmentRef }) {
       <Typography role="status">
         {sentences.filter(Boolean).join(' ')}
       </Typography>
-      <Typography id={title} className={classes.lead}>
+      <Typography id={title} style={{ marginTop: 12, fontWeight: 600 }}>
         {t(`policy.trial.${changed.length > 0 ? 'changed' : 'unchanged'}`)}
       </Typography>
-      <ul className={classes.list} aria-labelledby={title}>
+      <DividedList aria-labelledby={title}>
         {changed.map(gate => (
-          <li
-            key={`${gate.workload}/${gate.attempt}/${gate.at}`}
-            className={classes.item}
-          >
+          <li key={`${gate.workload}/${gate.attempt}/${gate.at}`}>
             <PastGateLink environment={environment} gate={gate} />{' '}
-            <span className={classes.quiet}>
-              {t(`common.gateState.${gate.outcome}`)} <Moment at={gate.at} />
-            </span>
+            <Muted>
+              {t(`common.gateState.${gate.outcome}`)}{' '}
+              <RelativeTime at={gate.at} />
+            </Muted>
             <div>
               <StatusLabel plain tone={VERDICT_TONES[gate.verdict]}>
                 {t(`policy.trial.now.${gate.verdict}`)}
@@ -153,7 +152,7 @@ function Past(props: { past: Replay; environment: EnvironmentRef }) {
             ))}
           </li>
         ))}
-      </ul>
+      </DividedList>
     </Part>
   );
 }
@@ -161,7 +160,6 @@ function Past(props: { past: Replay; environment: EnvironmentRef }) {
 function Proposed(props: { proposed: NonNullable<PolicyTrial['proposed']> }) {
   const { verdict, actionVerdicts, reasons, notes = [] } = props.proposed;
   const t = useText();
-  const classes = useListStyles();
   const count = (letter: string) =>
     String([...actionVerdicts].filter(each => each === letter).length);
   return (
@@ -178,19 +176,17 @@ function Proposed(props: { proposed: NonNullable<PolicyTrial['proposed']> }) {
           })}
         </Typography>
       )}
-      <ul className={classes.list}>
+      <DividedList>
         {reasons.map(({ code, message, wouldPass }) => (
-          <li key={code + message} className={classes.item}>
+          <li key={code + message}>
             {message}{' '}
             {wouldPass && t('gate.verdict.wouldPass', { text: wouldPass })}
           </li>
         ))}
         {notes.map(note => (
-          <li key={note} className={classes.item}>
-            {note}
-          </li>
+          <li key={note}>{note}</li>
         ))}
-      </ul>
+      </DividedList>
     </Part>
   );
 }

@@ -65,8 +65,9 @@ it('replays the past, and names the rejections and the terms', async () => {
     'saved 21 of 40 reviews in the last 90 days',
     'The rule allows any order.',
     'It replaces the rule “Small refunds”.',
-    'One person approved these, 60 of them from the list',
-    'The Policy mode has none.',
+    'All of these approvals came from one person.',
+    'People approved 60 of these without opening the gate.',
+    'one in ten as a spot check',
     'Up to 500.00 EUR a day, through March 26, 2027. It never applies to your own runs.',
   ])
     expect(dialog).toHaveTextContent(text);

@@ -10,7 +10,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { VisibleText } from '../files/diff/DiffLines';
 import { FormField } from '../form/FormField';
-import { sayProblem } from '../form/sayProblem';
+import { formatProblem } from '../form/formatProblem';
 import { numberProblem, typedNumber } from '../form/typedNumber';
 import { Await } from '../shared/components/Await';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
@@ -68,7 +68,7 @@ export const RuleDialog = (props: {
       })}
       inputMode="decimal"
       value={typed[name] ?? String(suggested)}
-      problem={sayProblem(t, findProblem(typed[name]))}
+      problem={formatProblem(t, findProblem(typed[name]))}
       onChange={text => {
         setTyped({ ...typed, [name]: text });
         if (!findProblem(text))

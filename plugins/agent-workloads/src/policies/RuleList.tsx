@@ -1,12 +1,14 @@
 import type { ReactNode } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
-import Alert from '@material-ui/lab/Alert';
 import type {
   EnvironmentRef,
   PipelineRules,
   TeamRule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { DividedList } from '../shared/components/DividedList';
 import { LazyDetails } from '../shared/components/LazyDetails';
+import { Muted } from '../shared/components/Muted';
+import { Notice } from '../shared/components/Notice';
 import { type Text, useText } from '../shared/hooks/useText';
 import {
   formatThreshold,
@@ -14,9 +16,13 @@ import {
   type RuleContext,
   withThreshold,
 } from './groupRules';
-import { type Rule, sayLimits, sayPassed, sayRule } from './sayRules';
+import {
+  type Rule,
+  formatLimits,
+  formatApproved,
+  formatRule,
+} from './formatRules';
 import { TeamRuleItem } from './TeamRuleItem';
-import { useListStyles } from './useListStyles';
 
 const GROUPS = ['allow', 'review', 'deny', 'other'] as const;
 
@@ -42,20 +48,20 @@ export const RuleList = (
     environment: EnvironmentRef;
     rules: PipelineRules;
     /** Says what a rule stopped at a gate. Such rules come first. */
-    sayStopped?(rule: Rule): string | undefined;
+    describeStopped?(rule: Rule): string | undefined;
     buttonsOf?(rule: TeamRule): ReactNode;
     /** Stands below the team rules. */
     children?: ReactNode;
   },
 ) => {
-  const { environment, sayStopped, buttonsOf } = props;
+  const { environment, describeStopped, buttonsOf } = props;
   const { rules, teamRules, server, problems, autoApprovals } = props.rules;
   const { mode, threshold, opaPolicy = 'strict' } = props.terms ?? {};
   const t = useText();
   const classes = useStyles();
-  const { list, quiet } = useListStyles();
+
   const all = rules.map(rule => {
-    const stopped = sayStopped?.(rule);
+    const stopped = describeStopped?.(rule);
     const group = stopped ? 'stopped' : getRuleGroup(rule, props);
     return { rule: withThreshold(rule, props), stopped, group };
   });
@@ -64,8 +70,8 @@ export const RuleList = (
     <ul className={classes.list}>
       {items.map(({ rule, stopped }, index) => (
         <li key={index}>
-          <span dir="auto">{sayRule(t, rule)}</span>{' '}
-          <span className={quiet}>
+          <span dir="auto">{formatRule(t, rule)}</span>{' '}
+          <Muted>
             {[
               (stopped || rule.source === 'pipeline') &&
                 t(`policy.rules.source.${rule.source}`),
@@ -74,7 +80,7 @@ export const RuleList = (
               .filter(Boolean)
               .map(note => `· ${note}`)
               .join(' ')}
-          </span>
+          </Muted>
           {stopped && <div className={classes.stopped}>{stopped}</div>}
         </li>
       ))}
@@ -94,9 +100,9 @@ export const RuleList = (
   return (
     <div className={classes.all}>
       {problems.map(problem => (
-        <Alert key={problem} severity="error">
+        <Notice key={problem} severity="error">
           {problem}
-        </Alert>
+        </Notice>
       ))}
       {mode && threshold && (
         <div>
@@ -110,7 +116,7 @@ export const RuleList = (
       <div>
         <h3>{t('policy.team.title')}</h3>
         {teamRules.length > 0 && (
-          <ul className={list}>
+          <DividedList>
             {teamRules.map(rule => (
               <TeamRuleItem
                 key={rule.name}
@@ -119,19 +125,19 @@ export const RuleList = (
                 buttons={buttonsOf?.(rule)}
               />
             ))}
-          </ul>
+          </DividedList>
         )}
-        <div className={quiet}>
+        <Muted as="div">
           {teamRules.length === 0 && `${t('policy.team.none')} `}
           {teamRules.length > 1 && `${t('policy.team.overlap')} `}
           {formatFrame(t, props.rules)}
-        </div>
+        </Muted>
       </div>
       {autoApprovals && (
         <div>
           <h3>{t('policy.today.title')}</h3>
           {t('policy.today.total', {
-            passed: sayPassed(t, autoApprovals.today),
+            passed: formatApproved(t, autoApprovals.today),
           })}{' '}
           {formatAutoApprovalLimits(t, props.rules)}
         </div>
@@ -155,8 +161,8 @@ function formatFrame(t: Text, { frame, problems }: PipelineRules): string {
     // The frame may be a part of what the portal could not read.
     return t(`policy.frame.${problems.length > 0 ? 'unknown' : 'none'}`);
   }
-  const limits = sayLimits(t, frame);
-  const passed = sayPassed(t, frame.today);
+  const limits = formatLimits(t, frame);
+  const passed = formatApproved(t, frame.today);
   return limits
     ? t('policy.frame.limited', { limits, passed })
     : t('policy.frame.open', { passed });
@@ -167,7 +173,7 @@ function formatAutoApprovalLimits(
   { autoApprovals, frame, teamRules, problems }: PipelineRules,
 ): string {
   const limits = (autoApprovals?.limits ?? [])
-    .map(limit => sayLimits(t, limit))
+    .map(limit => formatLimits(t, limit))
     .filter(Boolean);
   if (limits.length > 0)
     return t('policy.today.limited', {

@@ -1,16 +1,16 @@
 import Box from '@material-ui/core/Box';
-import Typography from '@material-ui/core/Typography';
-import Alert from '@material-ui/lab/Alert';
 import type {
   PipelineRef,
   RuleOffer,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { VisibleText } from '../files/diff/DiffLines';
 import { LazyDetails } from '../shared/components/LazyDetails';
-import { saySum } from '../shared/format/saySum';
+import { Muted } from '../shared/components/Muted';
+import { Notice } from '../shared/components/Notice';
+import { formatSums } from '../shared/format/formatSums';
 import { useText } from '../shared/hooks/useText';
 import { GateLinks } from './GateLinks';
-import { formatRate, sayDay, sayLimits } from './sayRules';
+import { formatRate, formatDay, formatLimits } from './formatRules';
 
 /** What a rule would have done, and what people should know before they save it. */
 export const RuleReplay = (props: {
@@ -29,8 +29,8 @@ export const RuleReplay = (props: {
     expectedRate = 0,
   } = offer;
   const t = useText();
-  if (offer.problem) return <Alert severity="error">{offer.problem}</Alert>;
-  const sum = saySum(t, offer.sums);
+  if (offer.problem) return <Notice severity="error">{offer.problem}</Notice>;
+  const sum = formatSums(t, offer.sums);
   const free = offer.free?.join(', ');
   const days = t('policy.form.days', { count: offer.days });
   const hidden = rejected - rejections.length;
@@ -58,7 +58,7 @@ export const RuleReplay = (props: {
           environment={pipeline}
           gates={rejections.map(({ gate, title, amount }) => ({
             ...gate,
-            label: amount ? `${title} (${saySum(t, [amount])})` : title,
+            label: amount ? `${title} (${formatSums(t, [amount])})` : title,
           }))}
         />
         {hidden > 0 && <div>{t('policy.form.hidden', { hidden })}</div>}
@@ -72,28 +72,29 @@ export const RuleReplay = (props: {
         )}
       </Box>
       {free && (
-        <Alert severity={limit ? 'info' : 'warning'}>
+        <Notice severity={limit ? 'info' : 'warning'}>
           <VisibleText
             text={t(`policy.form.${limit ? 'free' : 'unlimited'}`, { free })}
           />
-        </Alert>
+        </Notice>
       )}
       {replaces && <div>{t('policy.form.replaces', { replaces })}</div>}
       {overlaps && <div>{t('policy.form.overlaps', { overlaps })}</div>}
       {offer.isPaused && (
-        <Alert severity="warning">{t('policy.form.paused')}</Alert>
+        <Notice severity="warning">{t('policy.form.paused')}</Notice>
       )}
-      <Typography variant="caption" color="textSecondary" component="div">
-        <div>{t('policy.form.people', { count: people, fromList })}</div>
+      <Muted as="div" small>
+        {people === 1 && <div>{t('policy.form.onePerson')}</div>}
+        {fromList > 0 && <div>{t('policy.form.fromList', { fromList })}</div>}
         <div>{t('policy.form.spotChecks')}</div>
         <div>
           {t('policy.form.terms', {
-            limits: sayLimits(t, offer),
-            day: sayDay(t, offer.until),
+            limits: formatLimits(t, offer),
+            day: formatDay(t, offer.until),
           })}
         </div>
         <div>{t('policy.form.readable')}</div>
-      </Typography>
+      </Muted>
       <LazyDetails summary={t('policy.form.rego')}>
         <Box component="pre" m={0} fontSize={12} whiteSpace="pre-wrap">
           {offer.text}

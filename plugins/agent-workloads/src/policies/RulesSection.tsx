@@ -1,5 +1,4 @@
 import Button from '@material-ui/core/Button';
-import Alert from '@material-ui/lab/Alert';
 import type {
   PipelinePolicy,
   PipelineRef,
@@ -8,6 +7,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Await } from '../shared/components/Await';
 import { Failure } from '../shared/components/Failure';
+import { Notice } from '../shared/components/Notice';
 import { Section } from '../shared/components/Section';
 import type { ServerQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
@@ -15,7 +15,6 @@ import type { RuleContext } from './groupRules';
 import { RuleList } from './RuleList';
 import { SuggestedRules } from './SuggestedRules';
 import { type RuleChange, useChangeRule } from './useRules';
-import { useListStyles } from './useListStyles';
 
 /** The rules of a pipeline in words. Permitted people add and change team rules. */
 export const RulesSection = (props: {
@@ -26,12 +25,11 @@ export const RulesSection = (props: {
   /** True if the editor has changes that are not saved. A change of a rule would replace them. */
   hasDraft: boolean;
   onDiscard(): void;
-  onChanged(policy?: PipelinePolicy): void;
+  onSaved(policy: PipelinePolicy): void;
 }) => {
-  const { pipeline, rules, hasDraft, onDiscard, onChanged } = props;
+  const { pipeline, rules, hasDraft, onDiscard, onSaved } = props;
   const t = useText();
-  const classes = useListStyles();
-  const changing = useChangeRule(pipeline, onChanged);
+  const changing = useChangeRule(pipeline, onSaved);
   const changed = changing.data;
   const disabled = hasDraft || changing.isPending;
   const button = ({ name, title }: TeamRule, change: RuleChange) => (
@@ -71,7 +69,7 @@ export const RulesSection = (props: {
               />
             </RuleList>
             {hasDraft && loaded.mayEdit && (
-              <div className={classes.part}>
+              <div style={{ marginTop: 16 }}>
                 {t('policy.team.hasDraft')}{' '}
                 <Button size="small" color="primary" onClick={onDiscard}>
                   {t('policy.team.discard')}
@@ -85,19 +83,19 @@ export const RulesSection = (props: {
         <Failure
           title={t('policy.team.failed')}
           error={changing.error}
-          className={classes.part}
+          style={{ marginTop: 16 }}
         />
       )}
       {changed && (
-        <Alert
+        <Notice
           severity={changed.isTextOld ? 'warning' : 'success'}
-          className={classes.part}
+          style={{ marginTop: 16 }}
         >
           {t(`policy.team.done.${changed.change}`, {
             name: changed.title ?? changed.rule,
           })}{' '}
           {changed.isTextOld && t('policy.team.textIsOld')}
-        </Alert>
+        </Notice>
       )}
     </Section>
   );

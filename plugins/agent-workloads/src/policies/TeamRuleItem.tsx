@@ -1,18 +1,22 @@
 import { Fragment, type ReactNode } from 'react';
-import Box from '@material-ui/core/Box';
-import Alert from '@material-ui/lab/Alert';
 import type {
   EnvironmentRef,
   TeamRule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ButtonRow } from '../shared/components/ButtonRow';
 import { EntityLink } from '../shared/components/EntityLink';
 import { LazyDetails } from '../shared/components/LazyDetails';
+import { Notice } from '../shared/components/Notice';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import type { Tone } from '../shared/theme/tone';
 import { useText } from '../shared/hooks/useText';
 import { GateLinks } from './GateLinks';
-import { formatSpotChecks, sayDay, sayLimits, sayPassed } from './sayRules';
-import { useListStyles } from './useListStyles';
+import {
+  formatSpotChecks,
+  formatDay,
+  formatLimits,
+  formatApproved,
+} from './formatRules';
 
 const TONES: Record<TeamRule['state'], Tone> = {
   counts: 'ok',
@@ -22,9 +26,7 @@ const TONES: Record<TeamRule['state'], Tone> = {
   paused: 'failed',
 };
 
-const ROW = { display: 'flex', flexWrap: 'wrap', gridGap: '4px 12px' };
-
-/** A rule that lets actions pass alone: its limits, its people, and what it passed. */
+/** An auto-approval rule: its limits, its authors, and what it approved. */
 export const TeamRuleItem = (props: {
   environment: EnvironmentRef;
   rule: TeamRule;
@@ -33,23 +35,22 @@ export const TeamRuleItem = (props: {
   const { environment, rule, buttons } = props;
   const { state, until, people, week, examples, gates, spotChecks } = rule;
   const t = useText();
-  const classes = useListStyles();
-  const limits = sayLimits(t, rule);
+  const limits = formatLimits(t, rule);
   const sentences = [
     state !== 'counts' && t(`policy.team.advice.${state}`),
     limits && t('policy.team.limits', { limits }),
-    until && t('policy.team.until', { day: sayDay(t, until) }),
+    until && t('policy.team.until', { day: formatDay(t, until) }),
   ];
   return (
-    <li className={classes.item} style={{ display: 'grid', gap: 4 }}>
-      <Box {...ROW} alignItems="center">
+    <li style={{ display: 'grid', gap: 4 }}>
+      <ButtonRow>
         <strong dir="auto">{rule.title || rule.name}</strong>
         <StatusLabel tone={TONES[state]}>
           {t(`policy.team.state.${state}`)}
         </StatusLabel>
-      </Box>
+      </ButtonRow>
       {rule.needsReview && (
-        <Alert severity="warning">{t('policy.team.needsReview')}</Alert>
+        <Notice severity="warning">{t('policy.team.needsReview')}</Notice>
       )}
       <div>{sentences.filter(Boolean).join(' ')}</div>
       {people.length > 0 && (
@@ -66,7 +67,7 @@ export const TeamRuleItem = (props: {
       )}
       <div>
         {week.actions > 0
-          ? t('policy.team.week', { passed: sayPassed(t, week) })
+          ? t('policy.team.week', { passed: formatApproved(t, week) })
           : t('policy.team.quietWeek')}{' '}
         {examples.length > 0 && t('policy.team.examples')}
         <GateLinks environment={environment} gates={examples} />
@@ -80,7 +81,7 @@ export const TeamRuleItem = (props: {
           <GateLinks environment={environment} gates={gates} />
         </LazyDetails>
       )}
-      {buttons && <Box {...ROW}>{buttons}</Box>}
+      {buttons && <ButtonRow>{buttons}</ButtonRow>}
     </li>
   );
 };

@@ -1,15 +1,12 @@
 import Button from '@material-ui/core/Button';
-import Alert from '@material-ui/lab/Alert';
-import AlertTitle from '@material-ui/lab/AlertTitle';
 import type {
   PipelinePolicy,
   PipelineRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Failure } from '../shared/components/Failure';
+import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
 import { useConfirmPolicy } from './usePolicy';
-
-const STYLE = { marginBottom: 16, overflowWrap: 'anywhere' } as const;
 
 /** Says why a policy from before the upgrade auto-approves nothing, and lets its owner confirm it. */
 export const UpgradeReview = (props: {
@@ -22,16 +19,15 @@ export const UpgradeReview = (props: {
   const confirm = useConfirmPolicy(props.pipeline, props.onConfirmed);
   if (!upgradeReview)
     return confirm.isSuccess ? (
-      <Alert severity="success" style={STYLE}>
+      <Notice severity="success" gutterBottom>
         {t('policy.upgrade.confirmed')}
-      </Alert>
+      </Notice>
     ) : null;
   const { findings } = upgradeReview;
   const canConfirm = mayEdit && !findings.some(({ isError }) => isError);
   const advice = canConfirm ? 'correctOrConfirm' : 'correct';
   return (
-    <Alert severity="warning" style={STYLE}>
-      <AlertTitle>{t('policy.upgrade.title')}</AlertTitle>
+    <Notice severity="warning" title={t('policy.upgrade.title')} gutterBottom>
       {t('policy.upgrade.why')}
       <ul style={{ paddingLeft: 16 }}>
         {findings.map(({ line, message }, index) => (
@@ -57,6 +53,6 @@ export const UpgradeReview = (props: {
       {confirm.error && (
         <Failure title={t('policy.upgrade.failed')} error={confirm.error} />
       )}
-    </Alert>
+    </Notice>
   );
 };

@@ -1,5 +1,5 @@
 import type { ApprovalRules } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Rule } from './sayRules';
+import type { Rule } from './formatRules';
 
 /** What decides which rules can apply. */
 export type RuleContext = { terms?: ApprovalRules; takesUrls?: boolean };

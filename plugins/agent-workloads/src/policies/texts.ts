@@ -200,12 +200,11 @@ export const policyMessages = {
     overlaps:
       'The rule “{{overlaps}}” already approves this action. It stays, and the daily limits add up.',
     replaces: 'It replaces the rule “{{replaces}}”.',
-    people_one:
-      'One person approved these, {{fromList, number}} of them from the list. Such approvals count too.',
-    people_other:
-      '{{count}} people approved these, {{fromList, number}} of them from the list. Approvals from the list or by one person count too.',
+    onePerson: 'All of these approvals came from one person.',
+    fromList:
+      'People approved {{fromList, number}} of these without opening the gate.',
     spotChecks:
-      'One gate in ten still goes to people as a spot check. The Policy mode has none.',
+      'Where a gate has approvers, they still decide one in ten as a spot check.',
     terms:
       'Up to {{limits}} a day, through {{day}}. It never applies to your own runs.',
     readable:

@@ -9,6 +9,7 @@ import { agentWorkloadsApiRef } from '../api';
 import {
   useServerMutation,
   useServerQuery,
+  useInvalidate,
 } from '../shared/hooks/useServerQuery';
 import { useSettled } from '../shared/hooks/useSettled';
 import { useText } from '../shared/hooks/useText';
@@ -32,17 +33,19 @@ export type RuleChange = 'renew' | 'remove' | 'resume' | 'keep';
 /** The form has already saved a rule that is added. */
 type Input = { rule: string; title?: string; change: RuleChange | 'add' };
 
-/** Changes a team rule. `onChanged` gets the new policy, or nothing if the page could not load it. */
+/** Changes a team rule. `onSaved` gets the new policy, if the page can load it. */
 export function useChangeRule(
   pipeline: PipelineRef,
-  onChanged: (policy?: PipelinePolicy) => void,
+  onSaved: (policy: PipelinePolicy) => void,
 ) {
+  const invalidate = useInvalidate('rules');
   return useServerMutation(async (api, input: Input) => {
     const { rule, change } = input;
     if (change !== 'add') await api.changeRule(pipeline, { rule, change });
     // The change counts, also if this fails.
     const policy = await api.getPolicy(pipeline).catch(() => undefined);
-    onChanged(policy);
+    invalidate();
+    if (policy) onSaved(policy);
     return { ...input, isTextOld: !policy };
   });
 }

@@ -10,14 +10,13 @@ import { useText } from '../shared/hooks/useText';
 import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
 import type { AttemptProps } from './AttemptProps';
 
-const useStyles = makeStyles(theme => ({
+const useStyles = makeStyles({
   answer: {
     fontSize: '1rem',
     '& article > :first-child': { marginTop: 0 },
     '& article > :last-child': { marginBottom: 0 },
   },
-  failure: { marginBottom: theme.spacing(2) },
-}));
+});
 
 /** The first paragraph of the report of a completed attempt. Nothing if it has no report. */
 export const AnswerSection = ({ workload, attempt }: AttemptProps) => {
@@ -32,7 +31,7 @@ export const AnswerSection = ({ workload, attempt }: AttemptProps) => {
         <Failure
           title={t('workload.artifacts.reportFailed')}
           error={error}
-          className={classes.failure}
+          gutterBottom
         />
       )
     );

@@ -3,7 +3,7 @@ import { ArtifactTable } from '../files/ArtifactTable';
 import { ArtifactViewer } from '../files/ArtifactViewer';
 import { Await } from '../shared/components/Await';
 import { ImageGallery } from '../files/ImageGallery';
-import { Nothing } from '../shared/components/Nothing';
+import { EmptyState } from '../shared/components/EmptyState';
 import { ReportSection } from '../files/ReportSection';
 import { Section } from '../shared/components/Section';
 import { useText } from '../shared/hooks/useText';
@@ -32,7 +32,7 @@ export const ArtifactsTab = ({ workload, attempt }: AttemptProps) => {
         items.length > 0 ? (
           <Stored items={items} workload={workload} attempt={attempt} />
         ) : (
-          <Nothing
+          <EmptyState
             title={t(`workload.artifacts.${none}Title`)}
             text={t(`workload.artifacts.${none}Text`)}
           />

@@ -1,7 +1,6 @@
 import { Link } from '@backstage/core-components';
-import Alert from '@material-ui/lab/Alert';
-import AlertTitle from '@material-ui/lab/AlertTitle';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Notice } from '../shared/components/Notice';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useAttempt } from '../shared/hooks/useWorkload';
 import { type BlockedSteps, blockedSteps } from './steps/blockedSteps';
@@ -20,14 +19,15 @@ export const BlockedNotice = (props: {
   const groups = view ? blockedSteps(view.nodes) : [];
   const whole = workload.phase === 'Running' ? 'stands' : 'run';
   return (
-    <Alert severity="warning" style={{ marginBottom: 16 }}>
-      <AlertTitle>
-        {t(
-          view && groups.length === 0
-            ? `workload.blocked.${whole}`
-            : 'workload.blocked.title',
-        )}
-      </AlertTitle>
+    <Notice
+      severity="warning"
+      title={t(
+        view && groups.length === 0
+          ? `workload.blocked.${whole}`
+          : 'workload.blocked.title',
+      )}
+      gutterBottom
+    >
       {groups.length === 0 && <BlockedText blocked={{ message: reason }} />}
       {groups.map(each => (
         <div key={each.blocked.message}>
@@ -35,7 +35,7 @@ export const BlockedNotice = (props: {
           <BlockedText blocked={each.blocked} />
         </div>
       ))}
-    </Alert>
+    </Notice>
   );
 };
 

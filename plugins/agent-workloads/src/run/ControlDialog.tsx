@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
-import Alert from '@material-ui/lab/Alert';
 import {
   type WorkloadDetail,
   type WorkloadSummary,
   writeYaml,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
+import { Notice } from '../shared/components/Notice';
 import { asError } from '../shared/format/errors';
 import { useControl } from './useControl';
 import { type ControlAction, isSpecChanged } from './controls';
@@ -26,7 +26,6 @@ type Outcome = {
 const useStyles = makeStyles({
   // Above long inputs, so that nobody misses why the backend refused them.
   results: { position: 'sticky', bottom: 0 },
-  outcome: { overflowWrap: 'anywhere' },
 });
 
 /** Explains what an action does, and does it for one or several runs. Shows a result for each. */
@@ -36,9 +35,8 @@ export const ControlDialog = (props: {
   /** The workload as the page shows it. Without it, the dialog looks at each workload before it acts. */
   seen?: WorkloadDetail;
   onClose(): void;
-  onChanged(): void;
 }) => {
-  const { action, runs, seen, onClose, onChanged } = props;
+  const { action, runs, seen, onClose } = props;
   const t = useText();
   const classes = useStyles();
   const control = useControl();
@@ -79,7 +77,7 @@ export const ControlDialog = (props: {
       results.push(await actOn(run));
       setOutcomes([...results]);
     }
-    onChanged();
+    control.invalidate();
     if (seen && results.every(({ severity }) => severity === 'success'))
       onClose();
   };
@@ -103,13 +101,13 @@ export const ControlDialog = (props: {
       {isOpen && seen && action === 'runAgain' && (
         <div ref={tries.form} style={{ display: 'contents' }}>
           {seen.gates.length > 0 && (
-            <Alert severity="info">
+            <Notice severity="info">
               {t('control.endsFirst', { attempt: String(seen.attempt) })}
-            </Alert>
+            </Notice>
           )}
           {isSpecChanged(seen) && (
             <div>
-              <Alert severity="warning">{t('control.specChanged')}</Alert>
+              <Notice severity="warning">{t('control.specChanged')}</Notice>
               <YamlSnippet text={writeYaml(seen.controls?.specChanges)} />
             </div>
           )}
@@ -123,14 +121,10 @@ export const ControlDialog = (props: {
       )}
       <div aria-live="polite" className={classes.results}>
         {outcomes.map(each => (
-          <Alert
-            key={each.key}
-            severity={each.severity}
-            className={classes.outcome}
-          >
+          <Notice key={each.key} severity={each.severity}>
             {runs.length > 1 && <strong>{each.name}: </strong>}
             {each.text}
-          </Alert>
+          </Notice>
         ))}
       </div>
     </ConfirmDialog>

@@ -1,16 +1,18 @@
+import { Link } from '@backstage/core-components';
 import { Fragment } from 'react';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Definitions } from '../shared/components/Definitions';
 import { EntityLink } from '../shared/components/EntityLink';
 import { FoldedSection } from '../shared/components/FoldedSection';
+import { PipelineLink } from '../shared/components/PipelineLink';
 import { Section } from '../shared/components/Section';
-import { Moment } from '../shared/components/Times';
+import { RelativeTime } from '../shared/components/Times';
 import { YamlSnippet } from '../shared/components/YamlSnippet';
+import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { useRecord } from '../shared/hooks/useWorkload';
 import { ConditionList } from './ConditionList';
 import { EventsSection } from './EventsSection';
-import { PipelineLink } from './PipelineLink';
 import { TimelineSection } from './timeline/TimelineSection';
 import { toYaml } from './toYaml';
 
@@ -48,13 +50,23 @@ export const DetailsTab = (props: {
 
 function About({ workload }: { workload: WorkloadDetail }) {
   const t = useText();
-  const { name, owner, requester, cluster, namespace, createdAt } = workload;
+  const { name, owner, requester, cluster, namespace, createdAt, schedule } =
+    workload;
+  const links = useLinks();
   return (
     <Section title={t('workload.meta.title')}>
       <Definitions
         items={[
           [t('workload.meta.name'), name],
           [t('workload.meta.pipeline'), <PipelineLink workload={workload} />],
+          [
+            t('schedule.column.schedule'),
+            schedule && (
+              <Link to={links.schedule({ cluster, namespace, name: schedule })}>
+                {schedule}
+              </Link>
+            ),
+          ],
           [t('workload.meta.owner'), <EntityLink entityRef={owner} />],
           [
             t('workload.meta.requester'),
@@ -65,7 +77,7 @@ function About({ workload }: { workload: WorkloadDetail }) {
             ),
           ],
           [t('workload.meta.where'), `${cluster} / ${namespace}`],
-          [t('workload.meta.created'), <Moment at={createdAt} />],
+          [t('workload.meta.created'), <RelativeTime at={createdAt} />],
         ]}
       />
     </Section>

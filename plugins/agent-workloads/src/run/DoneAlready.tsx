@@ -1,7 +1,13 @@
-import Alert from '@material-ui/lab/Alert';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { outcomesOf } from '../gate/outcome/results';
 import { useApproved } from '../gate/outcome/useApproved';
+import {
+  shownPart,
+  pairsOf,
+  isChanged,
+  valueText,
+} from '../gate/proposal/parameters';
+import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
 import { useResults } from '../shared/hooks/useWorkload';
 
@@ -23,10 +29,24 @@ export const DoneAlready = ({ workload }: { workload: WorkloadDetail }) => {
   const isUnclear =
     results.some(({ problem }) => problem) ||
     (workload.phase === 'Failed' && isSilent);
-  const named = ids
-    .slice(0, MAX_NAMED)
-    .map(id => outcomes.find(each => each.id === id)?.title ?? id)
-    .join('; ');
+  const describe = (id: string) => {
+    const {
+      title = id,
+      proposed,
+      runs,
+    } = outcomes.find(each => each.id === id) ?? {};
+    // The agent's title can name the values from before an edit.
+    const shown = shownPart(proposed ?? {});
+    const changes = pairsOf(
+      shown.of(proposed?.parameters),
+      shown.of((runs ?? proposed)?.parameters),
+    )
+      .filter(isChanged)
+      .map(({ name, after }) => `${name} ${valueText(after)}`)
+      .join(', ');
+    return changes ? t('control.edited', { title, changes }) : title;
+  };
+  const named = ids.slice(0, MAX_NAMED).map(describe).join('; ');
   return (
     <>
       {ids.length > 0 && (
@@ -39,9 +59,9 @@ export const DoneAlready = ({ workload }: { workload: WorkloadDetail }) => {
         </div>
       )}
       {isUnclear && (
-        <Alert severity="warning">
+        <Notice severity="warning">
           {t('control.unclear', { attempt: String(attempt) })}
-        </Alert>
+        </Notice>
       )}
     </>
   );

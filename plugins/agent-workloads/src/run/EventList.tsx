@@ -1,29 +1,26 @@
-import { useState } from 'react';
 import { Link } from '@backstage/core-components';
-import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
+import { DividedList } from '../shared/components/DividedList';
+import { Muted } from '../shared/components/Muted';
+import { useShowMore } from '../shared/hooks/useShowMore';
 import type { KeyedEvent } from './events';
-import { Moment } from '../shared/components/Times';
+import { RelativeTime } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
 
 /** This many events are shown at first. */
 const PAGE = 100;
 
 const useStyles = makeStyles(theme => ({
-  list: { listStyle: 'none', margin: 0, padding: 0 },
   event: {
     display: 'grid',
     gridTemplateColumns: '130px 200px minmax(0, 1fr)',
     columnGap: theme.spacing(2),
-    padding: theme.spacing(1, 0),
-    borderTop: `1px solid ${theme.palette.divider}`,
-    overflowWrap: 'anywhere',
+
     [theme.breakpoints.down('sm')]: {
       gridTemplateColumns: 'auto minmax(0, 1fr)',
       '& > :last-child': { gridColumn: '1 / -1' },
     },
   },
-  quiet: { color: theme.palette.text.secondary },
   original: {
     color: theme.palette.text.secondary,
     fontSize: '0.8125rem',
@@ -41,24 +38,24 @@ export const EventList = (props: {
   const { events, label, linkOf } = props;
   const t = useText();
   const classes = useStyles();
-  const [limit, setLimit] = useState(PAGE);
+  const { shown, moreButton } = useShowMore(events, PAGE);
   return (
     <>
-      <ul className={classes.list} aria-label={label}>
-        {events.slice(0, limit).map(event => (
+      <DividedList aria-label={label}>
+        {shown.map(event => (
           <li key={event.key} className={classes.event}>
-            <span className={classes.quiet}>
-              <Moment at={event.at} />
-            </span>
+            <Muted>
+              <RelativeTime at={event.at} />
+            </Muted>
             <span>
               <About about={event.about} linkOf={linkOf} />
             </span>
             <div>
               {event.message}{' '}
               {event.count > 1 && (
-                <span className={classes.quiet}>
+                <Muted>
                   {t('workload.events.times', { count: event.count })}
-                </span>
+                </Muted>
               )}
               {event.original && (
                 <details className={classes.original}>
@@ -69,12 +66,8 @@ export const EventList = (props: {
             </div>
           </li>
         ))}
-      </ul>
-      {events.length > limit && (
-        <Button onClick={() => setLimit(limit + PAGE)}>
-          {t('workload.graph.more', { number: String(events.length - limit) })}
-        </Button>
-      )}
+      </DividedList>
+      {moreButton}
     </>
   );
 };

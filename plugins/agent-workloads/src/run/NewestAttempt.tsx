@@ -1,6 +1,6 @@
 import { Link } from '@backstage/core-components';
-import Alert from '@material-ui/lab/Alert';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Notice } from '../shared/components/Notice';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 
@@ -12,7 +12,7 @@ export const NewestAttempt = ({ workload }: { workload: WorkloadDetail }) => {
   const gate = gates.find(({ waitingForMe }) => waitingForMe) ?? gates[0];
   const waits = gate?.waitingForMe ? 'waitsForYou' : 'waits';
   return (
-    <Alert severity="info" style={{ marginBottom: 16 }}>
+    <Notice severity="info" gutterBottom>
       <Link
         to={gate ? links.gate(workload, gate) : links.workload(workload)}
         underline="always"
@@ -22,6 +22,6 @@ export const NewestAttempt = ({ workload }: { workload: WorkloadDetail }) => {
           attempt: String(workload.attempt),
         })}
       </Link>
-    </Alert>
+    </Notice>
   );
 };

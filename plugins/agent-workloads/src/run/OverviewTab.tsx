@@ -2,7 +2,7 @@ import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-
 import { OutcomeSection } from '../gate/outcome/OutcomeSection';
 import { Await } from '../shared/components/Await';
 import { AnswerSection } from './AnswerSection';
-import { Nothing } from '../shared/components/Nothing';
+import { EmptyState } from '../shared/components/EmptyState';
 import type { AttemptProps } from './AttemptProps';
 import { StepsSection } from './steps/StepsSection';
 import { shownState } from '../shared/theme/tone';
@@ -36,7 +36,7 @@ export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
           view.nodes.length > 0 ? (
             <StepsSection workload={workload} view={view} />
           ) : (
-            <Nothing
+            <EmptyState
               title={t('workload.graph.empty')}
               text={view.message ?? t('workload.graph.emptyText')}
             />

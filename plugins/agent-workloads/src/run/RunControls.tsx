@@ -10,6 +10,7 @@ import { useText } from '../shared/hooks/useText';
 import { type ControlAction, refusalOf } from './controls';
 import { ControlDialog } from './ControlDialog';
 import { ControlMenu } from './ControlMenu';
+import type { RunTab } from './tabs';
 
 const useStyles = makeStyles(theme => ({
   // Phones need the room for the title. The menu and the tabs lead to the same.
@@ -24,9 +25,9 @@ export const RunControls = (props: {
   workload: WorkloadDetail;
   /** The attempt that the page shows. */
   attempt: number;
-  onChanged(): void;
+  tab: RunTab;
 }) => {
-  const { workload, attempt, onChanged } = props;
+  const { workload, attempt, tab } = props;
   const t = useText();
   const classes = useStyles();
   const links = useLinks();
@@ -36,7 +37,10 @@ export const RunControls = (props: {
     : undefined;
   const isNewest = attempt === workload.attempt;
   const hasResults =
-    isNewest && workload.phase === 'Completed' && !isRequest(workload);
+    isNewest &&
+    workload.phase === 'Completed' &&
+    !isRequest(workload) &&
+    tab !== 'artifacts';
   // Beside Approve and Reject, Stop would look like a third answer.
   const waitsForMe = workload.gates.some(gate => gate.waitingForMe);
   // Nobody can run a workload again that is only in the archive.
@@ -85,7 +89,6 @@ export const RunControls = (props: {
           runs={[workload]}
           seen={workload}
           onClose={() => setOpenAction(undefined)}
-          onChanged={onChanged}
         />
       )}
     </>

@@ -16,7 +16,7 @@ import { startOf } from '../launch/launchStart';
 import { pipelineKey } from '../shared/hooks/useLinks';
 import { FoldedPart } from '../form/FoldedPart';
 import { ParameterFields, TaskFields } from '../launch/LaunchFields';
-import { sayProblem } from '../form/sayProblem';
+import { formatProblem } from '../form/formatProblem';
 import { useText } from '../shared/hooks/useText';
 
 /** What the user changed. */
@@ -61,7 +61,7 @@ export const RunInputs = (props: {
   const part = {
     pipeline,
     form,
-    say: (field: string) => sayProblem(t, problems[field]),
+    getProblem: (field: string) => formatProblem(t, problems[field]),
     onChange(change: Partial<typeof form>) {
       const next = { ...form, ...change };
       setForm(next);

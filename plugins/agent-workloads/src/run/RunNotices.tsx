@@ -1,6 +1,5 @@
 import { Fragment, type ReactNode } from 'react';
 import Link from '@material-ui/core/Link';
-import Alert from '@material-ui/lab/Alert';
 import type {
   GateView,
   WorkloadDetail,
@@ -9,6 +8,7 @@ import { GateBanner } from '../gate/GateBanner';
 import { formatGateEnd } from '../gate/gates';
 import { RetryNotice } from '../gate/outcome/RetryNotice';
 import { useDossier } from '../gate/useDossier';
+import { Notice } from '../shared/components/Notice';
 import { QuotingText } from '../shared/components/RefText';
 import { splitBudgetLink } from '../shared/format/splitBudgetLink';
 import { shownState } from '../shared/theme/tone';
@@ -32,7 +32,7 @@ export const RunNotices = (props: {
   );
   return (
     <>
-      {!(showsGate && isAboutGate) && <Notice workload={workload} />}
+      {!(showsGate && isAboutGate) && <StateNotice workload={workload} />}
       {workload.conditions
         .filter(
           ({ type, status }) => ALARMS.includes(type) && status === 'True',
@@ -66,7 +66,7 @@ function UnlessPaused(props: {
 }
 
 /** The most important message about the run. */
-function Notice({ workload }: { workload: WorkloadDetail }) {
+function StateNotice({ workload }: { workload: WorkloadDetail }) {
   const t = useText();
   const { phase, message } = workload;
   if (workload.gates.length > 0) {
@@ -122,12 +122,12 @@ function Message(props: {
   children?: ReactNode;
 }) {
   return (
-    <Alert
+    <Notice
       severity={props.severity}
       style={{ marginBottom: 16, whiteSpace: 'pre-line' }}
     >
       <QuotingText text={props.text} />
       {props.children}
-    </Alert>
+    </Notice>
   );
 }

@@ -17,6 +17,7 @@ const LOWER = { isLowerBound: true, problem: 'A step was killed.' };
 it.each<[Partial<ModelUsage>, string]>([
   [{ costUsd: 1.2 }, 'Cost: $1.20 · Tokens: 1,200 in, 80 out'],
   [{ costUsd: 0.000042 }, 'Cost: $0.000042 · Tokens: 1,200 in, 80 out'],
+  [{ costUsd: 0 }, 'Tokens: 1,200 in, 80 out'],
   [{}, 'Cost: unknown · Tokens: 1,200 in, 80 out'],
   [
     { ...LOWER, costUsd: 2 },

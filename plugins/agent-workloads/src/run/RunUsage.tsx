@@ -1,4 +1,5 @@
 import type { ModelUsage } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Muted } from '../shared/components/Muted';
 import { formatCost } from '../shared/format/formatCost';
 import { localeFor } from '../shared/format/time';
 import { useText } from '../shared/hooks/useText';
@@ -13,14 +14,21 @@ export const RunUsage = ({ usage }: { usage: ModelUsage }) => {
     output: outputTokens.toLocaleString(locale),
   });
   const parts = [
-    t('workload.usage.cost', { cost: formatCost(t, costUsd, isLowerBound) }),
-    // A step that was killed before it reported has not used zero tokens.
-    (inputTokens + outputTokens > 0 || !isLowerBound) &&
+    (costUsd !== 0 || isLowerBound) &&
+      t('workload.usage.cost', { cost: formatCost(t, costUsd, isLowerBound) }),
+    inputTokens + outputTokens > 0 &&
       t('workload.usage.tokens', {
         tokens: isLowerBound ? t('common.atLeast', { amount }) : amount,
       }),
     usage.limitReached && t('workload.usage.limit'),
     problem,
   ];
-  return <>{parts.filter(Boolean).join(' · ')}</>;
+  const text = parts.filter(Boolean).join(' · ');
+  return (
+    text && (
+      <Muted as="div" style={{ marginTop: 6 }}>
+        {text}
+      </Muted>
+    )
+  );
 };

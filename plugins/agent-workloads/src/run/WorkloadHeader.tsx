@@ -1,64 +1,34 @@
 import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
-import Typography from '@material-ui/core/Typography';
-import ChevronLeftIcon from '@material-ui/icons/ChevronLeft';
 import type {
   AttemptSummary,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { chooseGate } from '../gate/gates';
 import { isRequest } from '../gate/request';
+import { ButtonRow } from '../shared/components/ButtonRow';
 import { EntityLink } from '../shared/components/EntityLink';
 import { LazyDetails } from '../shared/components/LazyDetails';
+import { Muted } from '../shared/components/Muted';
+import { type BackLink, PageHeader } from '../shared/components/PageHeader';
 import { StateLabel } from '../shared/components/PhaseLabel';
+import { PipelineLink } from '../shared/components/PipelineLink';
 import { ProgressBar } from '../shared/components/ProgressBar';
-import { Elapsed, Moment, TimeLeft } from '../shared/components/Times';
-import { useArrivalFocus } from '../shared/hooks/useArrivalFocus';
+import { Elapsed, RelativeTime, TimeLeft } from '../shared/components/Times';
+import { toHeadline } from '../shared/format/headline';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useText } from '../shared/hooks/useText';
+import { getStateText } from '../shared/theme/tone';
 import { AttemptSwitch } from './AttemptSwitch';
-import { toHeadline } from './headline';
-import { PipelineLink } from './PipelineLink';
 import { RunControls } from './RunControls';
 import { RunUsage } from './RunUsage';
+import type { RunTab } from './tabs';
 
 const useStyles = makeStyles(theme => ({
-  top: { display: 'flex', alignItems: 'flex-start' },
-  back: { display: 'flex', margin: '4px 0 0 -8px' },
-  title: {
-    flex: 1,
-    minWidth: 0,
-    margin: 0,
-    fontSize: '1.5rem',
-    lineHeight: '32px',
-    overflowWrap: 'anywhere',
-    outline: 0,
-    [theme.breakpoints.down('xs')]: {
-      paddingTop: 3,
-      fontSize: '1.25rem',
-      lineHeight: '26px',
-    },
-  },
-  controls: {
-    display: 'flex',
-    alignItems: 'center',
-    gap: theme.spacing(1),
-    marginLeft: theme.spacing(1),
-    whiteSpace: 'nowrap',
-  },
-  facts: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    gap: theme.spacing(0.5, 1),
-    marginTop: theme.spacing(0.75),
-    color: theme.palette.text.secondary,
-  },
   fact: {
     '&:has(+ &)::after': { content: '"·"', marginLeft: theme.spacing(1) },
   },
-  objective: { margin: 0, whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' },
 }));
 
 type Props = {
@@ -67,49 +37,34 @@ type Props = {
   record: WorkloadDetail | undefined;
   /** The attempt that the page shows. */
   attempt: AttemptSummary;
-  back: { to: string; words: string };
+  back: BackLink;
+  tab: RunTab;
   onAttempt(attempt: number): void;
-  onChanged(): void;
 };
 
 /** Title and state of the workload, who started it, and what people can do with it. */
 export const WorkloadHeader = (props: Props) => {
-  const { workload, attempt, back, onAttempt, onChanged } = props;
+  const { workload, attempt, back, onAttempt, tab } = props;
   const { objective } = props.record ?? workload;
   const t = useText();
-  const classes = useStyles();
   const headline = toHeadline(objective);
+  const state = workload.gates.some(gate => gate.waitingForMe)
+    ? t('common.waitingForYou')
+    : t(getStateText(workload));
+  const title = headline || workload.name;
   return (
-    <header>
-      <div className={classes.top}>
-        <Link
-          to={back.to}
-          className={classes.back}
-          aria-label={back.words}
-          title={back.words}
-        >
-          <ChevronLeftIcon />
-        </Link>
-        <Typography
-          ref={useArrivalFocus<HTMLHeadingElement>()}
-          tabIndex={-1}
-          variant="h4"
-          component="h1"
-          className={classes.title}
-        >
-          {headline || workload.name}
-        </Typography>
-        <div className={classes.controls}>
-          <RunControls
-            workload={workload}
-            attempt={attempt.attempt}
-            onChanged={onChanged}
-          />
-        </div>
-      </div>
-      <div className={classes.facts}>
+    <PageHeader
+      title={title}
+      // The state comes first, because narrow browser tabs show only the start.
+      documentTitle={`${state} · ${title}`}
+      back={back}
+      actions={
+        <RunControls workload={workload} attempt={attempt.attempt} tab={tab} />
+      }
+    >
+      <ButtonRow style={{ marginTop: 6 }}>
         <StateLabel of={{ ...attempt, target: workload.target }} />
-        <Facts {...props} />
+        <RunFacts {...props} />
         {attempt.phase === 'Running' && !isRequest(workload) && (
           <ProgressBar progress={workload.progress} of={workload} />
         )}
@@ -121,22 +76,26 @@ export const WorkloadHeader = (props: Props) => {
             onChange={onAttempt}
           />
         )}
-      </div>
-      {props.record?.usage && (
-        <div className={classes.facts}>
-          <RunUsage usage={props.record.usage} />
-        </div>
-      )}
+      </ButtonRow>
+      {props.record?.usage && <RunUsage usage={props.record.usage} />}
       {headline !== objective.trim() && (
         <LazyDetails summary={t('workload.showAll')}>
-          <p className={classes.objective}>{objective}</p>
+          <p
+            style={{
+              margin: 0,
+              whiteSpace: 'pre-wrap',
+              overflowWrap: 'anywhere',
+            }}
+          >
+            {objective}
+          </p>
         </LazyDetails>
       )}
-    </header>
+    </PageHeader>
   );
 };
 
-function Facts({ workload, record, attempt }: Props) {
+function RunFacts({ workload, record, attempt }: Props) {
   const t = useText();
   const classes = useStyles();
   const links = useLinks();
@@ -150,7 +109,7 @@ function Facts({ workload, record, attempt }: Props) {
     record?.gateHistory.filter(({ state }) => state === 'Waiting') ?? [],
     gateInUrl,
   );
-  const ago = <Moment at={startedAt} before={finishedAt} />;
+  const ago = <RelativeTime at={startedAt} before={finishedAt} />;
   const started = person
     ? t('workload.meta.startedBy', { ago, person })
     : t('workload.meta.started', { ago });
@@ -159,6 +118,11 @@ function Facts({ workload, record, attempt }: Props) {
     !isRequest(workload) && <PipelineLink workload={workload} />,
     workload.batch && (
       <Link to={links.batch(workload.batch)}>{t('workload.meta.batch')}</Link>
+    ),
+    workload.schedule && (
+      <Link to={links.schedule({ ...workload, name: workload.schedule })}>
+        {t('workload.meta.scheduled')}
+      </Link>
     ),
     waiting && person && t('workload.meta.asks', { person }),
     waiting ? <TimeLeft deadline={waiting.deadline} /> : startedAt && started,
@@ -173,9 +137,9 @@ function Facts({ workload, record, attempt }: Props) {
       {facts.map(
         (fact, index) =>
           fact && (
-            <span key={index} className={classes.fact}>
+            <Muted key={index} className={classes.fact}>
               {fact}
-            </span>
+            </Muted>
           ),
       )}
     </>

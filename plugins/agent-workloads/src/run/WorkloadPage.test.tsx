@@ -271,7 +271,7 @@ describe('WorkloadPage', () => {
       await screen.findByRole('link', { name: 'Visual analysis' }),
     ).toHaveAttribute(
       'href',
-      '/catalog/default/resource/embedded.agent-workloads-demo.visual-analysis-template',
+      '/agent-workloads/pipelines/embedded/agent-workloads-demo/visual-analysis-template/policy',
     );
     expect(screen.queryByText('Owner')).toBeNull();
     await userEvent.click(screen.getByRole('tab', { name: 'Details' }));

@@ -1,25 +1,25 @@
 import { useState } from 'react';
-import {
-  createSearchParams,
-  useLocation,
-  useOutletContext,
-  useParams,
-} from 'react-router-dom';
+import { useLocation, useOutletContext, useParams } from 'react-router-dom';
 import type {
   AttemptSummary,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Await } from '../shared/components/Await';
-import { PageContent } from '../shared/components/PageContent';
+import { LinkTabs } from '../shared/components/LinkTabs';
+import type { BackLink } from '../shared/components/PageHeader';
 import { RunSkeleton } from '../shared/components/RunSkeleton';
-import { TabTitle } from '../shared/components/TabTitle';
 import { useText } from '../shared/hooks/useText';
 import type { AttemptProps } from './AttemptProps';
 import { NewestAttempt } from './NewestAttempt';
 import { RunNotices } from './RunNotices';
+import { useTabs } from './useTabs';
 import { WorkloadHeader } from './WorkloadHeader';
-import { tabIds, WorkloadTabs } from './WorkloadTabs';
-import { uidIn, useLinks } from '../shared/hooks/useLinks';
+import {
+  uidIn,
+  useLinks,
+  useIsInApprovals,
+  attemptIn,
+} from '../shared/hooks/useLinks';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useRecord, useWorkload } from '../shared/hooks/useWorkload';
 import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
@@ -28,9 +28,7 @@ import { DetailsTab } from './DetailsTab';
 import { GateTab } from '../gate/GateTab';
 import { LogsTab } from './logs/LogsTab';
 import { OverviewTab } from './OverviewTab';
-import { toHeadline } from './headline';
 import { getDefaultTab, parseTab, type RunTab } from './tabs';
-import { getStateText } from '../shared/theme/tone';
 import { StopBanner } from '../stop/StopBanner';
 
 /** A list as the user left it. */
@@ -44,97 +42,83 @@ export const WorkloadPage = () => {
   const query = useWorkload(ref);
   // Undefined if the user has not come from a list.
   const last = useOutletContext<LastList | undefined>();
-  const { name = 'workloads', search = '' } = last ?? {};
+  const name = useIsInApprovals() ? 'approvals' : 'workloads';
+  const search = last?.name === name ? last.search : '';
   const list = {
     to: `${links[name]()}${search}`,
-    words: t(`workload.back.${name}`),
+    label: t(`workload.back.${name}`),
   };
   return (
-    <PageContent>
-      <Await
-        query={query}
-        failed={t('workload.failed')}
-        skeleton={<RunSkeleton />}
-        gone={{
-          place: ref,
-          title: t(ref.uid ? 'workload.goneRun' : 'workload.gone', {
-            name: ref.name,
-          }),
-          list,
-        }}
-      >
-        {workload => (
-          <Loaded workload={workload} list={list} onChanged={query.refetch} />
-        )}
-      </Await>
-    </PageContent>
+    <Await
+      query={query}
+      failed={t('workload.failed')}
+      skeleton={<RunSkeleton />}
+      gone={{
+        place: ref,
+        title: t(ref.uid ? 'workload.goneRun' : 'workload.gone', {
+          name: ref.name,
+        }),
+        list,
+      }}
+    >
+      {workload => <Loaded workload={workload} list={list} />}
+    </Await>
   );
 };
 
 function Loaded(props: {
   workload: WorkloadDetail;
   /** The link to the list as the user left it. */
-  list: { to: string; words: string };
-  onChanged(): void;
+  list: BackLink;
 }) {
-  const { workload, list, onChanged } = props;
+  const { workload, list } = props;
   const t = useText();
   const links = useLinks();
   const uid = useWorkloadRef().uid ?? uidIn(workload);
-  const { '*': segment } = useParams();
+  const params = useParams();
+  const segment = params.tab ?? params['*'];
   const defaultTab = useDefaultTab(workload);
   const tab = parseTab(segment) ?? defaultTab;
   const [attemptInUrl, setAttempt] = useSearchParam('attempt');
   const attempt = attemptOf(workload, attemptInUrl);
   const record = useRecord(workload, attempt.attempt).data;
   const { cluster, namespace, name } = workload;
-  const page = links.workload({ cluster, namespace, name });
-  const query = createSearchParams({
-    ...(uid && { uid }),
-    ...(attempt.attempt !== workload.attempt && {
-      attempt: String(attempt.attempt),
-    }),
-  }).toString();
+  const query = { uid, attempt: attemptIn(workload, attempt.attempt) };
+  const tabs = useTabs(record ?? workload, tab);
   return (
     <>
-      {/* The state comes first, because narrow browser tabs show only the start. */}
-      <TabTitle>
-        {`${
-          workload.gates.some(gate => gate.waitingForMe)
-            ? t('common.waitingForYou')
-            : t(getStateText(workload))
-        } · ${toHeadline(workload.objective) || name}`}
-      </TabTitle>
       <WorkloadHeader
+        tab={tab}
         workload={workload}
         record={record}
         attempt={attempt}
         back={list}
-        onChanged={onChanged}
         onAttempt={next =>
           setAttempt(next === workload.attempt ? undefined : String(next))
         }
       />
-      <WorkloadTabs
-        workload={record ?? workload}
+      <LinkTabs
+        label={t('workload.tab.label')}
+        tabs={tabs}
         value={tab}
-        linkOf={each => `${page}/${each}${query && `?${query}`}`}
-      />
-      <StopBanner target={workload} />
-      {record && <RunNotices workload={record} showsGate={tab === 'gate'} />}
-      <div
-        role="tabpanel"
-        id={tabIds(tab).panel}
-        aria-labelledby={tabIds(tab).tab}
+        getLabel={each => t(`workload.tab.${each}`)}
+        getLink={each => links.tab({ cluster, namespace, name }, each, query)}
+        notices={
+          <>
+            <StopBanner target={workload} />
+            {record && (
+              <RunNotices workload={record} showsGate={tab === 'gate'} />
+            )}
+          </>
+        }
       >
         <TabContent
           workload={workload}
           tab={tab}
           segment={segment}
           attempt={attempt.attempt}
-          onChanged={onChanged}
         />
-      </div>
+      </LinkTabs>
     </>
   );
 }
@@ -153,13 +137,12 @@ function TabContent(props: {
   tab: RunTab;
   segment?: string;
   attempt: number;
-  onChanged(): void;
 }) {
-  const { workload, tab, attempt, onChanged } = props;
+  const { workload, tab, attempt } = props;
   switch (tab) {
     case 'gate':
       return attempt === workload.attempt ? (
-        <GateTab workload={workload} onChanged={onChanged} />
+        <GateTab workload={workload} />
       ) : (
         <EarlierGates key={attempt} workload={workload} attempt={attempt} />
       );
@@ -192,7 +175,7 @@ function EarlierGates(props: AttemptProps) {
         failed={t('workload.failed')}
         skeleton={<RunSkeleton />}
       >
-        {earlier => <GateTab workload={earlier} onChanged={query.refetch} />}
+        {earlier => <GateTab workload={earlier} />}
       </Await>
     </>
   );

@@ -29,6 +29,7 @@ export const controlMessages = {
     'Attempt {{attempt}} did {{count}} action: {{actions}}. It won’t run again unless an approver includes it.',
   done_other:
     'Attempt {{attempt}} did {{count}} actions: {{actions}}. They won’t run again unless an approver includes them.',
+  edited: '{{title}} (edited to {{changes}})',
   specChanged:
     'The resource has changed since the last attempt started. The new attempt runs with these values:',
   specChangedElsewhere:

@@ -31,6 +31,7 @@ export const workloadMessages = {
     pipeline: 'Pipeline',
     attemptOf: 'Attempt {{attempt}} ({{state}})',
     batch: 'part of a batch',
+    scheduled: 'on a schedule',
     asks: '{{person}} asks',
     started: 'started {{ago}}',
     startedBy: 'started {{ago}} by {{person}}',

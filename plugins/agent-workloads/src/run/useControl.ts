@@ -6,12 +6,14 @@ import type {
   WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { agentWorkloadsApiRef } from '../api';
+import { useInvalidateWorkloads } from '../list/useWorkloads';
 import type { ControlAction } from './controls';
 
 /** Looks at workloads, and acts on them as they were seen. */
 export function useControl() {
   const api = useApi(agentWorkloadsApiRef);
   return {
+    invalidate: useInvalidateWorkloads(),
     look: (workload: WorkloadRef) => api.getWorkload(workload),
     act(
       action: ControlAction,

@@ -1,5 +1,5 @@
-import { useTimeWords } from '../shared/hooks/useTimeWords';
-import { Moment } from '../shared/components/Times';
+import { useTimeFormat } from '../shared/hooks/useTimeFormat';
+import { RelativeTime } from '../shared/components/Times';
 
 const LIST = { margin: 0, paddingLeft: 20 };
 
@@ -9,15 +9,15 @@ export const NextTimes = (props: {
   timeZone?: string;
 }) => {
   const { times, timeZone = 'Etc/UTC' } = props;
-  const say = useTimeWords();
+  const timeFormat = useTimeFormat();
   return (
     <>
       <span>{timeZone}</span>
       <ol style={LIST}>
         {times.map(at => (
           <li key={at}>
-            {say.inZone(at, timeZone)} (
-            <Moment at={at} isNext timeZone={timeZone} />)
+            {timeFormat.inZone(at, timeZone)} (
+            <RelativeTime at={at} isNext timeZone={timeZone} />)
           </li>
         ))}
       </ol>

@@ -1,9 +1,10 @@
 import { useId, useState } from 'react';
 import Button from '@material-ui/core/Button';
-import { makeStyles } from '@material-ui/core/styles';
 import { useNavigate } from 'react-router-dom';
 import type { ScheduleView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ButtonLink } from '../shared/components/ButtonLink';
+import { ButtonRow } from '../shared/components/ButtonRow';
+import { Muted } from '../shared/components/Muted';
 import { newIdempotencyKey } from '../shared/idempotencyKey';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useScheduleActions } from './useSchedules';
@@ -17,32 +18,14 @@ type Action = 'run' | 'edit' | 'suspend' | 'resume' | 'delete';
 const needOf = (action: Action) =>
   action === 'run' || action === 'delete' ? action : 'change';
 
-const useStyles = makeStyles(theme => ({
-  buttons: { display: 'flex', flexWrap: 'wrap', gap: theme.spacing(1) },
-  refusal: { color: theme.palette.text.secondary },
-}));
-
 /** Buttons to run, to change and to delete a schedule. If that is not possible, they say why. */
-export const ScheduleControls = (props: {
-  schedule: ScheduleView;
-  onChanged(): void;
-}) => {
-  const { schedule, onChanged } = props;
+export const ScheduleControls = ({ schedule }: { schedule: ScheduleView }) => {
   const t = useText();
-  const classes = useStyles();
   const id = useId();
   const [openAction, setOpenAction] = useState<Action>();
   const links = useLinks();
   const { refusals, timing } = schedule;
-  const close = () => setOpenAction(undefined);
-  const dialog = {
-    schedule,
-    onClose: close,
-    onChanged() {
-      close();
-      onChanged();
-    },
-  };
+  const dialog = { schedule, onClose: () => setOpenAction(undefined) };
   const button = (action: Action) => {
     const need = needOf(action);
     return (
@@ -59,7 +42,7 @@ export const ScheduleControls = (props: {
   };
   return (
     <div>
-      <div className={classes.buttons}>
+      <ButtonRow>
         {button('run')}
         {!refusals.change && !refusals.run && (
           <ButtonLink
@@ -73,13 +56,13 @@ export const ScheduleControls = (props: {
         {button('edit')}
         {button(timing.suspend ? 'resume' : 'suspend')}
         {button('delete')}
-      </div>
+      </ButtonRow>
       {(['run', 'change', 'delete'] as const).map(
         need =>
           refusals[need] && (
-            <div key={need} id={`${id}${need}`} className={classes.refusal}>
+            <Muted as="div" key={need} id={`${id}${need}`}>
               {t(`schedule.refused.${need}`, { reason: refusals[need] })}
-            </div>
+            </Muted>
           ),
       )}
       {openAction === 'edit' && <TimingDialog {...dialog} />}
@@ -94,9 +77,8 @@ function ActionDialog(props: {
   schedule: ScheduleView;
   action: Exclude<Action, 'edit'>;
   onClose(): void;
-  onChanged(): void;
 }) {
-  const { schedule, action, onClose, onChanged } = props;
+  const { schedule, action, onClose } = props;
   const t = useText();
   const { change, remove, run } = useScheduleActions();
   // The portal launches once, also if an answer is lost and the user clicks again.
@@ -111,7 +93,7 @@ function ActionDialog(props: {
       navigate(links.schedules());
     } else {
       await change(schedule, { suspend: action === 'suspend' });
-      onChanged();
+      onClose();
     }
   };
   const actionName = t(`schedule.action.${action}`);

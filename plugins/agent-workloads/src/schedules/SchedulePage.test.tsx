@@ -48,7 +48,9 @@ describe('SchedulePage', () => {
     });
     const runs = await screen.findByRole('region', { name: 'Runs' });
     expect(await within(runs).findByText('1 run')).toBeVisible();
-    expect(within(runs).getByText(run)).toBeVisible();
+    expect(
+      within(runs).getByRole('link', { name: /^Compare/ }),
+    ).toHaveAttribute('href', expect.stringContaining(run));
   });
 
   it('can launch something else, with the old values in the form', async () => {

@@ -1,59 +1,29 @@
+import Box from '@material-ui/core/Box';
 import type { ReactNode } from 'react';
-import { Link } from '@backstage/core-components';
 import Grid from '@material-ui/core/Grid';
-import { makeStyles } from '@material-ui/core/styles';
-import Typography from '@material-ui/core/Typography';
-import Alert from '@material-ui/lab/Alert';
-import AlertTitle from '@material-ui/lab/AlertTitle';
 import type { ScheduleView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Await } from '../shared/components/Await';
 import { Definitions } from '../shared/components/Definitions';
 import { EntityLink } from '../shared/components/EntityLink';
+import { Notice } from '../shared/components/Notice';
+import { PageHeader } from '../shared/components/PageHeader';
+import { PipelineLink } from '../shared/components/PipelineLink';
+import { toHeadline } from '../shared/format/headline';
 import { NextTimes } from './NextTimes';
-import { PageContent } from '../shared/components/PageContent';
 import { RunSkeleton } from '../shared/components/RunSkeleton';
-import { sayWhen } from './sayWhen';
+import { formatSchedule } from './formatSchedule';
 import { ScheduleControls } from './ScheduleControls';
 import { ScheduleRuns } from './ScheduleRuns';
 import { ScheduleStateLabel } from './ScheduleStateLabel';
 import { Section } from '../shared/components/Section';
-import { TabTitle } from '../shared/components/TabTitle';
-import { Moment } from '../shared/components/Times';
+import { RelativeTime } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
 import { YamlSnippet } from '../shared/components/YamlSnippet';
-import { useArrivalFocus } from '../shared/hooks/useArrivalFocus';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useSchedule } from './useSchedules';
-import { useTimeWords } from '../shared/hooks/useTimeWords';
+import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
 import { StopBanner } from '../stop/StopBanner';
-
-const useStyles = makeStyles(theme => ({
-  head: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    gap: theme.spacing(1, 2),
-    marginTop: theme.spacing(0.5),
-  },
-  // An objective can be a page of instructions. The YAML below has all of it.
-  title: {
-    display: '-webkit-box',
-    '-webkit-box-orient': 'vertical',
-    '-webkit-line-clamp': 2,
-    overflow: 'hidden',
-    margin: 0,
-    fontSize: '1.5rem',
-    overflowWrap: 'anywhere',
-  },
-  actions: { marginLeft: 'auto' },
-  manifest: {
-    maxHeight: '50vh',
-    marginTop: theme.spacing(2),
-    overflow: 'auto',
-  },
-  notice: { marginBottom: theme.spacing(2), overflowWrap: 'anywhere' },
-}));
 
 /** The page of one schedule. */
 export const SchedulePage = () => {
@@ -62,64 +32,50 @@ export const SchedulePage = () => {
   const ref = useWorkloadRef();
   const query = useSchedule(ref);
   return (
-    <PageContent>
-      <Await
-        query={query}
-        failed={t('schedule.one.failed')}
-        skeleton={<RunSkeleton />}
-        gone={{
-          place: ref,
-          title: t('schedule.one.gone', { name: ref.name }),
-          list: { to: links.schedules(), words: t('schedule.one.back') },
-        }}
-      >
-        {schedule => <Loaded schedule={schedule} onChanged={query.refetch} />}
-      </Await>
-    </PageContent>
+    <Await
+      query={query}
+      failed={t('schedule.one.failed')}
+      skeleton={<RunSkeleton />}
+      gone={{
+        place: ref,
+        title: t('schedule.one.gone', { name: ref.name }),
+        list: { to: links.schedules(), label: t('schedule.one.back') },
+      }}
+    >
+      {schedule => <Loaded schedule={schedule} />}
+    </Await>
   );
 };
 
 type Props = { schedule: ScheduleView };
 
-function Loaded({ schedule, onChanged }: Props & { onChanged(): void }) {
+function Loaded({ schedule }: Props) {
   const t = useText();
-  const classes = useStyles();
   const links = useLinks();
   const { problem, requester, objective } = schedule;
   return (
     <>
-      <TabTitle>{schedule.name}</TabTitle>
-      <StopBanner target={schedule} />
-      <Link to={links.schedules()}>{t('schedule.one.back')}</Link>
-      <div className={classes.head}>
-        <Typography
-          ref={useArrivalFocus<HTMLHeadingElement>()}
-          tabIndex={-1}
-          variant="h4"
-          component="h1"
-          className={classes.title}
-        >
-          {objective || schedule.name}
-        </Typography>
+      <PageHeader
+        title={toHeadline(objective) || schedule.name}
+        back={{ to: links.schedules(), label: t('schedule.one.back') }}
+        actions={<ScheduleControls schedule={schedule} />}
+      >
         <ScheduleStateLabel schedule={schedule} />
-        <div className={classes.actions}>
-          <ScheduleControls schedule={schedule} onChanged={onChanged} />
-        </div>
-      </div>
-      <Typography color="textSecondary" paragraph>
-        {schedule.name}
-      </Typography>
+      </PageHeader>
+      <StopBanner target={schedule} />
       {problem && (
-        <Alert severity="error" className={classes.notice}>
-          <AlertTitle>{t('schedule.one.problem')}</AlertTitle>
+        <Notice severity="error" title={t('schedule.one.problem')} gutterBottom>
           {problem}
-        </Alert>
+        </Notice>
       )}
       {!requester && (
-        <Alert severity="warning" className={classes.notice}>
-          <AlertTitle>{t('schedule.one.noRequester')}</AlertTitle>
+        <Notice
+          severity="warning"
+          title={t('schedule.one.noRequester')}
+          gutterBottom
+        >
           {t('schedule.one.noRequesterText')}
-        </Alert>
+        </Notice>
       )}
       <Grid container spacing={2}>
         <Grid item xs={12} md={6}>
@@ -150,15 +106,14 @@ function NextRuns({ schedule: { nextRuns, timing } }: Props) {
 
 function Settings({ schedule }: Props) {
   const t = useText();
-  const classes = useStyles();
-  const say = useTimeWords();
-  const { timing, pipeline, requester, cluster, namespace } = schedule;
+  const timeFormat = useTimeFormat();
+  const { timing, requester, cluster, namespace } = schedule;
   const {
     startingDeadlineSeconds: deadline,
     successfulWorkloadsHistoryLimit: completed = 3,
     failedWorkloadsHistoryLimit: failed = 3,
   } = timing;
-  const words = sayWhen(t, say, timing.schedule);
+  const words = formatSchedule(t, timeFormat, timing.schedule);
   const when: Array<[string, ReactNode]> = [
     [t('schedule.column.when'), words === timing.schedule ? undefined : words],
     [t('schedule.one.timeZone'), timing.timeZone ?? 'Etc/UTC'],
@@ -172,7 +127,7 @@ function Settings({ schedule }: Props) {
       deadline === undefined
         ? t('schedule.one.deadlineNone')
         : t('schedule.one.deadlineText', {
-            duration: say.duration(deadline * 1000),
+            duration: timeFormat.duration(deadline * 1000),
           }),
     ],
     [
@@ -184,14 +139,12 @@ function Settings({ schedule }: Props) {
     ],
   ];
   const what: Array<[string, ReactNode]> = [
-    [
-      t('workload.meta.pipeline'),
-      <span title={pipeline.name}>{pipeline.title ?? pipeline.name}</span>,
-    ],
+    [t('workload.meta.name'), schedule.name],
+    [t('workload.meta.pipeline'), <PipelineLink workload={schedule} />],
     [t('workload.meta.owner'), <EntityLink entityRef={schedule.owner} />],
     [t('workload.meta.requester'), <EntityLink entityRef={requester} />],
     [t('workload.meta.where'), `${cluster} / ${namespace}`],
-    [t('schedule.one.created'), <Moment at={schedule.createdAt} />],
+    [t('schedule.one.created'), <RelativeTime at={schedule.createdAt} />],
   ];
   return (
     <>
@@ -201,9 +154,9 @@ function Settings({ schedule }: Props) {
       <Section title={t('schedule.one.what')}>
         <Definitions items={what} />
         {schedule.manifest && (
-          <div className={classes.manifest}>
+          <Box mt={2} maxHeight="50vh" overflow="auto">
             <YamlSnippet text={schedule.manifest} />
-          </div>
+          </Box>
         )}
       </Section>
     </>

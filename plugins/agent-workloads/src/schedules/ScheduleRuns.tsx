@@ -5,14 +5,12 @@ import { Await } from '../shared/components/Await';
 import { Pager } from '../shared/components/Pager';
 import { Section } from '../shared/components/Section';
 import { useCursorTrail } from '../shared/hooks/useCursorTrail';
-import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { useScheduleRuns } from './useSchedules';
 
 /** The runs of a schedule, page by page. */
 export const ScheduleRuns = ({ schedule }: { schedule: ScheduleView }) => {
   const t = useText();
-  const links = useLinks();
   const [page, setPage] = useState<{ cursor?: string }>({});
   const trail = useCursorTrail(page, setPage);
   return (
@@ -25,7 +23,7 @@ export const ScheduleRuns = ({ schedule }: { schedule: ScheduleView }) => {
         {({ items, total, nextCursor }) =>
           total > 0 ? (
             <>
-              <RunList runs={items} links={links} />
+              <RunList runs={items} />
               <Pager
                 total={t('schedule.one.total', { count: total })}
                 trail={trail}

@@ -2,11 +2,10 @@ import Button from '@material-ui/core/Button';
 import Paper from '@material-ui/core/Paper';
 import { useSearchParams } from 'react-router-dom';
 import { Await } from '../shared/components/Await';
+import { ControlBar } from '../shared/components/ControlBar';
 import { GapNotice } from '../shared/components/GapNotice';
 import { LaunchLink } from '../shared/components/LaunchLink';
-import { ListTitle } from '../list/ListTitle';
-import { Nothing } from '../shared/components/Nothing';
-import { PageContent } from '../shared/components/PageContent';
+import { EmptyState } from '../shared/components/EmptyState';
 import { Pager } from '../shared/components/Pager';
 import { ScheduleTable } from './ScheduleTable';
 import { SearchField } from '../shared/components/SearchField';
@@ -14,7 +13,6 @@ import { useText } from '../shared/hooks/useText';
 import { useCursorTrail } from '../shared/hooks/useCursorTrail';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useSchedules } from './useSchedules';
-import { useWaitingCount } from '../list/useWorkloads';
 
 const PAGE_SIZE = 25;
 
@@ -34,46 +32,43 @@ export const SchedulesPage = () => {
   const query = useSchedules({ q: q || undefined, cursor, limit: PAGE_SIZE });
   const trail = useCursorTrail({ q, cursor }, show);
   return (
-    <PageContent>
-      <ListTitle page="schedules" waiting={useWaitingCount()} />
-      <Paper variant="outlined">
-        <div style={{ padding: 16 }}>
-          <SearchField
-            label={t('schedule.search')}
-            value={q}
-            onChange={text => show({ q: text })}
-          />
-        </div>
-        <Await query={query} failed={t('schedule.failed')} skeleton={384}>
-          {({ items, total, nextCursor, incomplete = [] }) =>
-            items.length > 0 || cursor || incomplete.length > 0 ? (
-              <>
-                <GapNotice title={t('fields.gaps')} gaps={incomplete} />
-                <ScheduleTable schedules={items} />
-                <Pager
-                  total={t('schedule.total', { count: total })}
-                  trail={trail}
-                  next={nextCursor}
-                />
-              </>
-            ) : (
-              <Nothing
-                title={t(`schedule.${q ? 'noMatch' : 'empty'}.title`)}
-                text={t(`schedule.${q ? 'noMatch' : 'empty'}.text`)}
-                action={
-                  q ? (
-                    <Button variant="outlined" onClick={() => show({})}>
-                      {t('list.filter.clearText')}
-                    </Button>
-                  ) : (
-                    <LaunchLink to={links.launch({ repeat: 'true' })} />
-                  )
-                }
+    <Paper variant="outlined">
+      <ControlBar role="search">
+        <SearchField
+          label={t('schedule.search')}
+          value={q}
+          onChange={text => show({ q: text })}
+        />
+      </ControlBar>
+      <Await query={query} failed={t('schedule.failed')} skeleton={384}>
+        {({ items, total, nextCursor, incomplete = [] }) =>
+          items.length > 0 || cursor || incomplete.length > 0 ? (
+            <>
+              <GapNotice title={t('fields.gaps')} gaps={incomplete} />
+              <ScheduleTable schedules={items} />
+              <Pager
+                total={t('schedule.total', { count: total })}
+                trail={trail}
+                next={nextCursor}
               />
-            )
-          }
-        </Await>
-      </Paper>
-    </PageContent>
+            </>
+          ) : (
+            <EmptyState
+              title={t(`schedule.${q ? 'noMatch' : 'empty'}.title`)}
+              text={t(`schedule.${q ? 'noMatch' : 'empty'}.text`)}
+              action={
+                q ? (
+                  <Button variant="outlined" onClick={() => show({})}>
+                    {t('list.filter.clearText')}
+                  </Button>
+                ) : (
+                  <LaunchLink to={links.launch({ repeat: 'true' })} />
+                )
+              }
+            />
+          )
+        }
+      </Await>
+    </Paper>
   );
 };

@@ -10,9 +10,8 @@ import { useText } from '../shared/hooks/useText';
 export const TimingDialog = (props: {
   schedule: ScheduleView;
   onClose(): void;
-  onChanged(): void;
 }) => {
-  const { onClose, onChanged } = props;
+  const { onClose } = props;
   const t = useText();
   const { change } = useScheduleActions();
   // The page may load a newer one, but the user changes this one.
@@ -20,7 +19,7 @@ export const TimingDialog = (props: {
   const [form, setForm] = useState(() => formOfTiming(seen.timing));
   const save = async () => {
     await change(seen, timingOf(form));
-    onChanged();
+    onClose();
   };
   return (
     <ConfirmDialog

@@ -1,19 +1,19 @@
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import { useNow } from '../shared/hooks/useNow';
-import { useTimeWords } from '../shared/hooks/useTimeWords';
+import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 import {
   nextTimes,
-  RHYTHMS,
+  FREQUENCIES,
   type TimingForm,
   timingProblems,
   WHEN_RUNNING,
-  withRhythm,
+  withFrequency,
 } from './timingForm';
 import { FormField } from '../form/FormField';
 import { NextTimes } from './NextTimes';
 import { TimeZoneField } from './TimeZoneField';
-import { sayProblem } from '../form/sayProblem';
+import { formatProblem } from '../form/formatProblem';
 import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
@@ -35,7 +35,7 @@ export const TimingFields = (props: {
 }) => {
   const { form, onChange } = props;
   const t = useText();
-  const say = useTimeWords();
+  const timeFormat = useTimeFormat();
   const classes = useStyles();
   const now = useNow(60_000);
   const problems = timingProblems(form);
@@ -46,10 +46,16 @@ export const TimingFields = (props: {
       <FormField
         label={t('schedule.form.every')}
         value={form.every}
-        options={RHYTHMS.map(each => [each, t(`schedule.form.rhythm.${each}`)])}
+        options={FREQUENCIES.map(each => [
+          each,
+          t(`schedule.form.rhythm.${each}`),
+        ])}
         onChange={value =>
           onChange(
-            withRhythm(form, RHYTHMS.find(each => each === value) ?? 'day'),
+            withFrequency(
+              form,
+              FREQUENCIES.find(each => each === value) ?? 'day',
+            ),
           )
         }
       />
@@ -57,7 +63,10 @@ export const TimingFields = (props: {
         <FormField
           label={t('schedule.form.weekday')}
           value={form.weekday}
-          options={DAYS_OF_WEEK.map(day => [String(day), say.weekday(day)])}
+          options={DAYS_OF_WEEK.map(day => [
+            String(day),
+            timeFormat.weekday(day),
+          ])}
           onChange={weekday => change({ weekday })}
         />
       )}
@@ -79,7 +88,7 @@ export const TimingFields = (props: {
           label={t('schedule.one.expression')}
           help={t('schedule.form.cronHelp')}
           value={form.cron}
-          problem={sayProblem(t, problems.cron)}
+          problem={formatProblem(t, problems.cron)}
           onChange={cron => change({ cron })}
         />
       ) : (
@@ -87,7 +96,7 @@ export const TimingFields = (props: {
           type="time"
           label={t('schedule.form.time')}
           value={form.time}
-          problem={sayProblem(t, problems.time)}
+          problem={formatProblem(t, problems.time)}
           onChange={time => change({ time })}
         />
       )}

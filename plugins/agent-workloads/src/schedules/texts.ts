@@ -15,7 +15,7 @@ export const scheduleMessages = {
     pending: 'Saving…',
     failed: 'Couldn’t save the schedule',
   },
-  pages: 'Workloads and schedules',
+
   failed: 'Couldn’t load schedules',
   search: 'Search name or objective',
   total_one: '{{count}} schedule',

@@ -5,7 +5,7 @@ import {
   startTiming,
   timingOf,
   timingProblems,
-  withRhythm,
+  withFrequency,
 } from './timingForm';
 
 const START = startTiming({ timeZone: 'Europe/Berlin' });
@@ -33,9 +33,9 @@ it.each(['30 17 * * 1-5', '0 6 * * 3', '0 6 15 * *', '*/5 * * * *'])(
   },
 );
 
-it('starts an own expression with the last rhythm', () => {
+it('starts an own expression with the last recurrence', () => {
   const weekly = { ...START, every: 'week', weekday: '3' } as const;
-  expect(withRhythm(weekly, 'cron').cron).toBe('0 6 * * 3');
+  expect(withFrequency(weekly, 'cron').cron).toBe('0 6 * * 3');
 });
 
 it.each([

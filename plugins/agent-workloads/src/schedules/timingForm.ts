@@ -6,14 +6,14 @@ import {
   validateTimeZone,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { FieldProblem } from '../form/fieldProblem';
-import { expressionOf, rhythmOf } from './rhythm';
+import { toCronExpression, parseRecurrence } from './recurrence';
 
-export const RHYTHMS = ['day', 'weekday', 'week', 'month', 'cron'] as const;
+export const FREQUENCIES = ['day', 'weekday', 'week', 'month', 'cron'] as const;
 export const WHEN_RUNNING = ['Forbid', 'Allow', 'Replace'] as const;
 
 /** Input about the times of a schedule. All values are strings until the form is sent. */
 export type TimingForm = {
-  every: (typeof RHYTHMS)[number];
+  every: (typeof FREQUENCIES)[number];
   /** HH:MM. Empty while the user types. */
   time: string;
   /** Sunday is 0. */
@@ -45,20 +45,24 @@ export const startTiming = (
 /** The form of an existing schedule. */
 export function formOfTiming(timing: ScheduleTiming): TimingForm {
   const { schedule, timeZone = 'Etc/UTC', concurrencyPolicy } = timing;
-  const rhythm = rhythmOf(schedule);
+  const recurrence = parseRecurrence(schedule);
   return {
     ...startTiming({ timeZone }),
-    every: rhythm?.every ?? 'cron',
-    ...(rhythm && { time: rhythm.time }),
-    ...(rhythm?.every === 'week' && { weekday: String(rhythm.weekday) }),
-    ...(rhythm?.every === 'month' && { dayOfMonth: String(rhythm.day) }),
+    every: recurrence?.every ?? 'cron',
+    ...(recurrence && { time: recurrence.time }),
+    ...(recurrence?.every === 'week' && {
+      weekday: String(recurrence.weekday),
+    }),
+    ...(recurrence?.every === 'month' && {
+      dayOfMonth: String(recurrence.day),
+    }),
     cron: schedule,
     whenRunning: concurrencyPolicy ?? 'Allow',
   };
 }
 
-/** Another rhythm. An own expression starts with that of the last rhythm. */
-export function withRhythm(
+/** Another recurrence. An own expression starts with that of the last recurrence. */
+export function withFrequency(
   form: TimingForm,
   every: TimingForm['every'],
 ): TimingForm {
@@ -71,14 +75,16 @@ export function timingOf(
   form: TimingForm,
 ): Pick<ScheduleTiming, 'schedule' | 'timeZone' | 'concurrencyPolicy'> {
   const { every, time } = form;
-  const rhythm = {
+  const recurrence = {
     time,
     weekday: Number(form.weekday),
     day: Number(form.dayOfMonth),
   };
   return {
     schedule:
-      every === 'cron' ? form.cron.trim() : expressionOf({ every, ...rhythm }),
+      every === 'cron'
+        ? form.cron.trim()
+        : toCronExpression({ every, ...recurrence }),
     timeZone: form.timeZone,
     concurrencyPolicy: form.whenRunning,
   };

@@ -6,7 +6,7 @@ import type {
   ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { agentWorkloadsApiRef } from '../api';
-import { useLiveQuery } from '../shared/hooks/useServerQuery';
+import { useLiveQuery, useInvalidate } from '../shared/hooks/useServerQuery';
 
 const UNDER_WAY = ['Pending', 'Running', 'Suspended'] as const;
 
@@ -53,11 +53,13 @@ export function useScheduleRuns(
 /** Changes and deletes schedules as the user saw them. */
 export function useScheduleActions() {
   const api = useApi(agentWorkloadsApiRef);
+  const invalidate = useInvalidate('schedule');
   return {
     async change(seen: ScheduleView, change: Partial<ScheduleTiming>) {
       const { generation, timing } = seen;
       const changed = { generation, timing: { ...timing, ...change } };
       await api.changeSchedule(seen, changed);
+      invalidate();
     },
     /** A second call with the same key launches nothing more. */
     run: (seen: ScheduleView, idempotencyKey: string) =>

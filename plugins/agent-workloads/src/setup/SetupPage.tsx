@@ -2,9 +2,9 @@ import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Await } from '../shared/components/Await';
+import { ButtonRow } from '../shared/components/ButtonRow';
 import { CommandSnippet } from '../shared/components/CommandSnippet';
-import { PageContent } from '../shared/components/PageContent';
-import { PageTitle } from '../shared/components/PageTitle';
+import { DividedList } from '../shared/components/DividedList';
 import { RefText } from '../shared/components/RefText';
 import { RunSkeleton } from '../shared/components/RunSkeleton';
 import { Section } from '../shared/components/Section';
@@ -14,13 +14,6 @@ import { CheckSummary } from './CheckSummary';
 import { useSetup } from './useSetup';
 
 const useStyles = makeStyles(theme => ({
-  lines: {
-    listStyle: 'none',
-    margin: 0,
-    padding: 0,
-    display: 'grid',
-    gap: theme.spacing(1.5),
-  },
   more: { margin: theme.spacing(0.5, 0, 0, 3.5), overflowWrap: 'anywhere' },
   command: { marginTop: theme.spacing(1) },
 }));
@@ -30,16 +23,12 @@ export const SetupPage = () => {
   const t = useText();
   const { query, isChecking, again } = useSetup();
   return (
-    <PageContent>
-      <PageTitle
-        action={
-          <Button variant="outlined" disabled={isChecking} onClick={again}>
-            {t(isChecking ? 'setup.checking' : 'setup.again')}
-          </Button>
-        }
-      >
-        {t('setup.title')}
-      </PageTitle>
+    <>
+      <ButtonRow style={{ marginBottom: 16 }}>
+        <Button variant="outlined" disabled={isChecking} onClick={again}>
+          {t(isChecking ? 'setup.checking' : 'setup.again')}
+        </Button>
+      </ButtonRow>
       <Await
         query={query}
         failed={t('setup.failed')}
@@ -57,7 +46,7 @@ export const SetupPage = () => {
           ))
         }
       </Await>
-    </PageContent>
+    </>
   );
 };
 
@@ -69,7 +58,7 @@ const toneOf = ({ healthy, unchecked }: Omit<SetupLine, 'what'>) => {
 function Lines({ lines }: { lines: readonly SetupLine[] }) {
   const classes = useStyles();
   return (
-    <ul className={classes.lines}>
+    <DividedList>
       {lines.map(({ what, reason, cure = [], ...line }, place) => (
         <li key={place}>
           <StatusLabel tone={toneOf(line)} plain sentence>
@@ -87,6 +76,6 @@ function Lines({ lines }: { lines: readonly SetupLine[] }) {
           )}
         </li>
       ))}
-    </ul>
+    </DividedList>
   );
 }

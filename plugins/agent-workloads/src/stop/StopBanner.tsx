@@ -1,6 +1,5 @@
 import { lazy, Suspense } from 'react';
-import Alert from '@material-ui/lab/Alert';
-import AlertTitle from '@material-ui/lab/AlertTitle';
+import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
 import { type StopTarget, useActiveStops, useStops } from './useStops';
 
@@ -16,15 +15,11 @@ export const StopBanner = ({ target }: { target?: StopTarget }) => {
   return (
     <Suspense fallback={null}>
       {problems.length > 0 && (
-        <Alert
-          severity="error"
-          style={{ marginBottom: 16, overflowWrap: 'anywhere' }}
-        >
-          <AlertTitle>{t('stop.unreadable')}</AlertTitle>
+        <Notice severity="error" title={t('stop.unreadable')} gutterBottom>
           {problems.map(problem => (
             <div key={problem}>{problem}</div>
           ))}
-        </Alert>
+        </Notice>
       )}
       {useActiveStops(target).map(stop => (
         <StopNotice key={stop.id} stop={stop} />

@@ -3,8 +3,6 @@ import { Link } from '@backstage/core-components';
 import Box from '@material-ui/core/Box';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
-import Alert from '@material-ui/lab/Alert';
-import AlertTitle from '@material-ui/lab/AlertTitle';
 import { useNavigate } from 'react-router-dom';
 import {
   type EmergencyStop,
@@ -13,7 +11,8 @@ import {
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { EntityLink } from '../shared/components/EntityLink';
 import { LazyDetails } from '../shared/components/LazyDetails';
-import { Moment } from '../shared/components/Times';
+import { Notice } from '../shared/components/Notice';
+import { RelativeTime } from '../shared/components/Times';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { formatScope } from './formatScope';
@@ -39,7 +38,7 @@ export const StopNotice = ({ stop }: { stop: EmergencyStop }) => {
   const describe = (key: 'by' | 'released', person?: string, at?: string) =>
     t(`stop.${key}`, {
       person: <EntityLink entityRef={person} />,
-      ago: <Moment at={at} />,
+      ago: <RelativeTime at={at} />,
     });
   const notStopped = stop.notStopped.map(({ message, taskId }, index) => (
     <div key={index}>
@@ -49,13 +48,13 @@ export const StopNotice = ({ stop }: { stop: EmergencyStop }) => {
   ));
   return (
     // As an alert, it would interrupt screen readers whenever a pod ends.
-    <Alert
+    <Notice
       className={classes.notice}
       severity={isReleased ? 'info' : 'error'}
       role="region"
       aria-label={title}
+      title={title}
     >
-      <AlertTitle>{title}</AlertTitle>
       <div>
         {describe('by', stop.by, stop.at)} <bdi>{stop.reason}</bdi>
       </div>
@@ -81,7 +80,7 @@ export const StopNotice = ({ stop }: { stop: EmergencyStop }) => {
         </LazyDetails>
       )}
       {!isReleased && stop.canRelease && <ReleaseButton stop={stop} />}
-    </Alert>
+    </Notice>
   );
 };
 

@@ -24,7 +24,7 @@ const KEY = ['emergency stops'];
 export const useStops = (): ServerQuery<EmergencyStopList> =>
   useLiveQuery(KEY, (api, options) => api.listEmergencyStops(options), {
     // Signals are about workloads, and a stop causes thousands of them.
-    concerns: () => false,
+    isAffectedBy: () => false,
     isWaiting: ({ items }) => items.some(({ state }) => state === 'Draining'),
     // Several parts of a page ask, and they mount at different times.
     staleTime: 5_000,

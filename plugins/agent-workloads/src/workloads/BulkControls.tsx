@@ -13,11 +13,11 @@ const ControlDialog = lazy(() =>
 );
 
 /** Actions for the workloads that the user chose in the list. */
-export const BulkControls = (props: {
+export const BulkControls = ({
+  runs,
+}: {
   runs: readonly WorkloadSummary[];
-  onChanged(): void;
 }) => {
-  const { runs, onChanged } = props;
   const t = useText();
   // The dialog keeps its runs: after an action, the list may not show them any more.
   const [openAction, setOpenAction] = useState<{
@@ -46,7 +46,6 @@ export const BulkControls = (props: {
           <ControlDialog
             {...openAction}
             onClose={() => setOpenAction(undefined)}
-            onChanged={onChanged}
           />
         </Suspense>
       )}

@@ -1,8 +1,8 @@
-import Alert, { type Color } from '@material-ui/lab/Alert';
-import AlertTitle from '@material-ui/lab/AlertTitle';
+import type { Color } from '@material-ui/lab/Alert';
 import type { ClusterView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { GapNotice } from '../shared/components/GapNotice';
+import { Notice } from '../shared/components/Notice';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 
@@ -21,36 +21,44 @@ function NoticeOfOne(props: { cluster: ClusterView }) {
   return (
     <>
       {writeProblem && (
-        <Notice severity="error" title={t('list.clusterReadOnly', { name })}>
+        <SetupNotice
+          severity="error"
+          title={t('list.clusterReadOnly', { name })}
+        >
           {writeProblem}
-        </Notice>
+        </SetupNotice>
       )}
       {healthy ? (
         <GapNotice title={t('list.clusterGaps', { name })} gaps={problems} />
       ) : (
-        <Notice severity="warning" title={t('list.clusterDown', { name })}>
+        <SetupNotice severity="warning" title={t('list.clusterDown', { name })}>
           {message ?? t('list.clusterDownText')}
-        </Notice>
+        </SetupNotice>
       )}
     </>
   );
 }
 
-function Notice(props: { severity: Color; title: string; children: string }) {
+function SetupNotice(props: {
+  severity: Color;
+  title: string;
+  children: string;
+}) {
   const t = useText();
   const links = useLinks();
   return (
-    <Alert
+    <Notice
       severity={props.severity}
-      style={{ marginBottom: 16 }}
       action={
         <ButtonLink color="inherit" size="small" to={links.setup()}>
-          {t('list.clusterSetup')}
+          {' '}
+          {t('list.clusterSetup')}{' '}
         </ButtonLink>
       }
+      title={props.title}
+      gutterBottom
     >
-      <AlertTitle>{props.title}</AlertTitle>
       {props.children}
-    </Alert>
+    </Notice>
   );
 }

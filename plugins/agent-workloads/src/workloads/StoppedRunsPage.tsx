@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import { Link } from '@backstage/core-components';
 import Box from '@material-ui/core/Box';
 import Button from '@material-ui/core/Button';
 import {
@@ -11,16 +10,15 @@ import { WorkloadTable } from '../list/WorkloadTable';
 import { ControlDialog } from '../run/ControlDialog';
 import { Await } from '../shared/components/Await';
 import { Choice } from '../shared/components/Choice';
-import { Nothing } from '../shared/components/Nothing';
-import { PageContent } from '../shared/components/PageContent';
+import { EmptyState } from '../shared/components/EmptyState';
+import { PageHeader } from '../shared/components/PageHeader';
 import { Pager } from '../shared/components/Pager';
-import { PageTitle } from '../shared/components/PageTitle';
 import { Section } from '../shared/components/Section';
 import { useCursorTrail } from '../shared/hooks/useCursorTrail';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useText } from '../shared/hooks/useText';
-import { useTimeWords } from '../shared/hooks/useTimeWords';
+import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 import { formatScope } from '../stop/formatScope';
 import { StopNotice } from '../stop/StopNotice';
 import { useStoppedRuns, useStops } from '../stop/useStops';
@@ -28,52 +26,49 @@ import { useStoppedRuns, useStops } from '../stop/useStops';
 /** One of the week's emergency stops, with the runs that it ended. */
 export const StoppedRunsPage = () => {
   const t = useText();
-  const { exact } = useTimeWords();
+  const { exact } = useTimeFormat();
+  const back = { to: useLinks().workloads(), label: t('launch.back') };
   const [id, setId] = useSearchParam('stop');
   return (
-    <PageContent>
-      <Link to={useLinks().workloads()}>{t('launch.back')}</Link>
-      <Await query={useStops()} failed={t('stop.failed')} skeleton={240}>
-        {({ items }) => {
-          const stops = [...items].sort((a, b) => b.at.localeCompare(a.at));
-          const stop = stops.find(each => !id || each.id === id);
-          const options = stops.map(each => ({
-            value: each.id,
-            label: `${exact(each.at)} · ${formatScope(t, each)}`,
-          }));
-          return (
-            <>
-              <PageTitle
-                action={
-                  stop &&
-                  stops.length > 1 && (
-                    <Choice
-                      label={t('stop.action')}
-                      value={stop.id}
-                      options={options}
-                      onChange={setId}
-                    />
-                  )
-                }
-              >
-                {t('stop.recent')}
-              </PageTitle>
-              {stop ? (
-                <EndedRuns key={stop.id} stop={stop} />
-              ) : (
-                <Nothing title={t('stop.gone')} text={t('stop.goneText')} />
-              )}
-            </>
-          );
-        }}
-      </Await>
-    </PageContent>
+    <Await query={useStops()} failed={t('stop.failed')} skeleton={240}>
+      {({ items }) => {
+        const stops = [...items].sort((a, b) => b.at.localeCompare(a.at));
+        const stop = stops.find(each => !id || each.id === id);
+        const options = stops.map(each => ({
+          value: each.id,
+          label: `${exact(each.at)} · ${formatScope(t, each)}`,
+        }));
+        return (
+          <>
+            <PageHeader
+              title={t('stop.recent')}
+              back={back}
+              actions={
+                stop &&
+                stops.length > 1 && (
+                  <Choice
+                    label={t('stop.action')}
+                    value={stop.id}
+                    options={options}
+                    onChange={setId}
+                  />
+                )
+              }
+            />
+            {stop ? (
+              <EndedRuns key={stop.id} stop={stop} />
+            ) : (
+              <EmptyState title={t('stop.gone')} text={t('stop.goneText')} />
+            )}
+          </>
+        );
+      }}
+    </Await>
   );
 };
 
 function EndedRuns({ stop }: { stop: EmergencyStop }) {
   const t = useText();
-  const links = useLinks();
   const [paging, setPaging] = useState<{ cursor?: string }>({});
   const trail = useCursorTrail(paging, setPaging);
   const query = useStoppedRuns(stop.id, paging.cursor);
@@ -108,7 +103,6 @@ function EndedRuns({ stop }: { stop: EmergencyStop }) {
               <>
                 <WorkloadTable
                   workloads={items}
-                  links={links}
                   selection={{ chosen, onChoose }}
                 />
                 <Pager
@@ -125,7 +119,6 @@ function EndedRuns({ stop }: { stop: EmergencyStop }) {
         <ControlDialog
           action="runAgain"
           runs={confirming}
-          onChanged={query.refetch}
           onClose={() => {
             setConfirming(undefined);
             onChoose(new Set());

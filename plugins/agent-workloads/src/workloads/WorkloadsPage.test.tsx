@@ -86,7 +86,7 @@ describe('WorkloadsPage', () => {
   it('offers the order where there are no columns', async () => {
     mockBreakpoint({ matches: true });
     const { api, container } = await renderPages('?cursor=0');
-    await screen.findByText('competitor-analysis');
+    await screen.findAllByText('Compare the prices of both outdoor shops.');
     await userEvent.click(screen.getByRole('button', { name: 'Filters' }));
     await userEvent.click(screen.getByRole('button', { name: /Newest first/ }));
     await userEvent.click(screen.getByRole('option', { name: 'ID, A to Z' }));
@@ -183,16 +183,20 @@ describe('WorkloadsPage', () => {
 
   it('follows a signal without a reload', async () => {
     const { api, signals } = await renderPages();
-    await screen.findByText('competitor-analysis');
+    await screen.findAllByText('Compare the prices of both outdoor shops.');
     await api.launch(
       {
         ...{ cluster: 'embedded', namespace: 'agent-workloads-demo' },
-        ...{ name: 'just-launched', objective: 'x', pipeline: { name: 'p' } },
+        ...{
+          name: 'just-launched',
+          objective: 'Just launched',
+          pipeline: { name: 'p' },
+        },
       },
       { idempotencyKey: 'of-somebody-else' },
     );
     act(() => signals.send({ uid: 'x' }));
-    expect(await screen.findByText('just-launched')).toBeInTheDocument();
+    expect(await screen.findByText('Just launched')).toBeInTheDocument();
   });
 
   it('acts on several workloads, and says what became of each', async () => {

@@ -1,7 +1,5 @@
 import { useState } from 'react';
-import { Link } from '@backstage/core-components';
 import Paper from '@material-ui/core/Paper';
-import Typography from '@material-ui/core/Typography';
 import type { WorkloadPage } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Await } from '../shared/components/Await';
 import { BulkControls } from './BulkControls';
@@ -9,11 +7,9 @@ import { ClusterNotice } from './ClusterNotice';
 import { LaunchLink } from '../shared/components/LaunchLink';
 import { ListFilterBar } from '../list/ListFilterBar';
 import { ListSkeleton } from '../list/ListRow';
-import { ListTitle } from '../list/ListTitle';
 import { NoMatches } from '../list/NoMatches';
-import { Nothing } from '../shared/components/Nothing';
+import { EmptyState } from '../shared/components/EmptyState';
 import { Pager } from '../shared/components/Pager';
-import { PageContent } from '../shared/components/PageContent';
 import { SummaryStrip } from './SummaryStrip';
 import { useText } from '../shared/hooks/useText';
 import { WorkloadTable } from '../list/WorkloadTable';
@@ -33,35 +29,18 @@ import {
   tileOf,
   withTile,
 } from '../list/listFilters';
-import { useStops } from '../stop/useStops';
 
 /** The list of workloads. */
 export const WorkloadsPage = () => {
   const t = useText();
-  const links = useLinks();
   const [filters, setFilters] = useListFilters();
   const query = useWorkloads(filters);
   const clusters = useClusters().data ?? [];
-  const stops = useStops();
+
   const counts = useLastValue(query.data?.counts);
   const trail = useCursorTrail(filters, setFilters);
   return (
-    <PageContent>
-      <ListTitle page="workloads" waiting={counts?.waitingForMe} />
-      <Typography color="textSecondary" variant="body2" paragraph>
-        {t('list.about')}{' '}
-        <Link to={links.setup()} underline="always">
-          {t('list.setup')}
-        </Link>
-        {(stops.error || Boolean(stops.data?.items.length)) && (
-          <>
-            {' · '}
-            <Link to={links.emergencyStops()} underline="always">
-              {t(stops.error ? 'stop.unavailable' : 'stop.recent')}
-            </Link>
-          </>
-        )}
-      </Typography>
+    <>
       <ClusterNotice clusters={clusters} />
       <SummaryStrip
         counts={counts}
@@ -81,12 +60,11 @@ export const WorkloadsPage = () => {
               filters={filters}
               onChange={setFilters}
               trail={trail}
-              onRefresh={query.refetch}
             />
           )}
         </Await>
       </Paper>
-    </PageContent>
+    </>
   );
 };
 
@@ -95,24 +73,18 @@ function PageOfWorkloads(props: {
   filters: ListFilters;
   onChange(filters: ListFilters): void;
   trail: CursorTrail;
-  onRefresh(): void;
 }) {
-  const { page, filters, onChange, trail, onRefresh } = props;
+  const { page, filters, onChange, trail } = props;
   const t = useText();
-  const links = useLinks();
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   if (page.items.length === 0 && !filters.cursor) {
     return <NoWorkloads filters={filters} onChange={onChange} />;
   }
   return (
     <>
-      <BulkControls
-        runs={page.items.filter(({ uid }) => chosen.has(uid))}
-        onChanged={onRefresh}
-      />
+      <BulkControls runs={page.items.filter(({ uid }) => chosen.has(uid))} />
       <WorkloadTable
         workloads={page.items}
-        links={links}
         selection={
           filters.archived ? undefined : { chosen, onChoose: setChosen }
         }
@@ -138,7 +110,7 @@ function NoWorkloads(props: {
   if (isNarrowed(filters)) return <NoMatches {...props} />;
   const what = filters.archived ? 'archiveEmpty' : 'empty';
   return (
-    <Nothing
+    <EmptyState
       title={t(`list.${what}.title`)}
       text={t(`list.${what}.text`)}
       action={!filters.archived && <LaunchLink to={links.launch()} />}

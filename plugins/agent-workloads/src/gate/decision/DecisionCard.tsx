@@ -1,12 +1,12 @@
 import type { ReactNode, Ref } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
-import Alert from '@material-ui/lab/Alert';
-import AlertTitle from '@material-ui/lab/AlertTitle';
 import type {
   GateView,
   Proposal,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Muted } from '../../shared/components/Muted';
+import { Notice } from '../../shared/components/Notice';
 import { RefText } from '../../shared/components/RefText';
 import { Section } from '../../shared/components/Section';
 import { type Text, useText } from '../../shared/hooks/useText';
@@ -31,7 +31,6 @@ const useStyles = makeStyles(theme => ({
     gap: theme.spacing(1.5),
     overflowWrap: 'anywhere',
   },
-  quiet: { color: theme.palette.text.secondary },
 }));
 
 /** The user's decision, or why they can't make one, and who has decided so far. */
@@ -47,7 +46,6 @@ export const DecisionCard = (props: {
   isDiffLarge: boolean;
   headingRef: Ref<HTMLHeadingElement>;
   offer: ReactNode;
-  onChanged(): void;
 }) => {
   const { workload, gate, proposal, decision } = props;
   const { name, decide, saved, mayDecide } = decision;
@@ -81,10 +79,9 @@ export const DecisionCard = (props: {
           />
         )}
         {isOpen && gate.problem && (
-          <Alert severity="error">
-            <AlertTitle>{t('gate.decide.invalid')}</AlertTitle>
+          <Notice severity="error" title={t('gate.decide.invalid')}>
             {gate.problem}
-          </Alert>
+          </Notice>
         )}
         {name && mayDecide && <DraftNotice name={name} />}
         {mayDecide && (
@@ -107,27 +104,22 @@ export const DecisionCard = (props: {
           />
         )}
         {isOpen && isStuck && (
-          <Alert severity="warning">
-            <AlertTitle>{t('gate.last.stuck')}</AlertTitle>
+          <Notice severity="warning" title={t('gate.last.stuck')}>
             {waitingFor}
-          </Alert>
+          </Notice>
         )}
         {isOpen && !isStuck && !isOnlyOneNeeded && missing.length > 0 && (
           <div role="status">{waitingFor}</div>
         )}
         {isOpen && !mayDecide && !saved && (
-          <div className={classes.quiet}>{formatRefusal(t, gate.viewer)}</div>
+          <Muted as="div">{formatRefusal(t, gate.viewer)}</Muted>
         )}
         {isOpen && gate.escalatedAt && <div>{t('gate.escalated')}</div>}
         {props.offer}
         {saved && <NextGate uid={workload.uid} nodeId={gate.nodeId} />}
         <RemindButton workload={workload} gate={gate} />
         {isOpen && !(saved && gate.viewer.mayDecide) && (
-          <ShareDecision
-            workload={workload}
-            gate={gate}
-            onChanged={props.onChanged}
-          />
+          <ShareDecision workload={workload} gate={gate} />
         )}
         <DecisionList gate={gate} proposal={proposal} />
         <SignedRecordButton workload={workload} gate={gate} />

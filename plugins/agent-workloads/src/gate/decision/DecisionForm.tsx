@@ -3,12 +3,12 @@ import Button from '@material-ui/core/Button';
 import Checkbox from '@material-ui/core/Checkbox';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
 import { makeStyles } from '@material-ui/core/styles';
-import Alert from '@material-ui/lab/Alert';
-import AlertTitle from '@material-ui/lab/AlertTitle';
 import type {
   GateView,
   Proposal,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { BulletList } from '../../shared/components/BulletList';
+import { Notice } from '../../shared/components/Notice';
 import { CommentField } from './CommentField';
 import { commentProblem, type Vote } from '../gates';
 import {
@@ -44,11 +44,6 @@ const useStyles = makeStyles(theme => ({
   },
   approve: { gridColumn: '1 / -1' },
   reject: { color: toneColor(theme, 'failed') },
-  names: {
-    margin: 0,
-    paddingLeft: theme.spacing(2.5),
-    overflowWrap: 'anywhere',
-  },
 }));
 
 /** Approve, reject or send back, with a comment. */
@@ -155,10 +150,9 @@ export const DecisionForm = (props: {
         onChange={onComment}
       />
       {diffProblems.length > 0 && (
-        <Alert severity="error">
-          <AlertTitle>{t('gate.decide.diff.title')}</AlertTitle>
+        <Notice severity="error" title={t('gate.decide.diff.title')}>
           {diffProblems.join(' ')}
-        </Alert>
+        </Notice>
       )}
       {unseen && unseen.length > 0 && !sending && diffProblems.length === 0 && (
         <Unseen
@@ -172,8 +166,10 @@ export const DecisionForm = (props: {
         selected={selected}
         changed={Object.keys(selection.edited ?? {}).length}
       />
-      {tooLarge && <Alert severity="error">{t('gate.decide.tooLarge')}</Alert>}
-      {isStopped && <Alert severity="warning">{t('stop.gate')}</Alert>}
+      {tooLarge && (
+        <Notice severity="error">{t('gate.decide.tooLarge')}</Notice>
+      )}
+      {isStopped && <Notice severity="warning">{t('stop.gate')}</Notice>}
       <div className={classes.buttons}>
         <Button
           variant="contained"
@@ -220,15 +216,9 @@ function Unseen(props: {
 }) {
   const { names, confirmed, onConfirm } = props;
   const t = useText();
-  const classes = useStyles();
   return (
-    <Alert severity="warning">
-      <AlertTitle>{t('gate.decide.unseen')}</AlertTitle>
-      <ul className={classes.names}>
-        {names.map(name => (
-          <li key={name}>{name}</li>
-        ))}
-      </ul>
+    <Notice severity="warning" title={t('gate.decide.unseen')}>
+      <BulletList items={names} />
       <FormControlLabel
         control={
           <Checkbox
@@ -239,6 +229,6 @@ function Unseen(props: {
         }
         label={t('gate.decide.seenElsewhere')}
       />
-    </Alert>
+    </Notice>
   );
 }

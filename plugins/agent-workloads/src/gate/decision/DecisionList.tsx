@@ -1,25 +1,19 @@
 import { makeStyles } from '@material-ui/core/styles';
-import Typography from '@material-ui/core/Typography';
 import type {
   GateView,
   Proposal,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { DividedList } from '../../shared/components/DividedList';
 import { EntityLink } from '../../shared/components/EntityLink';
+import { Muted } from '../../shared/components/Muted';
 import { RefText } from '../../shared/components/RefText';
 import { StatusLabel } from '../../shared/components/StatusLabel';
 import { getReplacedApprovals } from './selection';
 import { SelectionDetails } from './SelectionDetails';
-import { Moment } from '../../shared/components/Times';
+import { RelativeTime } from '../../shared/components/Times';
 import { useText } from '../../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
-  list: { listStyle: 'none', margin: 0, padding: 0 },
-  item: {
-    padding: theme.spacing(1, 0),
-    borderTop: `1px solid ${theme.palette.divider}`,
-    '&:last-child': { paddingBottom: 0 },
-  },
-  quiet: { color: theme.palette.text.secondary },
   comment: {
     margin: theme.spacing(0.5, 0, 0),
     paddingLeft: theme.spacing(1.5),
@@ -39,26 +33,26 @@ export const DecisionList = (props: {
   const { decisions, state } = props.gate;
   if (decisions.length === 0) {
     return state === 'Waiting' ? null : (
-      <Typography variant="body2" color="textSecondary">
+      <Muted as="div">
         {t(`gate.decisions.${state === 'Approved' ? 'policy' : 'nobody'}`)}
-      </Typography>
+      </Muted>
     );
   }
   const replaced = getReplacedApprovals(decisions).map(({ id }) => id);
   return (
-    <ul className={classes.list}>
+    <DividedList>
       {decisions.map(
         ({ id, by, decision, comment, selection, at, assignee }) => (
-          <li key={id} className={classes.item}>
+          <li key={id}>
             <EntityLink entityRef={by} />{' '}
             {assignee ? (
               <RefText text={t('gate.decisions.delegate', { assignee })} />
             ) : (
               t(`gate.decisions.${decision}`)
             )}{' '}
-            <span className={classes.quiet}>
-              <Moment at={at} />
-            </span>{' '}
+            <Muted>
+              <RelativeTime at={at} />
+            </Muted>{' '}
             {replaced.includes(id) && (
               <StatusLabel tone="skipped" sentence>
                 {t('gate.decisions.replaced')}
@@ -75,6 +69,6 @@ export const DecisionList = (props: {
           </li>
         ),
       )}
-    </ul>
+    </DividedList>
   );
 };

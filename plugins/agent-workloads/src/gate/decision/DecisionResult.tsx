@@ -1,5 +1,4 @@
 import { Link } from '@backstage/core-components';
-import Typography from '@material-ui/core/Typography';
 import type {
   GateView,
   WorkloadDetail,
@@ -7,6 +6,7 @@ import type {
 import { NO_FILTERS } from '../../list/listFilters';
 import { useWorkloads } from '../../list/useWorkloads';
 import { ButtonLink } from '../../shared/components/ButtonLink';
+import { Muted } from '../../shared/components/Muted';
 import { useLinks } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
 import { afterDecision, nextGate, type Vote } from '../gates';
@@ -15,6 +15,14 @@ import { useFocusOnMount } from './useFocusOnMount';
 
 /** The API lists at most this many workloads at once. */
 const MAX_WAITING = 100;
+
+/** To the people who decide it, a request is not a run. */
+const FOR_REQUESTS: Record<string, 'mayAskAgain' | 'recorded' | undefined> = {
+  triesAgain: 'mayAskAgain',
+  goesOn: 'recorded',
+  complete: 'recorded',
+  ended: 'recorded',
+};
 
 /** The effect of the user's decision. */
 export const DecisionResult = (props: {
@@ -27,8 +35,7 @@ export const DecisionResult = (props: {
   const links = useLinks();
   const sentence = useFocusOnMount<HTMLElement>();
   const now = afterDecision(decision, gate, workload.phase);
-  const effect =
-    now === 'triesAgain' && isRequest(workload) ? 'mayAskAgain' : now;
+  const effect = (isRequest(workload) && FOR_REQUESTS[now]) || now;
   return (
     <div>
       <strong ref={sentence} tabIndex={-1} style={{ outline: 0 }}>
@@ -66,8 +73,6 @@ export const NextGate = (decided: { uid: string; nodeId: string }) => {
       {t('gate.result.next')}
     </ButtonLink>
   ) : (
-    <Typography variant="body2" color="textSecondary">
-      {t('gate.result.noNext')}
-    </Typography>
+    <Muted as="div">{t('gate.result.noNext')}</Muted>
   );
 };

@@ -1,14 +1,14 @@
 import { useState } from 'react';
 import Button from '@material-ui/core/Button';
-import Alert from '@material-ui/lab/Alert';
+import { Notice } from '../../shared/components/Notice';
 import { useText } from '../../shared/hooks/useText';
-import { useTimeWords } from '../../shared/hooks/useTimeWords';
+import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
 import { dropDraft, dropEarlierDrafts, findDraft } from './keptDrafts';
 
 /** Says that the page still has the user's draft, or that a new attempt made it useless. */
 export const DraftNotice = ({ name }: { name: string }) => {
   const t = useText();
-  const say = useTimeWords();
+  const timeFormat = useTimeFormat();
   // What the user does now needs no notice, and must not move the form.
   const [draft, setDraft] = useState(() => findDraft(name));
   if (!draft) return null;
@@ -20,17 +20,18 @@ export const DraftNotice = ({ name }: { name: string }) => {
     setDraft(undefined);
   };
   return (
-    <Alert
+    <Notice
       severity="info"
       action={
         <Button size="small" color="inherit" onClick={close}>
-          {t(isEarlier ? 'gate.draft.close' : 'gate.draft.discard')}
+          {' '}
+          {t(isEarlier ? 'gate.draft.close' : 'gate.draft.discard')}{' '}
         </Button>
       }
     >
       {t(isEarlier ? 'gate.draft.gone' : 'gate.draft.kept', {
-        time: say.moment(at, Date.now()),
+        time: timeFormat.moment(at, Date.now()),
       })}
-    </Alert>
+    </Notice>
   );
 };

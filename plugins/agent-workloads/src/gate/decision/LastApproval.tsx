@@ -1,9 +1,9 @@
-import Alert from '@material-ui/lab/Alert';
 import type {
   DecisionView,
   GateView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { EntityLink } from '../../shared/components/EntityLink';
+import { Notice } from '../../shared/components/Notice';
 import { RefText } from '../../shared/components/RefText';
 import { formatSelection } from './formatSelection';
 import { getReplacedApprovals } from './selection';
@@ -38,11 +38,11 @@ export const LastApproval = (props: {
       : t('gate.last.replaces', { person });
   });
   return (
-    <Alert severity="info">
+    <Notice severity="info">
       <EntityLink entityRef={approver} />{' '}
       {selection ? t('gate.last.selection', { selection }) : t('gate.last.all')}{' '}
       {notes.length > 0 && <RefText text={`${notes.join(' ')} `} />}
       {t(isDifferent ? 'gate.last.different' : 'gate.last.same')}
-    </Alert>
+    </Notice>
   );
 };

@@ -1,23 +1,13 @@
 import Button from '@material-ui/core/Button';
-import { makeStyles } from '@material-ui/core/styles';
 import type {
   GateView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ButtonRow } from '../../shared/components/ButtonRow';
 import { Failure } from '../../shared/components/Failure';
 import { useMe } from '../../shared/hooks/usePeople';
 import { useText } from '../../shared/hooks/useText';
 import { useRemind } from './useRemind';
-
-const useStyles = makeStyles(theme => ({
-  row: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    gap: theme.spacing(1),
-    margin: theme.spacing(0.5, 0),
-  },
-}));
 
 /** Whether a gate waits for people, and the user can't decide. */
 export const needsOthers = ({
@@ -38,13 +28,12 @@ export const RemindButton = (props: {
 }) => {
   const { workload, gate } = props;
   const t = useText();
-  const classes = useStyles();
   const me = useMe()?.toLowerCase();
   const remind = useRemind(workload, gate.nodeId);
   if (!me || me !== workload.requester?.toLowerCase() || !needsOthers(gate))
     return null;
   return (
-    <div className={classes.row}>
+    <ButtonRow>
       <Button
         size="small"
         variant="outlined"
@@ -60,6 +49,6 @@ export const RemindButton = (props: {
           error={remind.error}
         />
       )}
-    </div>
+    </ButtonRow>
   );
 };

@@ -1,13 +1,12 @@
 import { useMemo, useState } from 'react';
 import Button from '@material-ui/core/Button';
-import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import type {
   GateView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ButtonRow } from '../../shared/components/ButtonRow';
 import { useDecide } from './useDecide';
-import { useWorkloadRef } from '../../shared/hooks/useWorkloadRef';
 import { Failure } from '../../shared/components/Failure';
 import { useMe, usePeople } from '../../shared/hooks/usePeople';
 import { approversFilter } from '../../shared/format/people';
@@ -15,18 +14,6 @@ import { PeoplePicker } from '../../shared/components/PeoplePicker';
 import { focusIn } from '../proposal/QuestionFields';
 import { RefText } from '../../shared/components/RefText';
 import { useText } from '../../shared/hooks/useText';
-
-const useStyles = makeStyles(theme => ({
-  buttons: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    columnGap: theme.spacing(1),
-    // Aligns the text of the first button with the text above.
-    marginLeft: -5,
-  },
-  picker: { marginTop: theme.spacing(1) },
-}));
 
 // React calls it only when the element appears or goes, because it is always the same function.
 const focusOnMount = (element: HTMLElement | null) =>
@@ -36,21 +23,15 @@ const focusOnMount = (element: HTMLElement | null) =>
 export const ShareDecision = (props: {
   workload: Pick<WorkloadDetail, 'requester'>;
   gate: GateView;
-  onChanged(): void;
 }) => {
-  const { workload, gate, onChanged } = props;
-  const share = useDecide<'claim' | 'release' | 'withdraw'>(
-    useWorkloadRef(),
-    gate,
-    onChanged,
-  );
+  const { workload, gate } = props;
+  const share = useDecide<'claim' | 'release' | 'withdraw'>(gate);
   const { viewer, terms, given } = gate;
   // After their approval, nobody waits for this person.
   const claimedBy = given.includes(gate.claimedBy ?? '')
     ? undefined
     : gate.claimedBy;
   const t = useText();
-  const classes = useStyles();
   const me = useMe();
   const [isAsking, setAsking] = useState(false);
   const approvers = useMemo(
@@ -91,7 +72,8 @@ export const ShareDecision = (props: {
         )}
       </Typography>
       {share.error && <Failure error={share.error} />}
-      <div className={classes.buttons}>
+      {/* Aligns the text of the first button with the text above. */}
+      <ButtonRow style={{ marginLeft: -5 }}>
         {viewer.mayWithdraw && (
           <Button {...quiet} onClick={() => send({ decision: 'withdraw' })}>
             {t('gate.share.withdraw')}
@@ -116,9 +98,9 @@ export const ShareDecision = (props: {
             )}
           </>
         )}
-      </div>
+      </ButtonRow>
       {isAsking && (
-        <div className={classes.picker} ref={focusOnMount}>
+        <div style={{ marginTop: 8 }} ref={focusOnMount}>
           <PeoplePicker
             openOnFocus
             label={t('gate.share.person')}

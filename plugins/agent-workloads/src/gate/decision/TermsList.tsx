@@ -1,19 +1,14 @@
-import { makeStyles } from '@material-ui/core/styles';
 import type {
   ApprovalRules,
   GateView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { formatThreshold } from '../../policies/groupRules';
+import { BulletList } from '../../shared/components/BulletList';
 import { RefText } from '../../shared/components/RefText';
 import { type Text, useText } from '../../shared/hooks/useText';
-import { useTimeWords } from '../../shared/hooks/useTimeWords';
+import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
 
 type Terms = ApprovalRules | GateView['terms'];
-
-const useStyles = makeStyles(theme => ({
-  first: { margin: theme.spacing(0, 0, 1), fontWeight: 600 },
-  list: { margin: 0, paddingLeft: theme.spacing(2.5) },
-}));
 
 /** The terms of a gate as sentences: who must approve and in what time, and then the others. */
 export const TermsList = (props: {
@@ -23,29 +18,30 @@ export const TermsList = (props: {
 }) => {
   const { terms, seconds } = props;
   const t = useText();
-  const say = useTimeWords();
-  const classes = useStyles();
+  const timeFormat = useTimeFormat();
   const time =
     seconds === undefined || terms.mode === 'Policy'
       ? []
-      : [t('launch.terms.time', { duration: say.duration(seconds * 1000) })];
+      : [
+          t('launch.terms.time', {
+            duration: timeFormat.duration(seconds * 1000),
+          }),
+        ];
   const first = [...formatWhoApproves(t, terms), ...time];
   return (
     <>
       {first.length > 0 && (
-        <p className={classes.first}>
+        <p style={{ margin: '0 0 8px', fontWeight: 600 }}>
           <RefText text={first.join(' ')} />
         </p>
       )}
-      <ul className={classes.list}>
-        {[...formatExceptions(t, terms), ...formatTheRest(t, terms)].map(
-          sentence => (
-            <li key={sentence}>
-              <RefText text={sentence} />
-            </li>
+      <BulletList
+        items={[...formatExceptions(t, terms), ...formatTheRest(t, terms)].map(
+          text => (
+            <RefText text={text} />
           ),
         )}
-      </ul>
+      />
     </>
   );
 };

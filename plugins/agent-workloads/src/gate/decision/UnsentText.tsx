@@ -1,12 +1,12 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import Button from '@material-ui/core/Button';
 import Typography from '@material-ui/core/Typography';
-import Alert from '@material-ui/lab/Alert';
-import AlertTitle from '@material-ui/lab/AlertTitle';
 import type {
   AgentQuestion,
   Selection,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Muted } from '../../shared/components/Muted';
+import { Notice } from '../../shared/components/Notice';
 import { keepText, keptText, watchTexts } from '../../shared/keptTexts';
 import { useText } from '../../shared/hooks/useText';
 import { readDraft } from './keptDrafts';
@@ -36,7 +36,7 @@ export const UnsentText = (props: {
   ].filter(({ text }) => text?.trim());
   if (texts.length === 0) return null;
   return (
-    <Alert
+    <Notice
       severity="info"
       action={
         <Button
@@ -44,19 +44,20 @@ export const UnsentText = (props: {
           color="inherit"
           onClick={() => keepText(name, undefined)}
         >
-          {t('gate.draft.discard')}
+          {' '}
+          {t('gate.draft.discard')}{' '}
         </Button>
       }
+      title={t('gate.draft.unsent')}
     >
-      <AlertTitle>{t('gate.draft.unsent')}</AlertTitle>
       {texts.map(({ id, label, text }) => (
         <div key={id}>
-          <Typography variant="caption" color="textSecondary">
+          <Muted as="div" small>
             {label}
-          </Typography>
+          </Muted>
           <Typography style={{ whiteSpace: 'pre-wrap' }}>{text}</Typography>
         </div>
       ))}
-    </Alert>
+    </Notice>
   );
 };

@@ -3,7 +3,7 @@ import {
   type ProposedAction,
   type Selection,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { saySum } from '../../shared/format/saySum';
+import { formatSums } from '../../shared/format/formatSums';
 import type { Text } from '../../shared/hooks/useText';
 
 /** E.g. "2 actions excluded, 1 action changed". Empty if the approver changed nothing. */
@@ -28,5 +28,5 @@ export function formatTotal(
 ): string {
   const { sums, unreadable } = addAmounts(actions);
   if (unreadable > 0) return t('gate.noTotal', { count: unreadable });
-  return sums.length > 0 ? t('gate.total', { sum: saySum(t, sums) }) : '';
+  return sums.length > 0 ? t('gate.total', { sum: formatSums(t, sums) }) : '';
 }

@@ -2,9 +2,10 @@ import { useRef } from 'react';
 import type {
   DecisionRequest,
   GateView,
-  WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useCountAgain } from '../../list/useWorkloads';
+import { useInvalidateWorkloads } from '../../list/useWorkloads';
+import { useSearchParam } from '../../shared/hooks/useSearchParam';
+import { useWorkloadRef } from '../../shared/hooks/useWorkloadRef';
 import { newIdempotencyKey } from '../../shared/idempotencyKey';
 import {
   type ServerMutation,
@@ -31,12 +32,13 @@ export type Decide<W extends Word = Vote> = ServerMutation<
  * even if only the response was lost. Only for the gate's own page: the backend makes rules from these decisions.
  */
 export function useDecide<W extends Word = Vote>(
-  ref: WorkloadRef,
   gate: Pick<GateView, 'nodeId' | 'workflowUid' | 'evidenceDigest'>,
-  onDone: () => void,
+
   onSaved?: () => void,
 ): Decide<W> {
-  const countAgain = useCountAgain();
+  const ref = useWorkloadRef();
+  const [, setGateInUrl] = useSearchParam('gate');
+  const invalidate = useInvalidateWorkloads();
   const keys = useRef(new Map<string, string>());
   const { nodeId, evidenceDigest, workflowUid } = gate;
   return useServerMutation(async (api, input) => {
@@ -48,10 +50,12 @@ export function useDecide<W extends Word = Vote>(
       const { id } = await api.decide(ref, nodeId, body, { idempotencyKey });
       keys.current.delete(same);
       onSaved?.();
-      countAgain();
+
       return { ...input, id };
     } finally {
-      onDone();
+      // Otherwise a new gate would hide the result of the decision.
+      setGateInUrl(nodeId);
+      invalidate();
     }
   });
 }

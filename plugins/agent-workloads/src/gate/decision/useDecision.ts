@@ -3,7 +3,6 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useMe } from '../../shared/hooks/usePeople';
-import { useWorkloadRef } from '../../shared/hooks/useWorkloadRef';
 import type { JudgedAction } from '../proposal/proposal';
 import { draftName, dropDraft } from './keptDrafts';
 import { lastApproval } from './selection';
@@ -17,16 +16,10 @@ export function useDecision(
   workload: WorkloadDetail,
   gate: GateView,
   actions: readonly JudgedAction[],
-  onChanged: () => void,
 ) {
   const me = useMe();
   const name = me && draftName(me, workload, gate);
-  const decide = useDecide(
-    useWorkloadRef(),
-    gate,
-    onChanged,
-    () => name && dropDraft(name),
-  );
+  const decide = useDecide(gate, () => name && dropDraft(name));
   const last = lastApproval(gate.decisions);
   const standing = gate.outcome?.sentBack ? gate.outcome : last;
   const sent = decide.data;

@@ -17,6 +17,7 @@ import {
 import { ArtifactViewer } from '../../files/ArtifactViewer';
 import { ImageGallery } from '../../files/ImageGallery';
 import type { OnMissing } from '../../files/MissingImage';
+import { ButtonRow } from '../../shared/components/ButtonRow';
 import { Definitions } from '../../shared/components/Definitions';
 import { Failure } from '../../shared/components/Failure';
 import type { ServerQuery } from '../../shared/hooks/useServerQuery';
@@ -42,12 +43,6 @@ const useStyles = makeStyles(theme => ({
     '&:not(:has(a[href^="http"])) > $links': { display: 'none' },
   },
   links: { color: theme.palette.text.secondary },
-  texts: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    gap: theme.spacing(1),
-    overflowWrap: 'anywhere',
-  },
 }));
 
 /** The evidence for a decision: numbers, files and screenshots. Nothing if there is none. */
@@ -74,10 +69,11 @@ export const EvidenceSection = (props: {
   const diffs = evidence.filter(isDiff);
   const files = evidence.filter(file => !isDiff(file));
   // Beside a diff, the files that steps pass to each other would only distract.
-  const shownOthers = others.slice(0, diffs.length > 0 ? 0 : SHOWN_TEXTS);
+  const relevant = diffs.length > 0 ? [] : others;
+  const shownOthers = relevant.slice(0, SHOWN_TEXTS);
   const hidden =
     files.slice(SHOWN_FILES).length +
-    others.slice(shownOthers.length).length +
+    relevant.slice(SHOWN_TEXTS).length +
     images.slice(SHOWN_IMAGES).length;
   const { pagesTotal, pagesFailed } = factsFrom(attempt.data?.nodes ?? []);
   const facts = [
@@ -116,7 +112,7 @@ export const EvidenceSection = (props: {
         <div className={classes.links}>{t('gate.evidence.links')}</div>
       )}
       {shownOthers.length > 0 && (
-        <div className={classes.texts}>
+        <ButtonRow style={{ overflowWrap: 'anywhere' }}>
           {shownOthers.map(text => (
             <Button
               key={artifactKey(text)}
@@ -128,7 +124,7 @@ export const EvidenceSection = (props: {
               {artifactTitle(text)}
             </Button>
           ))}
-        </div>
+        </ButtonRow>
       )}
       {images.length > 0 && (
         <ImageGallery

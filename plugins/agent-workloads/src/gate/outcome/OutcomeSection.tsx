@@ -1,8 +1,6 @@
 import { useState } from 'react';
 import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
-import { makeStyles } from '@material-ui/core/styles';
-import Alert from '@material-ui/lab/Alert';
 import {
   errorCause,
   isFinalPhase,
@@ -10,6 +8,10 @@ import {
   type WorkloadDetail,
   withoutTerminalCodes,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ButtonRow } from '../../shared/components/ButtonRow';
+import { DividedList } from '../../shared/components/DividedList';
+import { Muted } from '../../shared/components/Muted';
+import { Notice } from '../../shared/components/Notice';
 import { ContinueNotice } from './ContinueNotice';
 import { isRequest } from '../request';
 import { isChanged, pairsOf, shownPart } from '../proposal/parameters';
@@ -31,21 +33,6 @@ import { useText } from '../../shared/hooks/useText';
 import { WhenInView } from '../../shared/components/WhenInView';
 import { useApproved } from './useApproved';
 
-const useStyles = makeStyles(theme => ({
-  list: { listStyle: 'none', margin: 0, padding: 0 },
-  item: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    gap: theme.spacing(0.5, 1.5),
-    padding: theme.spacing(0.75, 0),
-    overflowWrap: 'anywhere',
-    '& + &': { borderTop: `1px solid ${theme.palette.divider}` },
-  },
-  quiet: { color: theme.palette.text.secondary, whiteSpace: 'pre-wrap' },
-  alert: { marginBottom: theme.spacing(1) },
-}));
-
 /** People look at the first ones. A proposal can have a thousand actions. */
 const SHOWN = 10;
 
@@ -58,7 +45,6 @@ export const OutcomeSection = (props: {
   const results = useResults(workload, workload.attempt);
   const approved = useApproved(workload);
   const t = useText();
-  const classes = useStyles();
   const [all, setAll] = useState(false);
   // Such an action can wait, or be dropped, before any step reports.
   const hasSharedAction = approved.data?.some(({ actions }) =>
@@ -73,7 +59,7 @@ export const OutcomeSection = (props: {
         <Failure
           title={t('gate.outcome.loadFailed')}
           error={error}
-          className={classes.alert}
+          gutterBottom
         />
       )
     );
@@ -105,14 +91,14 @@ export const OutcomeSection = (props: {
       }
     >
       {unreadable.map(({ nodeId, step, problem }) => (
-        <Alert key={nodeId} severity="error" className={classes.alert}>
+        <Notice key={nodeId} severity="error" gutterBottom>
           {t('gate.outcome.unreadable', { step, problem: problem ?? '' })}
-        </Alert>
+        </Notice>
       ))}
       {unsent.map(({ nodeId, step, notificationProblem: problem = '' }) => (
-        <Alert key={nodeId} severity="warning" className={classes.alert}>
+        <Notice key={nodeId} severity="warning" gutterBottom>
           {t('gate.outcome.invalidNotification', { step, problem })}
-        </Alert>
+        </Notice>
       ))}
       {gatesToContinue(approved.data ?? []).map(dossier => (
         <ContinueNotice
@@ -122,11 +108,11 @@ export const OutcomeSection = (props: {
           onContinued={approved.refetch}
         />
       ))}
-      <ul className={classes.list}>
+      <DividedList>
         {shown.map(outcome => (
           <OutcomeItem key={outcome.id} outcome={outcome} />
         ))}
-      </ul>
+      </DividedList>
       {shown.length < outcomes.length && (
         <Button size="small" color="primary" onClick={() => setAll(true)}>
           {t('gate.outcome.all', { number: String(outcomes.length) })}
@@ -150,7 +136,6 @@ function OutcomeItem({ outcome }: { outcome: Outcome }) {
   const message =
     state === 'waiting' ? '' : withoutTerminalCodes(outcome.message ?? '');
   const t = useText();
-  const classes = useStyles();
   const shown = shownPart(proposed ?? {});
   const changes = pairsOf(
     shown.of(proposed?.parameters),
@@ -161,57 +146,57 @@ function OutcomeItem({ outcome }: { outcome: Outcome }) {
       ? t('gate.portal.ownAccount')
       : t('gate.portal.permissionsOf', { person: result?.by ?? '' });
   return (
-    <li className={classes.item}>
-      <StatusLabel tone={OUTCOME_TONES[state]}>
-        {t(`gate.outcome.${state}`)}
-      </StatusLabel>
-      <span dir="auto">{title}</span>
-      {changes.length > 0 && (
-        // The agent's title can name the values from before the change.
-        <>
-          <StatusLabel tone="stopped">{t('gate.proposal.edited')}</StatusLabel>
-          <ParameterList pairs={changes} schema={shown.schema} />
-        </>
-      )}
-      {because && (
-        <span className={classes.quiet}>
-          {because.kind === 'excluded' && (
-            <RefText text={t('gate.outcome.excluded', because)} />
-          )}
-          {because.kind === 'denied' && t('gate.verdict.deny')}
-          {because.kind === 'earlier' && t('gate.outcome.earlier', because)}
-        </span>
-      )}
-      {state === 'awaitsGates' && (
-        <span className={classes.quiet}>
-          {t('gate.outcome.gates', {
-            count: otherGates.length,
-            gates: otherGates.join(', '),
-          })}
-        </span>
-      )}
-      {message && (
-        <span dir="auto" className={classes.quiet}>
-          {errorCause(message) ?? message}
-        </span>
-      )}
-      {outcome.url && (
-        <Link to={outcome.url} underline="always" noTrack>
-          {outcome.url}
-        </Link>
-      )}
-      {result?.by && (
-        <span className={classes.quiet}>
-          <WhenInView text={runsAs}>
-            <RefText text={runsAs} />
-          </WhenInView>
-        </span>
-      )}
-      {result?.task && (
-        <Link to={taskPath(result.task)} underline="always">
-          {t('gate.portal.task')}
-        </Link>
-      )}
+    <li>
+      <ButtonRow gap={12} style={{ whiteSpace: 'pre-wrap' }}>
+        <StatusLabel tone={OUTCOME_TONES[state]}>
+          {t(`gate.outcome.${state}`)}
+        </StatusLabel>
+        <span dir="auto">{title}</span>
+        {changes.length > 0 && (
+          // The agent's title can name the values from before the change.
+          <>
+            <StatusLabel tone="stopped">
+              {t('gate.proposal.edited')}
+            </StatusLabel>
+            <ParameterList pairs={changes} schema={shown.schema} />
+          </>
+        )}
+        {because && (
+          <Muted>
+            {because.kind === 'excluded' && (
+              <RefText text={t('gate.outcome.excluded', because)} />
+            )}
+            {because.kind === 'denied' && t('gate.verdict.deny')}
+            {because.kind === 'earlier' && t('gate.outcome.earlier', because)}
+          </Muted>
+        )}
+        {state === 'awaitsGates' && (
+          <Muted>
+            {t('gate.outcome.gates', {
+              count: otherGates.length,
+              gates: otherGates.join(', '),
+            })}
+          </Muted>
+        )}
+        {message && <Muted dir="auto">{errorCause(message) ?? message}</Muted>}
+        {outcome.url && (
+          <Link to={outcome.url} underline="always" noTrack>
+            {outcome.url}
+          </Link>
+        )}
+        {result?.by && (
+          <Muted>
+            <WhenInView text={runsAs}>
+              <RefText text={runsAs} />
+            </WhenInView>
+          </Muted>
+        )}
+        {result?.task && (
+          <Link to={taskPath(result.task)} underline="always">
+            {t('gate.portal.task')}
+          </Link>
+        )}
+      </ButtonRow>
     </li>
   );
 }

@@ -1,11 +1,10 @@
 import { Link } from '@backstage/core-components';
-import Alert from '@material-ui/lab/Alert';
-import AlertTitle from '@material-ui/lab/AlertTitle';
 import {
   taskPath,
   waitingTaskOf,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Notice } from '../../shared/components/Notice';
 import { RefText } from '../../shared/components/RefText';
 import { useText } from '../../shared/hooks/useText';
 import { parametersOf } from '../request';
@@ -18,22 +17,21 @@ export const RetryNotice = ({ workload }: { workload: WorkloadDetail }) => {
     ({ state }) => state === 'Approved',
   );
   return task && isApproved ? (
-    <Notice task={task} person={workload.requester ?? ''} />
+    <TaskNotice task={task} person={workload.requester ?? ''} />
   ) : null;
 };
 
-function Notice({ task, person }: { task: string; person: string }) {
+function TaskNotice({ task, person }: { task: string; person: string }) {
   const t = useText();
   const status = useTaskStatus(task);
   // Backstage calls a task that waits for people failed.
   if (status !== 'failed' && status !== null) return null;
   return (
-    <Alert severity="info" style={{ marginBottom: 16 }}>
-      <AlertTitle>{t('gate.retry.title')}</AlertTitle>
+    <Notice severity="info" title={t('gate.retry.title')} gutterBottom>
       <RefText text={t('gate.retry.text', { person })} />{' '}
       <Link to={taskPath(task)} underline="always" color="inherit">
         {t('gate.portal.task')}
       </Link>
-    </Alert>
+    </Notice>
   );
 }

@@ -21,7 +21,7 @@ export function useApproved(workload: WorkloadDetail) {
           ),
     {
       // Only what the backend runs itself changes after an approval.
-      concerns: (uid, data) => uid === workload.uid && hasOwnActions(data),
+      isAffectedBy: (uid, data) => uid === workload.uid && hasOwnActions(data),
       // The page can learn that the run ended before it has the last results.
       isWaiting: data =>
         isFinalPhase(workload.phase)

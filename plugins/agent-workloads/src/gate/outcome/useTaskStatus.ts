@@ -9,6 +9,6 @@ export function useTaskStatus(task: string) {
     ['task', task],
     async () =>
       (await scaffolder?.getTask(task).catch(() => undefined))?.status ?? null,
-    { concerns: () => false },
+    { isAffectedBy: () => false },
   ).data;
 }

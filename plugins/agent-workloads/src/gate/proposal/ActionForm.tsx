@@ -14,12 +14,13 @@ import Typography from '@material-ui/core/Typography';
 import validator from '@rjsf/validator-ajv8';
 import { FormField } from '../../form/FormField';
 import { keepLineEndings } from '../../form/keepLineEndings';
+import { Muted } from '../../shared/components/Muted';
 import { NumberField } from './NumberField';
 import { type Parameters, valueText } from './parameters';
 import type { JudgedAction } from './proposal';
 import { gateMessages } from '../texts';
 import { numberProblem, typedNumber } from '../../form/typedNumber';
-import { sayProblem } from '../../form/sayProblem';
+import { formatProblem } from '../../form/formatProblem';
 import { type Text, useText } from '../../shared/hooks/useText';
 
 type Templates = NonNullable<ComponentProps<typeof Form>['templates']>;
@@ -145,7 +146,10 @@ export const ActionForm = (props: {
       });
     const text = typed.get(`root${error.property?.replaceAll('.', '_')}`);
     return name === 'type' && text !== undefined
-      ? sayProblem(t, numberProblem(text, { whole: params.type === 'integer' }))
+      ? formatProblem(
+          t,
+          numberProblem(text, { whole: params.type === 'integer' }),
+        )
       : undefined;
   };
   const notes = <FixedParameters fixed={fixed} />;
@@ -202,16 +206,11 @@ function FixedParameters({ fixed }: Pick<ParametersForm, 'fixed'>) {
   return (
     <>
       {fixed.map(({ name, keyword }) => (
-        <Typography
-          key={name}
-          variant="body2"
-          color="textSecondary"
-          style={{ overflowWrap: 'anywhere' }}
-        >
+        <Muted as="div" key={name}>
           {name
             ? t('gate.proposal.fixed', { name, keyword })
             : t('gate.proposal.allFixed', { keyword })}
-        </Typography>
+        </Muted>
       ))}
     </>
   );

@@ -2,8 +2,9 @@ import { memo } from 'react';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Muted } from '../../shared/components/Muted';
 import { StatusLabel } from '../../shared/components/StatusLabel';
-import { saySum } from '../../shared/format/saySum';
+import { formatSums } from '../../shared/format/formatSums';
 import { type Text, useText } from '../../shared/hooks/useText';
 import type { Tone } from '../../shared/theme/tone';
 import type { OnSelect } from '../decision/useDraft';
@@ -39,10 +40,10 @@ const useStyles = makeStyles(theme => ({
     contentVisibility: 'auto',
     containIntrinsicSize: 'auto 64px',
     '@media (hover: hover)': {
-      '&:not(:hover):not(:focus-within) $like': { opacity: 0 },
+      '&:not(:hover):not(:focus-within) $addRule': { opacity: 0 },
     },
   },
-  like: { marginLeft: 'auto', padding: '0 4px', textTransform: 'none' },
+  addRule: { marginLeft: 'auto', padding: '0 4px', textTransform: 'none' },
   line: {
     display: 'flex',
     flexWrap: 'wrap',
@@ -77,7 +78,6 @@ const useStyles = makeStyles(theme => ({
   indented: { paddingLeft: CHECKBOX_WIDTH },
   // A short description and the parameters share a line, so that people see many actions at once.
   facts: { display: 'flex', flexWrap: 'wrap', gap: theme.spacing(0, 2) },
-  quiet: { color: theme.palette.text.secondary },
 }));
 
 /** The same, with a form for the parameters. */
@@ -192,25 +192,21 @@ export const ActionItem = memo((props: Props) => {
           <span
             className={`${classes.amount} ${isDropped ? classes.dropped : ''}`}
           >
-            {saySum(t, [amount])}
+            {formatSums(t, [amount])}
           </span>
         )}
       </div>
       <div className={`${classes.below} ${indent}`}>
         {portal && <div dir="auto">{formatPortalAction(t, props)}</div>}
         <div className={classes.facts}>
-          {action.description && (
-            <span dir="auto" className={classes.quiet}>
-              {action.description}
-            </span>
-          )}
+          {action.description && <Muted dir="auto">{action.description}</Muted>}
           {[earlier?.title, earlier?.description, earlier?.kind].map(
             text =>
               text &&
               ![title, action.description, action.kind].includes(text) && (
-                <span key={text} className={classes.quiet}>
+                <Muted key={text}>
                   {t('gate.proposal.earlier', { value: text })}
-                </span>
+                </Muted>
               ),
           )}
           <ParameterList
@@ -219,23 +215,21 @@ export const ActionItem = memo((props: Props) => {
             pairs={pairs}
             earlier={shown.of(earlier?.parameters)}
           />
-          {action.kind && !action.use && (
-            <span className={classes.quiet}>
-              {t('gate.actions.kind', { kind: action.kind })}
-            </span>
+          {action.kind && !action.use && action.kind !== shared.kind && (
+            <Muted>{t('gate.actions.kind', { kind: action.kind })}</Muted>
           )}
           {showsConfidence && (
-            <span className={classes.quiet}>
+            <Muted>
               {t(`gate.actions.${shared.confidenceBasis ?? 'confidence'}`, {
                 value: percent,
               })}
-            </span>
+            </Muted>
           )}
           {ruleForm.actionIds.has(action.id) && (
             <Button
               size="small"
               color="primary"
-              className={classes.like}
+              className={classes.addRule}
               aria-label={`${t('gate.offer.like')} ${title}`}
               onClick={() => ruleForm.open({ actionId: action.id })}
             >

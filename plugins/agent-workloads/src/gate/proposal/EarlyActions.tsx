@@ -1,13 +1,14 @@
 import { Link } from '@backstage/core-components';
-import { makeStyles } from '@material-ui/core/styles';
-import Alert from '@material-ui/lab/Alert';
 import {
   errorCause,
   type GateView,
   taskPath,
   withoutTerminalCodes,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ButtonRow } from '../../shared/components/ButtonRow';
+import { DividedList } from '../../shared/components/DividedList';
 import { LazyDetails } from '../../shared/components/LazyDetails';
+import { Notice } from '../../shared/components/Notice';
 import { Section } from '../../shared/components/Section';
 import { useText } from '../../shared/hooks/useText';
 import { hasTrouble, formatEarly } from './early';
@@ -23,19 +24,6 @@ import {
 /** People look at the first ones. A proposal can have a thousand actions. */
 const SHOWN = 10;
 
-const useStyles = makeStyles(theme => ({
-  alert: { marginBottom: theme.spacing(2) },
-  list: { listStyle: 'none', margin: 0, padding: 0 },
-  item: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    gap: theme.spacing(0.5, 1.5),
-    paddingTop: theme.spacing(0.75),
-    overflowWrap: 'anywhere',
-  },
-}));
-
 /** What the backend began before people decided. After an approval, the outcome of all actions says it. */
 export const EarlyActions = (props: {
   gate: GateView;
@@ -43,7 +31,6 @@ export const EarlyActions = (props: {
 }) => {
   const { gate, actions } = props;
   const t = useText();
-  const classes = useStyles();
   const early = actions.filter(isEarly);
   if (early.length === 0 || gate.state === 'Approved') return null;
   const troubled = early.filter(hasTrouble);
@@ -63,40 +50,41 @@ export const EarlyActions = (props: {
   const count =
     actions.filter(needsPerson).length || actions.filter(isSelectable).length;
   return (
-    <Alert
+    <Notice
       role="status"
       severity={troubled.length > 0 ? 'warning' : 'info'}
-      className={classes.alert}
+      gutterBottom
     >
       {formatEarly(t, actions)}{' '}
       {count > 0 && t('gate.early.needsApproval', { count })}
       {troubled.length > 0 && <List actions={troubled} />}
-    </Alert>
+    </Notice>
   );
 };
 
 function List({ actions }: { actions: readonly JudgedAction[] }) {
   const t = useText();
-  const classes = useStyles();
   const list = (part: readonly JudgedAction[]) => (
-    <ul className={classes.list}>
+    <DividedList>
       {part.map(action => {
         const { message = '', task } = action.portal?.result ?? {};
         const text = withoutTerminalCodes(message);
         return (
-          <li key={action.id} className={classes.item}>
-            <EarlyState action={action} />
-            <span dir="auto">{action.title}</span>
-            {text && <span dir="auto">{errorCause(text) ?? text}</span>}
-            {task && (
-              <Link to={taskPath(task)} underline="always">
-                {t('gate.portal.task')}
-              </Link>
-            )}
+          <li key={action.id}>
+            <ButtonRow gap={12}>
+              <EarlyState action={action} />
+              <span dir="auto">{action.title}</span>
+              {text && <span dir="auto">{errorCause(text) ?? text}</span>}
+              {task && (
+                <Link to={taskPath(task)} underline="always">
+                  {t('gate.portal.task')}
+                </Link>
+              )}
+            </ButtonRow>
           </li>
         );
       })}
-    </ul>
+    </DividedList>
   );
   const isShown = (action: JudgedAction, index: number) =>
     index < SHOWN || mustStayVisible(action);

@@ -1,5 +1,6 @@
 import { makeStyles } from '@material-ui/core/styles';
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Muted } from '../../shared/components/Muted';
 import {
   isChanged,
   type ParameterPair,
@@ -28,7 +29,6 @@ const useStyles = makeStyles(theme => ({
     [theme.breakpoints.down('xs')]: { flexWrap: 'wrap' },
   },
   multiline: { flexBasis: '100%' },
-  quiet: { color: theme.palette.text.secondary, overflowWrap: 'anywhere' },
   name: { flexShrink: 0, maxWidth: 240 },
   value: {
     margin: 0,
@@ -61,9 +61,9 @@ export const ParameterList = (props: {
     <dl className={classes.list}>
       {id !== undefined && (
         <div className={classes.pair}>
-          <dt className={`${classes.quiet} ${classes.name}`}>
+          <Muted as="dt" className={classes.name}>
             {t('gate.proposal.id')}
-          </dt>
+          </Muted>
           <dd className={classes.value}>{id}</dd>
         </div>
       )}
@@ -79,15 +79,15 @@ export const ParameterList = (props: {
               isMultiline ? classes.multiline : ''
             }`}
           >
-            <dt className={`${classes.quiet} ${classes.name}`} title={name}>
+            <Muted as="dt" className={classes.name} title={name}>
               {labelOf(name)}
-            </dt>
+            </Muted>
             <dd className={classes.value}>
               {isChanged(pair) ? (
                 <>
-                  <del className={classes.quiet}>
+                  <Muted as="del">
                     <Value value={before} beside={after} />
-                  </del>{' '}
+                  </Muted>{' '}
                   →{' '}
                   <ins className={classes.after}>
                     <Value value={after} beside={before} />
@@ -97,12 +97,12 @@ export const ParameterList = (props: {
                 <Value value={after} beside={was} />
               )}
               {isOther && (
-                <span className={classes.quiet}>
+                <Muted>
                   {' '}
                   {t('gate.proposal.earlier', {
                     value: <Value value={was} beside={before} />,
                   })}
-                </span>
+                </Muted>
               )}
             </dd>
           </div>

@@ -1,6 +1,7 @@
 import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
 import { labelsOf } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Muted } from '../../shared/components/Muted';
 import { valueText } from './parameters';
 import { useText } from '../../shared/hooks/useText';
 
@@ -11,7 +12,6 @@ const ADDRESS = /^https?:\/\/[a-z0-9.:-]+(?:[/?#][!-~]*)?$/i;
 
 const useStyles = makeStyles(theme => ({
   list: { margin: 0, paddingLeft: theme.spacing(2.5), listStyleType: 'disc' },
-  quiet: { color: theme.palette.text.secondary },
   // Fingers need room to hit one of several links.
   link: {
     display: 'inline-block',
@@ -27,7 +27,7 @@ export const ParameterValue = (props: { value: unknown; depth?: number }) => {
   const t = useText();
   const classes = useStyles();
   const word = (name: 'empty' | 'noValue') => (
-    <i className={classes.quiet}>{t(`gate.proposal.${name}`)}</i>
+    <Muted as="i">{t(`gate.proposal.${name}`)}</Muted>
   );
   if (value === null) return word('noValue');
   if (value === '') return word('empty');
@@ -48,9 +48,7 @@ export const ParameterValue = (props: { value: unknown; depth?: number }) => {
     <ul className={classes.list}>
       {parts.map(([name, part]) => (
         <li key={name}>
-          {!Array.isArray(value) && (
-            <span className={classes.quiet}>{labelOf(name)} </span>
-          )}
+          {!Array.isArray(value) && <Muted>{labelOf(name)} </Muted>}
           <ParameterValue value={part} depth={depth + 1} />
         </li>
       ))}

@@ -1,12 +1,14 @@
 import { useMemo, useState } from 'react';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
-import Alert from '@material-ui/lab/Alert';
 import {
   type GateDossier,
   type GateView,
   labelsOf,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Facts } from '../../shared/components/Facts';
+import { Muted } from '../../shared/components/Muted';
+import { Notice } from '../../shared/components/Notice';
 import type { OnSelect } from '../decision/useDraft';
 import {
   findActions,
@@ -154,7 +156,9 @@ export const ProposalSection = (props: {
           <p key={verdict} className={classes.text}>
             <strong>
               {count === actions.length
-                ? t('gate.proposal.shared.all', { number: String(count) })
+                ? t(`gate.proposal.shared.${count === 2 ? 'both' : 'all'}`, {
+                    number: String(count),
+                  })
                 : t(`gate.proposal.shared.${hasExceptions ? 'most' : 'some'}`, {
                     number: String(count),
                     verdict: t(
@@ -186,7 +190,25 @@ export const ProposalSection = (props: {
       className={classes.root}
       aria-label={t('gate.proposal.title', { count: actions.length })}
     >
-      {summary && <p className={classes.text}>{summary}</p>}
+      {(summary || shared.kind) && (
+        <p className={classes.text}>
+          <Facts
+            items={[
+              summary,
+              shared.kind && (
+                <Muted>
+                  {t(
+                    actions.every(({ kind }) => kind === shared.kind)
+                      ? 'gate.actions.kind'
+                      : 'gate.actions.usualKind',
+                    { kind: shared.kind },
+                  )}
+                </Muted>
+              ),
+            ]}
+          />
+        </p>
+      )}
       {actions.length > MANY && (
         <div className={classes.tools}>
           <SearchField
@@ -221,9 +243,9 @@ export const ProposalSection = (props: {
         </div>
       )}
       {actions.some(({ before }) => before && before.kind !== 'done') && (
-        <Alert severity="warning" className={classes.text}>
+        <Notice severity="warning" className={classes.text}>
           {t('gate.proposal.unclear')}
-        </Alert>
+        </Notice>
       )}
       {list(shown)}
       {folds.map(fold => (

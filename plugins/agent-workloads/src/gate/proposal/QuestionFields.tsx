@@ -11,7 +11,7 @@ import {
   questionField,
 } from '../decision/selection';
 import { SchemaField } from '../../form/SchemaField';
-import { sayProblem } from '../../form/sayProblem';
+import { formatProblem } from '../../form/formatProblem';
 import { useText } from '../../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
@@ -61,7 +61,7 @@ export const QuestionFields = forwardRef<
               value={value}
               problem={
                 value || showMissing
-                  ? sayProblem(t, answerProblem(question, value))
+                  ? formatProblem(t, answerProblem(question, value))
                   : undefined
               }
               onChange={text => onAnswer(question.id, text)}

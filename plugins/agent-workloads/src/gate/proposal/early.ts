@@ -4,7 +4,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Text } from '../../shared/hooks/useText';
 import { isEarly, type JudgedAction } from './proposal';
-import { saySum } from '../../shared/format/saySum';
+import { formatSums } from '../../shared/format/formatSums';
 
 const TROUBLES = ['failed', 'perhapsDone', 'waiting', 'notDone'] as const;
 
@@ -24,7 +24,7 @@ export const hasTrouble = (action: Begun): boolean =>
 export function formatEarly(t: Text, actions: readonly JudgedAction[]): string {
   const early = actions.filter(isEarly);
   const fine = early.filter(action => !hasTrouble(action));
-  const sum = saySum(t, addAmounts(fine).sums);
+  const sum = formatSums(t, addAmounts(fine).sums);
   const how = fine.some(isOnItsWay) ? 'onTheirWay' : 'done';
   return [
     fine.length > 0 &&

@@ -1,7 +1,7 @@
 import { addAmounts } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Text } from '../../shared/hooks/useText';
 import { type JudgedAction, mustStayVisible } from './proposal';
-import { saySum } from '../../shared/format/saySum';
+import { formatSums } from '../../shared/format/formatSums';
 import { type Draft, selectedActions } from '../decision/selection';
 
 /** Actions about which the policy has decided, behind one line. */
@@ -64,7 +64,9 @@ export function formatFold(
     t(`gate.fold.${isManual && verdict === 'allow' ? 'more' : verdict}`, {
       number: String(actions.length),
     }),
-    unreadable > 0 ? t('gate.noTotal', { count: unreadable }) : saySum(t, sums),
+    unreadable > 0
+      ? t('gate.noTotal', { count: unreadable })
+      : formatSums(t, sums),
     ...(['excluded', 'changed'] as const)
       .filter(what => counts[what] > 0)
       .map(what => t(`gate.count.${what}`, { number: String(counts[what]) })),

@@ -8,17 +8,19 @@ import type {
 import { RuleList } from '../../policies/RuleList';
 import { useRules } from '../../policies/useRules';
 import { Await } from '../../shared/components/Await';
+import { BulletList } from '../../shared/components/BulletList';
 import { Definitions } from '../../shared/components/Definitions';
 import { LazyDetails } from '../../shared/components/LazyDetails';
-import { usePolicyLink } from '../../shared/hooks/useLinks';
+import { Muted } from '../../shared/components/Muted';
+import { useLinks } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
-import { useTimeWords } from '../../shared/hooks/useTimeWords';
+import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
+import { pipelineOf } from '../../shared/pipelineOf';
 import { TermsList } from '../decision/TermsList';
 import type { JudgedAction } from '../proposal/proposal';
 import { formatPercent } from '../proposal/sharedFacts';
 import { getLaunchParameters } from '../request';
 import { formatStopped, withGateReasons } from './formatStopped';
-import { pipelineOf } from './pipelineOf';
 
 const useStyles = makeStyles(theme => ({
   fold: {
@@ -31,9 +33,7 @@ const useStyles = makeStyles(theme => ({
     paddingBottom: theme.spacing(1),
     overflowWrap: 'anywhere',
     '& > h3': { margin: theme.spacing(1.5, 0, 0), fontSize: '1rem' },
-    '& > ul': { margin: 0, paddingLeft: theme.spacing(2.5) },
   },
-  quiet: { color: theme.palette.text.secondary },
 }));
 
 type Props = {
@@ -54,12 +54,13 @@ export const GateDetails = (props: Props) => (
 function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
   const t = useText();
   const classes = useStyles();
-  const { exact } = useTimeWords();
-  const policyLink = usePolicyLink()(workload);
+  const { exact } = useTimeFormat();
   const pipeline = pipelineOf(workload);
+  const policyLink = useLinks().pipeline(pipeline);
   const rules = useRules(pipeline);
   const { policy, terms } = gate;
   const { confidence, confidenceBasis = 'confidence' } = dossier ?? {};
+  const { targetUrls } = workload.spec;
   const parameters = getLaunchParameters(workload);
   return (
     <div className={classes.parts}>
@@ -74,12 +75,12 @@ function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
           [t('gate.evidence.digest'), <code>{gate.evidenceDigest}</code>],
         ]}
       />
-      <div className={classes.quiet}>
+      <Muted as="div">
         {t('gate.evidence.digestHelp')}{' '}
         <Link underline="always" to={artifactsLink}>
           {t('gate.evidence.more')}
         </Link>
-      </div>
+      </Muted>
       {parameters.length > 0 && (
         <>
           <h3>{t('gate.launchParameters')}</h3>
@@ -112,29 +113,28 @@ function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
               ],
             ]}
           />
-          <ul>
-            {[...new Set(policy.reasons.map(({ message }) => message))].map(
-              message => (
-                <li key={message}>{message}</li>
-              ),
-            )}
-          </ul>
+          <BulletList
+            items={[...new Set(policy.reasons.map(({ message }) => message))]}
+          />
         </>
       )}
       <h3>{t('gate.stopped.title')}</h3>
-      <div className={classes.quiet}>
+      <Muted as="div">
         {t('gate.stopped.today')}{' '}
         <Link underline="always" to={policyLink}>
           {t('gate.offer.openPolicy')}
         </Link>
-      </div>
+      </Muted>
       <Await query={rules} failed={t('policy.rules.failed')} skeleton={120}>
         {loaded => (
           <RuleList
             environment={pipeline}
             rules={withGateReasons(loaded, policy)}
             terms={terms}
-            sayStopped={({ codes }) => formatStopped(t, codes, policy, actions)}
+            takesUrls={Array.isArray(targetUrls) && targetUrls.length > 0}
+            describeStopped={({ codes }) =>
+              formatStopped(t, codes, policy, actions)
+            }
           />
         )}
       </Await>

@@ -1,10 +1,10 @@
 import { useState } from 'react';
-import Alert from '@material-ui/lab/Alert';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { LeftOverPolicies } from '../../policies/LeftOverPolicies';
 import { usePolicy } from '../../policies/usePolicy';
+import { Notice } from '../../shared/components/Notice';
 import { useText } from '../../shared/hooks/useText';
-import { pipelineOf } from './pipelineOf';
+import { pipelineOf } from '../../shared/pipelineOf';
 
 /** Asks at the gate whether the policy of a pipeline that is gone is for this one. */
 export const LeftOverPolicyNotice = (props: { workload: WorkloadDetail }) => {
@@ -13,7 +13,7 @@ export const LeftOverPolicyNotice = (props: { workload: WorkloadDetail }) => {
   const policy = usePolicy(ref).data;
   const [isSaved, setSaved] = useState(false);
   if (isSaved)
-    return <Alert severity="success">{t('policy.leftOver.saved')}</Alert>;
+    return <Notice severity="success">{t('policy.leftOver.saved')}</Notice>;
   return policy ? (
     <LeftOverPolicies
       pipeline={ref}

@@ -1,16 +1,16 @@
 import { useState } from 'react';
 import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
-import Alert from '@material-ui/lab/Alert';
 import type {
   AskedApproval,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { RuleDialog } from '../../policies/RuleDialog';
-import { useLinks, usePolicyLink } from '../../shared/hooks/useLinks';
+import { Notice } from '../../shared/components/Notice';
+import { useLinks } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
+import { pipelineOf } from '../../shared/pipelineOf';
 import { useFocusOnMount } from '../decision/useFocusOnMount';
-import { pipelineOf } from './pipelineOf';
 import type { GateOffer } from './useOffer';
 
 const choices = { suggested: true };
@@ -65,9 +65,9 @@ export const OfferedRule = (props: Props & GateOffer) => {
 function SavedRule({ workload, request }: Props & Saved) {
   const t = useText();
   const links = useLinks();
-  const policyLink = usePolicyLink()(workload);
+  const policyLink = links.pipeline(pipelineOf(workload));
   return (
-    <Alert ref={useFocusOnMount()} tabIndex={-1} severity="success">
+    <Notice ref={useFocusOnMount()} tabIndex={-1} severity="success">
       {t(request ? 'gate.offer.requested' : 'gate.offer.taken')}{' '}
       <Link
         underline="always"
@@ -76,6 +76,6 @@ function SavedRule({ workload, request }: Props & Saved) {
       >
         {t(request ? 'gate.offer.openRequest' : 'gate.offer.openPolicy')}
       </Link>
-    </Alert>
+    </Notice>
   );
 }

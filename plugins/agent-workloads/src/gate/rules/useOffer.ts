@@ -6,7 +6,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useMe } from '../../shared/hooks/usePeople';
 import { useServerQuery } from '../../shared/hooks/useServerQuery';
-import { pipelineOf } from './pipelineOf';
+import { pipelineOf } from '../../shared/pipelineOf';
 
 /** The backend records the end of a gate a moment after the last decision. */
 const POLL_MS = 1_000;

@@ -5,11 +5,12 @@ import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import DownIcon from '@material-ui/icons/KeyboardArrowDown';
 import UpIcon from '@material-ui/icons/KeyboardArrowUp';
-import Alert from '@material-ui/lab/Alert';
 import {
   toSearchText,
   type LogRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Muted } from '../../shared/components/Muted';
+import { Notice } from '../../shared/components/Notice';
 import { useLog } from './useLog';
 import { useDownload } from '../../files/useDownload';
 import { lineCount, type LogBlock } from './logText';
@@ -113,27 +114,24 @@ export const LogPanel = (props: {
         </Button>
       </ControlBar>
       {error && (
-        <Alert
+        <Notice
           severity={count > 0 ? 'warning' : 'info'}
           action={
             <Button size="small" color="inherit" onClick={retry}>
-              {t('common.retry')}
+              {' '}
+              {t('common.retry')}{' '}
             </Button>
           }
         >
           {error.message}
-        </Alert>
+        </Notice>
       )}
       {(log.cut || count >= TAIL) && (
-        <Typography
-          variant="body2"
-          color="textSecondary"
-          className={classes.note}
-        >
+        <Muted as="div" className={classes.note}>
           {t('workload.logs.newest', {
             lines: count.toLocaleString(t('common.locale')),
           })}
-        </Typography>
+        </Muted>
       )}
       {count === 0 && !error && (
         <Typography color="textSecondary" className={classes.note}>

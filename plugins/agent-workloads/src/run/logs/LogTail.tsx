@@ -1,9 +1,10 @@
 import Typography from '@material-ui/core/Typography';
-import Alert from '@material-ui/lab/Alert';
 import {
   errorCause,
   type LogRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Muted } from '../../shared/components/Muted';
+import { Notice } from '../../shared/components/Notice';
 import { useLog } from './useLog';
 import { lineCount } from './logText';
 import { ButtonLink } from '../../shared/components/ButtonLink';
@@ -39,12 +40,10 @@ export const LogTail = (props: {
         </ButtonLink>
       </div>
       {(error || empty) && (
-        <Typography variant="body2" color="textSecondary">
-          {error?.message ?? t('workload.logs.silent')}
-        </Typography>
+        <Muted as="div">{error?.message ?? t('workload.logs.silent')}</Muted>
       )}
       {cause && !props.message?.includes(cause) && (
-        <Alert severity="error">{cause}</Alert>
+        <Notice severity="error">{cause}</Notice>
       )}
       <LogView
         log={log}

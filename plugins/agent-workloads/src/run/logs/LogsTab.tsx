@@ -8,7 +8,7 @@ import { Await } from '../../shared/components/Await';
 import { Choice } from '../../shared/components/Choice';
 import type { AttemptProps } from '../AttemptProps';
 import { LogPanel } from './LogPanel';
-import { Nothing } from '../../shared/components/Nothing';
+import { EmptyState } from '../../shared/components/EmptyState';
 import { Section } from '../../shared/components/Section';
 import { useText } from '../../shared/hooks/useText';
 import { useSearchParam } from '../../shared/hooks/useSearchParam';
@@ -52,7 +52,7 @@ function Logs(props: { workload: WorkloadDetail; view: AttemptView }) {
       onStep={setId}
     />
   ) : (
-    <Nothing
+    <EmptyState
       title={t('workload.logs.emptyTitle')}
       text={t('workload.logs.emptyText')}
     />

@@ -3,11 +3,12 @@ import IconButton from '@material-ui/core/IconButton';
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import CloseIcon from '@material-ui/icons/Close';
-import Alert from '@material-ui/lab/Alert';
 import type {
   GateState,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Muted } from '../../shared/components/Muted';
+import { Notice } from '../../shared/components/Notice';
 import { stateOfStep, type Tone } from '../../shared/theme/tone';
 import { BlockedText } from './BlockedText';
 import { formatRetry } from './formatRetry';
@@ -15,7 +16,7 @@ import { ButtonLink } from '../../shared/components/ButtonLink';
 import { Definitions } from '../../shared/components/Definitions';
 import { StepStateLabel } from '../../shared/components/PhaseLabel';
 import { Section } from '../../shared/components/Section';
-import { Elapsed, Moment } from '../../shared/components/Times';
+import { Elapsed, RelativeTime } from '../../shared/components/Times';
 import { useText } from '../../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
@@ -91,17 +92,17 @@ export const StepPanel = ({ step, gate, gateLink, log, onClose }: Props) => {
     >
       <StepFacts step={step} gate={gate} />
       {step.blocked && (
-        <Alert severity="warning" className={classes.message}>
+        <Notice severity="warning" className={classes.message}>
           <BlockedText blocked={step.blocked} />
-        </Alert>
+        </Notice>
       )}
       {message && !step.blocked && (
-        <Alert
+        <Notice
           severity={SEVERITIES.get(tone) ?? 'info'}
           className={classes.message}
         >
           {message}
-        </Alert>
+        </Notice>
       )}
       {log}
       <div className={classes.columns}>
@@ -130,8 +131,8 @@ function StepFacts({ step, gate }: Pick<Props, 'step' | 'gate'>) {
     <Definitions
       items={[
         [t('workload.node.status'), <StepStateLabel step={step} gate={gate} />],
-        [t('workload.node.started'), <Moment at={step.startedAt} />],
-        [t('workload.node.finished'), <Moment at={step.finishedAt} />],
+        [t('workload.node.started'), <RelativeTime at={step.startedAt} />],
+        [t('workload.node.finished'), <RelativeTime at={step.finishedAt} />],
         [
           t('workload.node.duration'),
           <Elapsed from={step.startedAt} to={step.finishedAt} />,
@@ -159,11 +160,7 @@ function Parameters(props: {
       >
         {props.title}
       </Typography>
-      {props.items.length === 0 && (
-        <Typography variant="body2" color="textSecondary">
-          {props.none}
-        </Typography>
-      )}
+      {props.items.length === 0 && <Muted as="div">{props.none}</Muted>}
       {props.items.map(({ name, value }) => (
         <dl key={name} className={classes.row}>
           <dt>{name}</dt>

@@ -6,7 +6,7 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useKeptParts } from '../../shared/hooks/useKept';
-import { useTimeWords } from '../../shared/hooks/useTimeWords';
+import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
 import {
   type Change,
   changedValues,
@@ -145,7 +145,7 @@ export const AttemptComparison = (props: {
 
 function useDifference(shown: number, other: number) {
   const t = useText();
-  const say = useTimeWords();
+  const timeFormat = useTimeFormat();
   return (difference: Difference | undefined): string => {
     if (!difference) {
       return '';
@@ -154,7 +154,7 @@ function useDifference(shown: number, other: number) {
       const attempt = String(difference.in === 'shown' ? shown : other);
       return t('workload.timeline.only', { attempt });
     }
-    const duration = say.duration(difference.ms);
+    const duration = timeFormat.duration(difference.ms);
     return t(`workload.timeline.${difference.kind}`, { duration });
   };
 }

@@ -1,5 +1,5 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useTimeWords } from '../../shared/hooks/useTimeWords';
+import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
 import { durationBetween } from '../../shared/format/time';
 import { Elapsed } from '../../shared/components/Times';
 
@@ -7,11 +7,11 @@ import { Elapsed } from '../../shared/components/Times';
 export const StepDuration = (props: {
   step: Pick<NodeView, 'startedAt' | 'finishedAt'>;
 }) => {
-  const say = useTimeWords();
+  const timeFormat = useTimeFormat();
   const { startedAt, finishedAt } = props.step;
   if (startedAt && !finishedAt) {
     return <Elapsed from={startedAt} />;
   }
   const ms = durationBetween(startedAt, finishedAt, 0);
-  return <>{ms === undefined ? '–' : say.duration(ms)}</>;
+  return <>{ms === undefined ? '–' : timeFormat.duration(ms)}</>;
 };

@@ -1,10 +1,10 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
-import Typography from '@material-ui/core/Typography';
 import type { AttemptView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Muted } from '../../shared/components/Muted';
 import { useKeptParts } from '../../shared/hooks/useKept';
 import { useNow } from '../../shared/hooks/useNow';
-import { useTimeWords } from '../../shared/hooks/useTimeWords';
+import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
 import type { GateStates } from '../steps/stepStates';
 import { type Cut, placeOf, timeAt } from './longWaits';
 import { marksOf, type Timeline as Model, toTimeline } from './spans';
@@ -121,13 +121,9 @@ function Frame(props: Omit<Model, 'rows'> & { children: ReactNode }) {
         {children}
       </div>
       {cuts.some(cut => cut.from < time) && (
-        <Typography
-          variant="body2"
-          color="textSecondary"
-          className={classes.note}
-        >
+        <Muted as="div" className={classes.note}>
           {t('workload.timeline.cut')}
-        </Typography>
+        </Muted>
       )}
     </>
   );
@@ -142,7 +138,7 @@ function Axis(props: {
 }) {
   const { now, length, active, cuts } = props;
   const t = useText();
-  const say = useTimeWords();
+  const timeFormat = useTimeFormat();
   const classes = useStyles();
   const left = (place: number) => ({ left: `${(100 * place) / length}%` });
   const formatMark = (place: number) => {
@@ -152,7 +148,7 @@ function Axis(props: {
     }
     // After a cut, the times are not round. Seconds would make the labels overlap.
     const isRounded = time !== place && time >= MINUTE_MS;
-    return say.duration(isRounded ? time - (time % MINUTE_MS) : time);
+    return timeFormat.duration(isRounded ? time - (time % MINUTE_MS) : time);
   };
   return (
     <div className={classes.axis}>

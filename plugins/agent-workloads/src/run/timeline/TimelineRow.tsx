@@ -5,7 +5,7 @@ import type {
   GateState,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useTimeWords } from '../../shared/hooks/useTimeWords';
+import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
 import { type Cut, placeOf } from './longWaits';
 import type { Span, TimelineRow as Row } from './spans';
 import { BlockedText } from '../steps/BlockedText';
@@ -59,7 +59,7 @@ export const TimelineRow = memo(
   }) => {
     const { step, spans } = props.row;
     const t = useText();
-    const say = useTimeWords();
+    const timeFormat = useTimeFormat();
     const theme = useTheme();
     const rows = useRowStyles();
     const classes = useStyles();
@@ -89,7 +89,7 @@ export const TimelineRow = memo(
             {first && (
               <span className={classes.hidden}>
                 {t('workload.timeline.from', {
-                  time: say.duration(first.from),
+                  time: timeFormat.duration(first.from),
                 })}
               </span>
             )}

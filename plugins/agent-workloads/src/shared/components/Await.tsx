@@ -2,7 +2,7 @@ import type { ComponentProps, ReactNode } from 'react';
 import Skeleton from '@material-ui/lab/Skeleton';
 import { ApiError } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Failure } from './Failure';
-import { Gone } from './Gone';
+import { NotFound } from './NotFound';
 import type { ServerQuery } from '../hooks/useServerQuery';
 import { useText } from '../hooks/useText';
 
@@ -13,7 +13,7 @@ type Props<T> = {
   /** What stands there while the data loads, or its height. */
   skeleton: ReactNode;
   /** Replaces the error if what the page asks for does not exist. */
-  gone?: Omit<ComponentProps<typeof Gone>, 'onRetry'>;
+  gone?: Omit<ComponentProps<typeof NotFound>, 'onRetry'>;
   children: (data: T) => ReactNode;
 };
 
@@ -24,7 +24,7 @@ export function Await<T>(props: Props<T>) {
   const { data, error, refetch } = query;
   if (data === undefined) {
     if (gone && error instanceof ApiError && error.status === 404)
-      return <Gone {...gone} onRetry={refetch} />;
+      return <NotFound {...gone} onRetry={refetch} />;
     return error ? (
       <Failure title={failed} error={error} onRetry={refetch} />
     ) : (
@@ -44,7 +44,7 @@ export function Await<T>(props: Props<T>) {
           title={t('common.staleTitle')}
           error={error}
           severity="warning"
-          style={{ marginBottom: 16 }}
+          gutterBottom
           onRetry={refetch}
         />
       )}

@@ -1,4 +1,6 @@
+import type { EnvironmentRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Link } from '@backstage/core-components';
+import { useEnvironment } from '../hooks/useEnvironments';
 import { useLinks } from '../hooks/useLinks';
 import { useMayChange } from '../hooks/useMayChange';
 import { useText } from '../hooks/useText';
@@ -16,4 +18,18 @@ export const ChangeLink = (props: {
   return useMayChange(place) ? (
     <Link to={links.change(place)}>{t('common.changePipeline')}</Link>
   ) : null;
+};
+
+/** The same for an environment. */
+export const ChangeEnvironmentLink = ({
+  cluster,
+  namespace,
+}: EnvironmentRef) => {
+  const t = useText();
+  const to = useLinks().change({ cluster, namespace });
+  return (
+    useEnvironment({ cluster, namespace }).data?.form && (
+      <Link to={to}>{t('common.changeEnvironment')}</Link>
+    )
+  );
 };

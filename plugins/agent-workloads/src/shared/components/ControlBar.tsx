@@ -1,20 +1,17 @@
 import type { ReactNode } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
+import { ButtonRow } from './ButtonRow';
 
 const useStyles = makeStyles(theme => ({
   bar: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    gap: theme.spacing(1),
-    padding: theme.spacing(1, 2),
+    padding: theme.spacing(1.5, 2),
     borderBottom: `1px solid ${theme.palette.divider}`,
   },
 }));
 
 /** A row of controls above a list or a log. */
 export const ControlBar = (props: { role?: 'search'; children: ReactNode }) => (
-  <div className={useStyles().bar} role={props.role}>
+  <ButtonRow gap={12} className={useStyles().bar} role={props.role}>
     {props.children}
-  </div>
+  </ButtonRow>
 );

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
+import { Muted } from './Muted';
 
 const useStyles = makeStyles(theme => ({
   list: {
@@ -8,7 +9,6 @@ const useStyles = makeStyles(theme => ({
     gap: theme.spacing(1.5, 4),
     margin: 0,
   },
-  name: { fontSize: '0.75rem', color: theme.palette.text.secondary },
   value: { margin: 0, minHeight: 22, overflowWrap: 'anywhere' },
 }));
 
@@ -23,7 +23,9 @@ export const Definitions = (props: {
         ([name, value]) =>
           value !== undefined && (
             <div key={name}>
-              <dt className={classes.name}>{name}</dt>
+              <Muted as="dt" small>
+                {name}
+              </Muted>
               <dd className={classes.value}>{value}</dd>
             </div>
           ),

@@ -1,28 +1,19 @@
-import { type CSSProperties, forwardRef } from 'react';
+import { forwardRef } from 'react';
 import Button from '@material-ui/core/Button';
-import Alert from '@material-ui/lab/Alert';
-import AlertTitle from '@material-ui/lab/AlertTitle';
 import { isSignedOut } from '../format/errors';
 import { useText } from '../hooks/useText';
+import { type NoticeProps, Notice } from './Notice';
 
 /** Says what failed, why, and what to do next. */
 export const Failure = forwardRef<
   HTMLDivElement,
-  {
-    title?: string;
-    error: Error;
-    severity?: 'warning';
-    className?: string;
-    style?: CSSProperties;
-    tabIndex?: number;
-    onRetry?(): void;
-  }
+  NoticeProps & { error: Error; onRetry?(): void }
 >((props, ref) => {
-  const { title, error, severity = 'error', onRetry, ...rest } = props;
+  const { error, severity = 'error', onRetry, ...rest } = props;
   const t = useText();
   const look = { color: 'inherit', size: 'small' } as const;
   return (
-    <Alert
+    <Notice
       {...rest}
       ref={ref}
       severity={severity}
@@ -34,7 +25,6 @@ export const Failure = forwardRef<
         )
       }
     >
-      {title && <AlertTitle>{title}</AlertTitle>}
       {error.message}
       {isSignedOut(error) && (
         <div>
@@ -50,6 +40,6 @@ export const Failure = forwardRef<
           </Button>
         </div>
       )}
-    </Alert>
+    </Notice>
   );
 });

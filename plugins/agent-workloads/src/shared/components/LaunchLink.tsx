@@ -1,19 +1,10 @@
 import { useId } from 'react';
 import Button from '@material-ui/core/Button';
-import { makeStyles } from '@material-ui/core/styles';
 import { useMayLaunch } from '../hooks/useMayLaunch';
 import { ButtonLink } from './ButtonLink';
 import { useText } from '../hooks/useText';
-
-const useStyles = makeStyles(theme => ({
-  refused: {
-    display: 'flex',
-    alignItems: 'center',
-    flexWrap: 'wrap',
-    gap: theme.spacing(1.5),
-    color: theme.palette.text.secondary,
-  },
-}));
+import { ButtonRow } from './ButtonRow';
+import { Muted } from './Muted';
 
 /** A link to the launch page, or the reason why the user can't launch. */
 export const LaunchLink = (props: {
@@ -23,7 +14,6 @@ export const LaunchLink = (props: {
 }) => {
   const { to, place } = props;
   const t = useText();
-  const classes = useStyles();
   const reason = useId();
   if (useMayLaunch(place)) {
     return (
@@ -33,15 +23,15 @@ export const LaunchLink = (props: {
     );
   }
   return (
-    <div className={classes.refused}>
-      <span id={reason}>
+    <ButtonRow>
+      <Muted id={reason}>
         {place
           ? t('launch.refused.here', { namespace: place.namespace })
           : t('launch.refused.short')}
-      </span>
+      </Muted>
       <Button disabled variant="contained" aria-describedby={reason}>
         {t('list.launch')}
       </Button>
-    </div>
+    </ButtonRow>
   );
 };

@@ -1,22 +1,11 @@
 import IconButton from '@material-ui/core/IconButton';
-import { makeStyles } from '@material-ui/core/styles';
 import ChevronLeftIcon from '@material-ui/icons/ChevronLeft';
 import ChevronRightIcon from '@material-ui/icons/ChevronRight';
 import FirstPageIcon from '@material-ui/icons/FirstPage';
 import type { CursorTrail } from '../hooks/useCursorTrail';
 import { useText } from '../hooks/useText';
-
-const useStyles = makeStyles(theme => ({
-  root: {
-    display: 'flex',
-    alignItems: 'center',
-    justifyContent: 'flex-end',
-    gap: theme.spacing(0.5),
-    padding: theme.spacing(0.5, 2),
-    color: theme.palette.text.secondary,
-  },
-  total: { marginRight: theme.spacing(1) },
-}));
+import { ButtonRow } from './ButtonRow';
+import { Muted } from './Muted';
 
 /** Buttons to move between pages of a cursor. */
 export const Pager = (props: {
@@ -28,15 +17,14 @@ export const Pager = (props: {
 }) => {
   const { total, trail, next } = props;
   const t = useText();
-  const classes = useStyles();
   const buttons = [
     ['first', FirstPageIcon, trail.first],
     ['previous', ChevronLeftIcon, trail.previous],
     ['next', ChevronRightIcon, trail.next(next)],
   ] as const;
   return (
-    <div className={classes.root}>
-      <span className={classes.total}>{total}</span>
+    <ButtonRow style={{ justifyContent: 'flex-end', padding: '4px 16px' }}>
+      <Muted>{total}</Muted>
       {buttons.map(([name, Icon, onClick]) => (
         <IconButton
           key={name}
@@ -48,6 +36,6 @@ export const Pager = (props: {
           <Icon />
         </IconButton>
       ))}
-    </div>
+    </ButtonRow>
   );
 };

@@ -1,11 +1,11 @@
 import Tooltip from '@material-ui/core/Tooltip';
 import { useNow } from '../hooks/useNow';
-import { useTimeWords } from '../hooks/useTimeWords';
+import { useTimeFormat } from '../hooks/useTimeFormat';
 import { durationBetween, timeLeft } from '../format/time';
 import { useText } from '../hooks/useText';
 
 /** A relative time. The exact time is shown on hover and read by screen readers. */
-export const Moment = (props: {
+export const RelativeTime = (props: {
   at?: string;
   short?: boolean;
   /** Whether it is a time to come. */
@@ -17,7 +17,7 @@ export const Moment = (props: {
 }) => {
   const { at, short, isNext, timeZone, before } = props;
   const t = useText();
-  const say = useTimeWords();
+  const timeFormat = useTimeFormat();
   const clock = useNow(10_000);
   if (!at) {
     return <>{t('common.notYet')}</>;
@@ -27,9 +27,9 @@ export const Moment = (props: {
     ? clock
     : Math.max(clock, Date.parse(at), Date.parse(before ?? at));
   return (
-    <Tooltip title={say.exact(at)}>
+    <Tooltip title={timeFormat.exact(at)}>
       <time dateTime={at}>
-        {say.relative(at, now, short ? 'short' : 'long', timeZone)}
+        {timeFormat.relative(at, now, short ? 'short' : 'long', timeZone)}
       </time>
     </Tooltip>
   );
@@ -37,16 +37,16 @@ export const Moment = (props: {
 
 /** A duration. It counts up while there is no end. */
 export const Elapsed = (props: { from?: string; to?: string }) => {
-  const say = useTimeWords();
+  const timeFormat = useTimeFormat();
   const now = useNow(props.from && !props.to ? 1000 : 60_000);
   const ms = durationBetween(props.from, props.to, now);
-  return <>{ms === undefined ? '–' : say.duration(ms)}</>;
+  return <>{ms === undefined ? '–' : timeFormat.duration(ms)}</>;
 };
 
 /** The time until a deadline, e.g. "2 days left". The exact deadline is shown on hover. */
 export const TimeLeft = ({ deadline }: { deadline: string }) => {
   const t = useText();
-  const words = useTimeWords();
+  const words = useTimeFormat();
   const ms = timeLeft(deadline, useNow());
   return (
     <time dateTime={deadline} title={words.exact(deadline)}>
@@ -59,5 +59,5 @@ export const TimeLeft = ({ deadline }: { deadline: string }) => {
 
 /** The local time. */
 export const LocalTime = ({ at }: { at: string }) => (
-  <time dateTime={at}>{useTimeWords().exact(at)}</time>
+  <time dateTime={at}>{useTimeFormat().exact(at)}</time>
 );

@@ -1,6 +1,6 @@
-import { durationBetween, localeFor, timeLeft, timeWords } from './time';
+import { durationBetween, localeFor, timeLeft, createTimeFormat } from './time';
 
-const say = timeWords('en');
+const timeFormat = createTimeFormat('en');
 
 const NOW = Date.parse('2026-11-23T12:00:00Z');
 const SECOND = 1000;
@@ -17,7 +17,7 @@ describe('a duration', () => {
     [26 * HOUR + 61 * SECOND, '1 day 2 hr', 'small units are dropped'],
     [-5 * SECOND, '0 sec', 'a clock that is behind never shows less than zero'],
   ])('says %d ms as %s: %s', (ms, words) => {
-    expect(say.duration(ms)).toBe(words);
+    expect(timeFormat.duration(ms)).toBe(words);
   });
 });
 
@@ -28,7 +28,7 @@ describe('what is left', () => {
     [HOUR + 59 * MINUTE, '1 hour'],
     [72 * HOUR - SECOND, '2 days'],
   ])('says %d ms as %s', (ms, words) => {
-    expect(say.left(ms)).toBe(words);
+    expect(timeFormat.left(ms)).toBe(words);
   });
 });
 
@@ -53,7 +53,9 @@ describe('a moment', () => {
     [2 * HOUR, 'in 2 hours'],
     [0, 'now'],
   ])('says %d ms from now as %s', (ms, words) => {
-    expect(say.relative(new Date(NOW + ms).toISOString(), NOW)).toBe(words);
+    expect(timeFormat.relative(new Date(NOW + ms).toISOString(), NOW)).toBe(
+      words,
+    );
   });
 });
 
@@ -70,33 +72,39 @@ describe('days from now', () => {
     // In Tokyo it is the next day already.
     ['2026-12-21T23:00+01:00', 'Asia/Tokyo', 'yesterday'],
   ])('%s in %s is %s', (at, timeZone, words) => {
-    expect(say.relative(at, now, 'long', timeZone)).toBe(words);
+    expect(timeFormat.relative(at, now, 'long', timeZone)).toBe(words);
   });
   it('counts hours within the long day when summer time ends', () => {
     const start = Date.parse('2026-10-25T00:10+02:00');
     const end = '2026-10-25T23:30+01:00';
-    expect(say.relative(end, start, 'long', BERLIN)).toBe('in 24 hours');
+    expect(timeFormat.relative(end, start, 'long', BERLIN)).toBe('in 24 hours');
   });
   it('counts local days if the browser does not know the zone', () => {
     const at = new Date(now + 72 * HOUR).toISOString();
-    expect(say.relative(at, now, 'long', 'Mars/Phobos')).toBe('in 3 days');
+    expect(timeFormat.relative(at, now, 'long', 'Mars/Phobos')).toBe(
+      'in 3 days',
+    );
   });
 });
 
 it('names the day of a moment unless it is today', () => {
   const at = new Date(2026, 11, 22, 14, 2);
   const next = new Date(2026, 11, 23, 0, 1).getTime();
-  expect(say.moment(at.toISOString(), at.getTime())).toMatch(/^2:02\sPM$/);
-  expect(say.moment(at.toISOString(), next)).toMatch(/^Dec 22, 2026, 2:02/);
+  expect(timeFormat.moment(at.toISOString(), at.getTime())).toMatch(
+    /^2:02\sPM$/,
+  );
+  expect(timeFormat.moment(at.toISOString(), next)).toMatch(
+    /^Dec 22, 2026, 2:02/,
+  );
 });
 
 describe('a time in a time zone', () => {
   const at = '2026-12-21T05:00:00Z';
   it('is the time of its clocks', () => {
-    expect(say.inZone(at, 'Asia/Tokyo')).toMatch(/Mon.*Dec 21.*02:00/);
+    expect(timeFormat.inZone(at, 'Asia/Tokyo')).toMatch(/Mon.*Dec 21.*02:00/);
   });
   it('is the local time if the browser does not know the zone', () => {
-    expect(say.inZone(at, 'Mars/Phobos')).toBe(say.exact(at));
+    expect(timeFormat.inZone(at, 'Mars/Phobos')).toBe(timeFormat.exact(at));
   });
 });
 
@@ -110,7 +118,7 @@ describe('timeLeft', () => {
 
 describe('times in another language', () => {
   it('come in its words', () => {
-    const german = timeWords('de');
+    const german = createTimeFormat('de');
     expect(german.duration(64 * SECOND)).toBe('1 Min. 4 Sek.');
     expect(german.relative(new Date(NOW - HOUR).toISOString(), NOW)).toBe(
       'vor 1 Stunde',

@@ -14,7 +14,7 @@ const SIZES: ReadonlyArray<[Unit, number]> = [
 ];
 
 /** Formats times in one language. */
-export type TimeWords = {
+export type TimeFormat = {
   /** A duration in its two largest units, e.g. "1 hr 4 min" or "12 sec". */
   duration(ms: number): string;
   /** The remaining time in its largest unit, e.g. "2 days". Rounds down, so that nobody misses a deadline. */
@@ -38,7 +38,7 @@ export type TimeWords = {
   weekday(day: number): string;
 };
 
-export function timeWords(locale: string): TimeWords {
+export function createTimeFormat(locale: string): TimeFormat {
   const createFormatter = (unitDisplay: 'short' | 'long') => {
     const formats = new Map(
       SIZES.map(([unit]) => [

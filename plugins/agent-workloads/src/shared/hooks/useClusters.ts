@@ -7,7 +7,7 @@ export function useClusters() {
     (api, options) => api.listClusters(options),
     {
       // Signals are about workloads, not about clusters.
-      concerns: () => false,
+      isAffectedBy: () => false,
     },
   );
 }

@@ -1,13 +1,13 @@
 import { useMemo } from 'react';
+import { matchPath, useLocation } from 'react-router-dom';
 import { useRouteRef } from '@backstage/core-plugin-api';
-import { entityRouteRef } from '@backstage/plugin-catalog-react';
-import {
-  pipelineEntityName,
-  type EnvironmentRef,
-  type PipelineView,
-  type ScheduleRef,
-  type WorkloadRef,
-  type WorkloadSummary,
+import type {
+  EnvironmentRef,
+  PipelineView,
+  ScheduleRef,
+  WorkloadRef,
+  WorkloadSummary,
+  PipelineRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { rootRouteRef } from '../../routes';
 import type { WorkloadTab } from '../tabs';
@@ -35,6 +35,8 @@ export type Links = {
   change(place: EnvironmentRef & { pipeline?: string }): string;
   approvals(): string;
   workload(ref: RunRef, tab?: WorkloadTab, query?: Query): string;
+  /** Also names the overview, which isn't always the tab that a run opens on. */
+  tab(ref: RunRef, tab: WorkloadTab, query?: Query): string;
   gate(ref: RunRef, gate: { nodeId: string }): string;
   /** The details of a step. */
   step(
@@ -45,6 +47,8 @@ export type Links = {
   batches(): string;
   batch(id: string): string;
   schedules(): string;
+  pipelines(): string;
+  pipeline(ref: PipelineRef, tab?: 'policy' | 'budget'): string;
   insights(): string;
   setup(): string;
   /** The runs that an emergency stop ended. Default: the newest stop. */
@@ -54,19 +58,19 @@ export type Links = {
 
 export function useLinks(): Links {
   const root = useRouteRef(rootRouteRef)();
-  return useMemo(() => linksBelow(root), [root]);
+  const isInApprovals = useIsInApprovals();
+  return useMemo(() => linksBelow(root, isInApprovals), [root, isInApprovals]);
 }
 
-/** URL of the policy of a workload's pipeline. The page belongs to the pipeline's entity in the catalog. */
-export function usePolicyLink(): (
-  workload: EnvironmentRef & Pick<WorkloadSummary, 'pipeline'>,
-) => string {
-  const entityPage = useRouteRef(entityRouteRef);
-  return workload => {
-    const name = pipelineEntityName({ ...workload, ...workload.pipeline });
-    const entity = { kind: 'resource', namespace: 'default', name };
-    return `${entityPage(entity)}/agent-policy`;
-  };
+/** A run that was opened from Approvals. It always names its tab, so it can't be taken for a run in a cluster "approvals". */
+export const APPROVAL_PATH = '/approvals/:cluster/:namespace/:name/:tab';
+
+export function useIsInApprovals(): boolean {
+  const base = useRouteRef(rootRouteRef)().replace(/\/$/, '');
+  const { pathname } = useLocation();
+  return ['/approvals', APPROVAL_PATH].some(path =>
+    matchPath(base + path, pathname),
+  );
 }
 
 /** Identifies a pipeline in a URL. */
@@ -87,7 +91,7 @@ export const attemptIn = (
   attempt: number,
 ): number | undefined => (attempt === workload.attempt ? undefined : attempt);
 
-export function linksBelow(root: string): Links {
+export function linksBelow(root: string, isInApprovals = false): Links {
   const base = root.replace(/\/$/, '');
   const pathOf = ({ cluster, namespace, name }: WorkloadRef) =>
     [cluster, namespace, name].map(encodeURIComponent).join('/');
@@ -98,7 +102,7 @@ export function linksBelow(root: string): Links {
     return values.length > 0 ? `${path}?${new URLSearchParams(values)}` : path;
   };
   const launch = (query?: Query) => url(`${base}/launch`, query);
-  const launchLike = (
+  const launchFrom = (
     name: 'like' | 'schedule',
     launched: Launched,
     which: ReadonlyArray<string | number | undefined> = [],
@@ -115,18 +119,20 @@ export function linksBelow(root: string): Links {
     workloads: () => base || '/',
     launch,
     launchAgain: (workload, attempt) =>
-      launchLike('like', workload, [attempt, uidIn(workload)]),
-    changeSchedule: schedule => launchLike('schedule', schedule),
+      launchFrom('like', workload, [attempt, uidIn(workload)]),
+    changeSchedule: schedule => launchFrom('schedule', schedule),
     change: ({ cluster, namespace, pipeline }) =>
       url(`${base}/change`, { cluster, namespace, pipeline }),
     approvals: () => `${base}/approvals`,
-    workload(ref, tab = 'overview', query = {}) {
-      const page = `${base}/${pathOf(ref)}`;
-      return url(tab === 'overview' ? page : `${page}/${tab}`, {
+    workload: (ref, tab = 'overview', query = {}) =>
+      tab === 'overview' && !isInApprovals
+        ? url(`${base}/${pathOf(ref)}`, { uid: uidIn(ref), ...query })
+        : links.tab(ref, tab, query),
+    tab: (ref, tab, query) =>
+      url(`${isInApprovals ? links.approvals() : base}/${pathOf(ref)}/${tab}`, {
         uid: uidIn(ref),
         ...query,
-      });
-    },
+      }),
     gate: (ref, { nodeId }) => links.workload(ref, 'gate', { gate: nodeId }),
     step: (workload, attempt, nodeId) =>
       links.workload(workload, 'overview', {
@@ -136,6 +142,9 @@ export function linksBelow(root: string): Links {
     batches: () => `${base}/batches`,
     batch: id => `${base}/batches/${encodeURIComponent(id)}`,
     schedules: () => `${base}/schedules`,
+    pipelines: () => `${base}/pipelines`,
+    pipeline: (ref, tab = 'policy') =>
+      `${base}/pipelines/${pathOf(ref)}/${tab}`,
     insights: () => `${base}/insights`,
     emergencyStops: stop => url(`${base}/emergency-stops`, { stop }),
     setup: () => `${base}/setup`,

@@ -1,4 +1,20 @@
-import { useServerQuery } from './useServerQuery';
+import type {
+  PipelineRef,
+  PipelineView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isSameEnvironment } from '../isSameEnvironment';
+import { useServerQuery, type ServerQuery } from './useServerQuery';
 
 export const usePipelines = () =>
   useServerQuery(['pipelines'], (api, options) => api.listPipelines(options));
+
+/** The pipeline with this name, or null if there is none. A namespace's own comes before a cluster-wide one. */
+export function usePipeline(
+  ref: PipelineRef,
+): ServerQuery<PipelineView | null> {
+  const query = usePipelines();
+  const found = query.data?.items.find(
+    each => isSameEnvironment(each, ref) && each.name === ref.name,
+  );
+  return { ...query, data: query.data && (found ?? null) };
+}

@@ -45,7 +45,7 @@ function setUp() {
     renderHook(
       ({ key }) =>
         useLiveQuery([key], ask, {
-          concerns: uid => uid === 'w',
+          isAffectedBy: uid => uid === 'w',
           isWaiting: value => value === 'running',
         }),
       { wrapper, initialProps: { key: 'a' } },

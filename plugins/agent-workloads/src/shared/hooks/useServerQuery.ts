@@ -63,6 +63,13 @@ export function useQueryClient(): QueryClient {
   return client;
 }
 
+/** Returns a function to call after a change. It reloads the queries whose key starts with one of these names. */
+export function useInvalidate(...names: string[]): () => void {
+  const client = useQueryClient();
+  return () =>
+    names.forEach(name => client.invalidateQueries({ queryKey: [name] }));
+}
+
 type Options = {
   enabled?: boolean;
   /** Files have no time limit. */
@@ -135,7 +142,7 @@ export function useLiveQuery<T>(
   queryFn: QueryFunction<T>,
   options: {
     /** Whether a signal about the workload with this uid is about the data. Without it, the data is a list of many. */
-    concerns?(uid: string, data: NoInfer<T> | undefined): boolean;
+    isAffectedBy?(uid: string, data: NoInfer<T> | undefined): boolean;
     /** Whether a change is likely soon, e.g. the end of a run. */
     isWaiting?(data: NoInfer<T>): boolean;
     /** True if only a signal can announce a change. */
@@ -143,7 +150,12 @@ export function useLiveQuery<T>(
     staleTime?: number;
   } = {},
 ): ServerQuery<T> {
-  const { concerns, isWaiting = () => false, isFinal, staleTime = 0 } = options;
+  const {
+    isAffectedBy,
+    isWaiting = () => false,
+    isFinal,
+    staleTime = 0,
+  } = options;
   const client = useQueryClient();
   const query = useData(queryKey, queryFn, {
     staleTime,
@@ -158,8 +170,9 @@ export function useLiveQuery<T>(
   });
   useSignals(({ uid }) => {
     if (document.hidden) return;
-    if (!concerns) void refetchSoon(client, queryKey, LIST_PACE_MS);
-    else if (concerns(uid, query.data)) void refetchSoon(client, queryKey, 0);
+    if (!isAffectedBy) void refetchSoon(client, queryKey, LIST_PACE_MS);
+    else if (isAffectedBy(uid, query.data))
+      void refetchSoon(client, queryKey, 0);
   });
   return query;
 }

@@ -44,7 +44,7 @@ export function useWorkload(ref: WorkloadRef, attempt?: number) {
       ),
     {
       // A new workload may get the name of an archived one. Its uid is unknown, so react to every signal.
-      concerns: (changed, seen) =>
+      isAffectedBy: (changed, seen) =>
         !seen || seen.archived || seen.uid === changed,
       isWaiting,
     },
@@ -62,7 +62,7 @@ export function useAttempt(ref: KnownWorkload, attempt: number) {
   return useLiveQuery(
     ['attempt', ref.uid, attempt],
     (api, options) => api.getAttempt(ref, attempt, options),
-    { concerns: onlyOf(ref), isWaiting },
+    { isAffectedBy: onlyOf(ref), isWaiting },
   );
 }
 
@@ -71,7 +71,7 @@ export function useEvents(ref: KnownWorkload, attempt: number) {
   return useLiveQuery(
     ['events', ref.uid, attempt],
     (api, options) => api.listEvents(ref, attempt, options),
-    { concerns: onlyOf(ref) },
+    { isAffectedBy: onlyOf(ref) },
   );
 }
 
@@ -80,6 +80,6 @@ export function useResults(workload: WorkloadDetail, attempt: number) {
   return useLiveQuery(
     ['results', workload.uid, attempt],
     (api, options) => api.listResults(workload, attempt, options),
-    { concerns: onlyOf(workload), isFinal: hasAllFiles(workload, attempt) },
+    { isAffectedBy: onlyOf(workload), isFinal: hasAllFiles(workload, attempt) },
   );
 }

@@ -55,7 +55,12 @@ export function readableTheme(theme: Theme): Theme {
         contained: { marginLeft: 0 },
       },
       ...extend('MuiFormLabel', OWN_DIRECTION),
-      ...extend('MuiInputBase', OWN_DIRECTION, 'input'),
+      // Placeholders show defaults, so they must be readable.
+      ...extend(
+        'MuiInputBase',
+        { ...OWN_DIRECTION, '&::placeholder': { opacity: 0.7 } },
+        'input',
+      ),
       ...extend('MuiTableCell', OWN_DIRECTION),
       ...extend('MuiTypography', OWN_DIRECTION),
     },

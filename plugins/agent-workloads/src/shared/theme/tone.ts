@@ -81,7 +81,11 @@ const OF_GATE: Record<GateState, StepTone> = {
   Cancelled: 'skipped',
 };
 
-export const toneOfState = (of: Standing): Tone => OF_STATE[shownState(of)];
+/** A watch that finds nothing needs a look, but a component that is up to date doesn't. */
+export const toneOfState = (of: Standing): Tone =>
+  getStateText(of) === 'common.nothingToChange'
+    ? 'skipped'
+    : OF_STATE[shownState(of)];
 
 /** The state of a step. A closed gate shows its outcome, because Argo knows only succeeded and failed. */
 export type StepState = {

@@ -6,7 +6,7 @@ import { localeFor } from './time';
 import type { Text } from '../hooks/useText';
 
 /** E.g. "65.00 EUR + 5,000 JPY". Empty if there is nothing to add up. */
-export function saySum(t: Text, sums: readonly Money[]): string {
+export function formatSums(t: Text, sums: readonly Money[]): string {
   const locale = localeFor(t('common.locale'), navigator.languages);
   return sums.map(money => formatMoney(money, locale)).join(' + ');
 }

@@ -14,7 +14,7 @@ const useStyles = makeStyles(theme => ({
 }));
 
 /** An empty state: says why there is nothing and what to do next. */
-export const Nothing = (props: {
+export const EmptyState = (props: {
   title: string;
   text: string;
   action?: ReactNode;

@@ -1,19 +1,19 @@
-import { expressionOf, rhythmOf } from './rhythm';
+import { toCronExpression, parseRecurrence } from './recurrence';
 
 it.each([
   ['0 6 * * *', { every: 'day', time: '06:00' }],
   ['30 17 * * 1-5', { every: 'weekday', time: '17:30' }],
   ['5 0 * * 1', { every: 'week', weekday: 1, time: '00:05' }],
   ['0 6 31 * *', { every: 'month', day: 31, time: '06:00' }],
-])('understands %s', (schedule, rhythm) => {
-  expect(rhythmOf(schedule)).toEqual(rhythm);
+])('understands %s', (schedule, recurrence) => {
+  expect(parseRecurrence(schedule)).toEqual(recurrence);
 });
 
 it.each(['0 6 * * *', '30 17 * * 1-5', '5 0 * * 1', '0 6 31 * *'])(
   'writes %s as it was',
   schedule => {
-    const rhythm = rhythmOf(schedule);
-    expect(rhythm && expressionOf(rhythm)).toBe(schedule);
+    const recurrence = parseRecurrence(schedule);
+    expect(recurrence && toCronExpression(recurrence)).toBe(schedule);
   },
 );
 
@@ -21,7 +21,7 @@ it.each([
   ['@daily', '0 0 * * *'],
   [' 00  06 * * 7 ', '0 6 * * 0'],
 ])('reads %s like %s', (schedule, same) => {
-  expect(rhythmOf(schedule)).toEqual(rhythmOf(same));
+  expect(parseRecurrence(schedule)).toEqual(parseRecurrence(same));
 });
 
 it.each([
@@ -35,5 +35,5 @@ it.each([
   '@hourly',
   '',
 ])('leaves "%s" as an expression', schedule => {
-  expect(rhythmOf(schedule)).toBeUndefined();
+  expect(parseRecurrence(schedule)).toBeUndefined();
 });

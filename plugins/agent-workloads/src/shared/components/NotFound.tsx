@@ -1,22 +1,22 @@
 import type { EnvironmentRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import Button from '@material-ui/core/Button';
 import { ButtonLink } from './ButtonLink';
-import { Nothing } from './Nothing';
+import { EmptyState } from './EmptyState';
+import type { BackLink } from './PageHeader';
 import { TabTitle } from './TabTitle';
 import { useEnvironments } from '../hooks/useEnvironments';
 import { useText } from '../hooks/useText';
 
 /** Says that what the URL names does not exist, and offers the list and another try. */
-export const Gone = (props: {
+export const NotFound = (props: {
   /** What is gone. */
   place: EnvironmentRef & { name: string };
   title: string;
-  /** The list, and the words of the link to it. */
-  list: { to: string; words: string };
+  list: BackLink;
   onRetry(): void;
 }) => {
   const t = useText();
-  const { to, words } = props.list;
+  const { to, label } = props.list;
   const { cluster, namespace, name } = props.place;
   const environments = useEnvironments().data;
   // While the portal can't read everything, nobody knows.
@@ -28,7 +28,7 @@ export const Gone = (props: {
   return (
     <>
       <TabTitle>{name}</TabTitle>
-      <Nothing
+      <EmptyState
         title={props.title}
         text={
           isRemoved
@@ -38,7 +38,7 @@ export const Gone = (props: {
         action={
           <div>
             <ButtonLink to={to} variant="contained" color="primary">
-              {words}
+              {label}
             </ButtonLink>{' '}
             <Button onClick={props.onRetry}>{t('common.retry')}</Button>
           </div>

@@ -2,7 +2,7 @@ import type { FieldProblem } from './fieldProblem';
 import type { Text } from '../shared/hooks/useText';
 
 /** Translates a problem of a field. */
-export function sayProblem(
+export function formatProblem(
   t: Text,
   problem: FieldProblem | undefined,
 ): string | undefined {

@@ -1,5 +1,5 @@
 /** When a schedule launches, as far as people can say it without a cron expression. `weekday` is 0 on Sundays. */
-export type Rhythm =
+export type Recurrence =
   | { every: 'day' | 'weekday'; time: string }
   | { every: 'week'; weekday: number; time: string }
   | { every: 'month'; day: number; time: string };
@@ -13,7 +13,7 @@ const WORDS: Readonly<Record<string, string>> = {
 };
 
 /** Undefined if the expression is not that simple. */
-export function rhythmOf(schedule: string): Rhythm | undefined {
+export function parseRecurrence(schedule: string): Recurrence | undefined {
   const text = schedule.trim().replace(/\s+/g, ' ').toLowerCase();
   const [, minute = '', hour = '', day, weekday] =
     FIELDS.exec(WORDS[text] ?? text) ?? [];
@@ -28,18 +28,18 @@ export function rhythmOf(schedule: string): Rhythm | undefined {
   return { every: 'week', weekday: Number(weekday) % 7, time };
 }
 
-/** The cron expression of a rhythm. */
-export function expressionOf(rhythm: Rhythm): string {
-  const [hour, minute] = rhythm.time.split(':').map(Number);
+/** The cron expression of a recurrence. */
+export function toCronExpression(recurrence: Recurrence): string {
+  const [hour, minute] = recurrence.time.split(':').map(Number);
   const at = `${minute} ${hour}`;
-  switch (rhythm.every) {
+  switch (recurrence.every) {
     case 'day':
       return `${at} * * *`;
     case 'weekday':
       return `${at} * * 1-5`;
     case 'week':
-      return `${at} * * ${rhythm.weekday}`;
+      return `${at} * * ${recurrence.weekday}`;
     default:
-      return `${at} ${rhythm.day} * *`;
+      return `${at} ${recurrence.day} * *`;
   }
 }

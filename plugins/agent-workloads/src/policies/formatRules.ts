@@ -2,14 +2,14 @@ import type {
   PipelineRules,
   TeamRule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { saySum } from '../shared/format/saySum';
+import { formatSums } from '../shared/format/formatSums';
 import { localeFor } from '../shared/format/time';
 import type { Text } from '../shared/hooks/useText';
 
 export type Rule = PipelineRules['rules'][number];
 
 /** The rule in its own words. One that has no title and has never given a reason has only its codes. */
-export function sayRule(t: Text, rule: Rule): string {
+export function formatRule(t: Text, rule: Rule): string {
   const { title, message, wouldPass, codes } = rule;
   // The title of a team's own rule rarely has its limit, and the reason does.
   if (title && message && rule.source === 'pipeline')
@@ -25,14 +25,14 @@ export function sayRule(t: Text, rule: Rule): string {
 }
 
 /** E.g. "500.00 EUR and 20 actions". Empty if there is no limit. */
-export function sayLimits(
+export function formatLimits(
   t: Text,
   {
     amountPerDay,
     actionsPerDay,
   }: Pick<TeamRule, 'amountPerDay' | 'actionsPerDay'>,
 ): string {
-  const amounts = amountPerDay.map(money => saySum(t, [money]));
+  const amounts = amountPerDay.map(money => formatSums(t, [money]));
   const actions =
     actionsPerDay === undefined
       ? []
@@ -41,11 +41,11 @@ export function sayLimits(
 }
 
 /** E.g. "4 actions, 137.50 EUR". */
-export function sayPassed(
+export function formatApproved(
   t: Text,
   { actions, sums }: TeamRule['week'],
 ): string {
-  return [t('policy.rules.actions', { count: actions }), saySum(t, sums)]
+  return [t('policy.rules.actions', { count: actions }), formatSums(t, sums)]
     .filter(Boolean)
     .join(', ');
 }
@@ -64,7 +64,7 @@ export function formatSpotChecks(t: Text, { spotChecks }: TeamRule): string {
 }
 
 /** E.g. "26 March 2027". It is a day of the portal, so the time zone of the browser must not move it. */
-export function sayDay(t: Text, day: string): string {
+export function formatDay(t: Text, day: string): string {
   const date = new Date(`${day}T00:00:00Z`);
   if (Number.isNaN(date.getTime())) return day;
   const locale = localeFor(t('common.locale'), navigator.languages);

@@ -1,0 +1,53 @@
+import {
+  type EnvironmentRef,
+  type EnvironmentView,
+  type PipelineView,
+  toSearchText,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findPipelines } from '../list/findPipelines';
+
+export type PipelineGroup = EnvironmentRef & {
+  /** Undefined for a namespace that has pipelines, but is no environment. */
+  environment?: EnvironmentView;
+  title: string;
+  pipelines: PipelineView[];
+};
+
+/** The environments with their pipelines that match a search, by title. */
+export function groupPipelines(
+  environments: readonly EnvironmentView[],
+  pipelines: readonly PipelineView[],
+  search: string,
+): PipelineGroup[] {
+  const groups = new Map<string, PipelineGroup>();
+  const getGroup = ({ cluster, namespace }: EnvironmentRef) => {
+    const key = `${cluster}/${namespace}`;
+    const group = groups.get(key) ?? {
+      cluster,
+      namespace,
+      title: namespace,
+      pipelines: [],
+    };
+    groups.set(key, group);
+    return group;
+  };
+  const byTitle = (a: { title: string }, b: { title: string }) =>
+    a.title.localeCompare(b.title);
+  for (const environment of environments)
+    Object.assign(getGroup(environment), {
+      environment,
+      title: environment.title,
+    });
+  const found = findPipelines(pipelines, search, each => getGroup(each).title);
+  for (const pipeline of found.sort(byTitle))
+    getGroup(pipeline).pipelines.push(pipeline);
+  return [...groups.values()]
+    .filter(
+      group =>
+        group.pipelines.length > 0 ||
+        toSearchText(`${group.title} ${group.namespace}`).includes(
+          toSearchText(search),
+        ),
+    )
+    .sort(byTitle);
+}

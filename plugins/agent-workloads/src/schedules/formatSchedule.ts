@@ -1,0 +1,42 @@
+import cronstrue from 'cronstrue';
+import { parseRecurrence } from './recurrence';
+import type { TimeFormat } from '../shared/format/time';
+import type { Text } from '../shared/hooks/useText';
+
+/** When a schedule launches, in words. */
+export function formatSchedule(
+  t: Text,
+  timeFormat: TimeFormat,
+  schedule: string,
+): string {
+  const recurrence = parseRecurrence(schedule);
+  if (!recurrence) return formatExpression(t, timeFormat, schedule);
+  const time = timeFormat.clock(recurrence.time);
+  switch (recurrence.every) {
+    case 'week':
+      return t('schedule.when.week', {
+        weekday: timeFormat.weekday(recurrence.weekday),
+        time,
+      });
+    case 'month':
+      return t('schedule.when.month', { day: String(recurrence.day), time });
+    default:
+      return t(`schedule.when.${recurrence.every}`, { time });
+  }
+}
+
+/** The library speaks English. In other languages, and for what it can't read, the expression stays. */
+function formatExpression(
+  t: Text,
+  timeFormat: TimeFormat,
+  schedule: string,
+): string {
+  if (!t('common.locale').startsWith('en')) return schedule;
+  try {
+    return cronstrue.toString(schedule, {
+      use24HourTimeFormat: timeFormat.clock('23:00').includes('23'),
+    });
+  } catch {
+    return schedule;
+  }
+}
