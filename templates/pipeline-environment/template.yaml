@@ -3,7 +3,7 @@ kind: Template
 metadata:
   name: pipeline-environment
   title: Set up a pipeline environment
-  description: Create or change a namespace where a team runs pipelines, with quotas, network policies, services and a first pipeline.
+  description: Create or change a namespace where a team runs pipelines, with quotas, network policies, services and an optional first pipeline.
   tags: [ai, agents, kubernetes, platform]
 spec:
   type: environment
@@ -45,11 +45,11 @@ spec:
               kind: System
         pipeline:
           title: Pipeline
-          description: You can't change this later. An environment that changes components holds Git credentials, so people who launch there can't add pipelines.
+          description: Choose None to bring your own agent. You can't change this choice, but you can add pipelines later. An environment that changes components holds Git credentials, so people who launch there can't add any.
           type: string
           default: visual-analysis-template
-          enum: [visual-analysis-template, change-component]
-          enumNames: [Visual analysis, Change a component]
+          enum: [visual-analysis-template, change-component, none]
+          enumNames: [Visual analysis, Change a component, None]
           ui:widget: radio
         draft: &draft { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
       dependencies:
@@ -67,7 +67,7 @@ spec:
                     catalogFilter:
                       kind: Group
             - properties:
-                pipeline: { enum: [change-component] }
+                pipeline: { enum: [change-component, none] }
     - title: Namespace and limits
       required: [cluster, namespace]
       properties:
@@ -88,7 +88,7 @@ spec:
           ui:hideError: true
         cpu:
           title: CPU limit
-          description: A run needs up to 5 CPUs. Each installed service needs 1 to 2. Defaults to 16.
+          description: A run of an included pipeline needs up to 5 CPUs. Each installed service needs 1 to 2. Defaults to 16.
           type: string
           default: '16'
           pattern: '^(?=.*[1-9])[0-9]+(\.[0-9]+)?m?$'
@@ -96,7 +96,7 @@ spec:
         memory:
           title: Memory limit
           type: string
-          description: A run needs up to 5 Gi. Each installed service needs up to 2 Gi. Defaults to 24Gi.
+          description: A run of an included pipeline needs up to 5 Gi. Each installed service needs up to 2 Gi. Defaults to 24Gi.
           default: 24Gi
           # A large number without a unit is in bytes.
           pattern: '^(?=.*[1-9])([0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)|[0-9]{9,}(\.[0-9]+)?)$'
@@ -115,22 +115,30 @@ spec:
           default: 20Gi
           pattern: '^[0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)?$'
           errorMessage: *sizeProblem
-        runUsd:
-          title: Cost limit per run (USD)
-          description: At the limit, the pipeline stops calling the model and asks for approval of what it has. Leave empty for no limit.
-          type: number
-          exclusiveMinimum: 0
-        runTokens:
-          title: Token limit per run
-          description: Also works for models without a known price.
-          type: integer
-          minimum: 1
-        monthUsd:
-          title: Monthly budget (USD)
-          description: When it's used up, new runs wait and the owner is asked for more.
-          type: number
-          exclusiveMinimum: 0
         draft: *draft
+      # A budget belongs to a pipeline.
+      dependencies:
+        pipeline:
+          oneOf:
+            - properties:
+                pipeline: { enum: [visual-analysis-template, change-component] }
+                runUsd:
+                  title: Cost limit per run (USD)
+                  description: At the limit, the pipeline stops calling the model and asks for approval of what it has. Leave empty for no limit.
+                  type: number
+                  exclusiveMinimum: 0
+                runTokens:
+                  title: Token limit per run
+                  description: Also works for models without a known price.
+                  type: integer
+                  minimum: 1
+                monthUsd:
+                  title: Monthly budget (USD)
+                  description: When it's used up, new runs wait and the owner is asked for more.
+                  type: number
+                  exclusiveMinimum: 0
+            - properties:
+                pipeline: { enum: [none] }
     - title: Services
       description: Runs need these services. Use the platform's, bring your own, or install them in the namespace. The local cluster of `npm start` can't run installed services.
       required: [s3, litellm]
@@ -277,7 +285,7 @@ spec:
             postgres:
               oneOf:
                 - properties:
-                    postgres: { enum: [shared] }
+                    postgres: { enum: [shared, none] }
                 - required: [postgresDsn]
                   properties:
                     postgres: { enum: [bring] }
@@ -302,7 +310,7 @@ spec:
             browserless:
               oneOf:
                 - properties:
-                    browserless: { enum: [shared] }
+                    browserless: { enum: [shared, none] }
                 - required: [browserlessUrl]
                   properties:
                     browserless: { enum: [bring] }
@@ -386,7 +394,7 @@ spec:
                       enum: [shared, bring, install]
                       enumNames: [Shared by the platform, Use my own OpenAI-compatible endpoint, Install LiteLLM]
                       ui:widget: radio
-                    opa:
+                    opa: &opa
                       title: Policy at the gate
                       type: string
                       default: portal
@@ -497,6 +505,30 @@ spec:
                       enum: [none, shared, bring, install]
                       enumNames: [No model, Shared by the platform, Use my own OpenAI-compatible endpoint, Install LiteLLM]
                       ui:widget: radio
+                - properties:
+                    pipeline: { enum: [none] }
+                    postgres:
+                      title: PostgreSQL
+                      type: string
+                      default: none
+                      enum: [none, shared, bring, install]
+                      enumNames: [No database, Shared by the platform, Use my own database, Install PostgreSQL with PgBouncer]
+                      ui:widget: radio
+                    browserless:
+                      title: Browser
+                      type: string
+                      default: none
+                      enum: [none, shared, bring, install]
+                      enumNames: [No browser, Shared by the platform, Use my own browser, Install Browserless]
+                      ui:widget: radio
+                    litellm:
+                      title: Model
+                      type: string
+                      default: none
+                      enum: [none, shared, bring, install]
+                      enumNames: [No model, Shared by the platform, Use my own OpenAI-compatible endpoint, Install LiteLLM]
+                      ui:widget: radio
+                    opa: *opa
     - title: Apply or publish
       required: [delivery]
       properties:
@@ -529,7 +561,7 @@ spec:
         draft: *draft
       # The form keeps the answers to a choice that people took back. They have no effect, so the review hides them.
       patternProperties:
-        '^((s3|postgres|browserless|litellm|upstream|model|repo|remove|git|change|coding)[A-Z]|(approvers|postgres|browserless|opa|allowedRepositories)$)': { ui:backstage: { review: { show: false } } }
+        '^((s3|postgres|browserless|litellm|upstream|model|repo|remove|git|change|coding|run|month)[A-Z]|(approvers|postgres|browserless|opa|allowedRepositories)$)': { ui:backstage: { review: { show: false } } }
       dependencies:
         basis:
           oneOf:
@@ -572,7 +604,7 @@ spec:
           s3: ${{ "install" if parameters.s3 == "versitygw" else parameters.s3 }}
           postgres: ${{ "bring" if parameters.pipeline == "change-component" else parameters.postgres }}
           browserless: ${{ "bring" if parameters.pipeline == "change-component" else parameters.browserless }}
-          litellm: ${{ "bring" if parameters.litellm == "none" else parameters.litellm }}
+          litellm: ${{ parameters.litellm }}
         values:
           namespace: ${{ parameters.namespace }}
           title: ${{ parameters.title }}
@@ -603,7 +635,7 @@ spec:
           s3Server: ${{ "versitygw" if parameters.s3 == "versitygw" else "" }}
           postgresDsn: ${{ parameters.postgresDsn }}
           browserlessUrl: ${{ parameters.browserlessUrl }}
-          litellmUrl: ${{ parameters.litellmUrl if parameters.litellm != "none" else "" }}
+          litellmUrl: ${{ parameters.litellmUrl }}
           modelName: ${{ parameters.modelName if parameters.litellm != "shared" else "" }}
           litellmModels:
             - name: ${{ parameters.litellm != "shared" and parameters.modelName or "agent-vision" }}
@@ -691,6 +723,10 @@ spec:
         description: ${{ parameters.description or parameters.title }}
   output:
     links:
+      - title: Add a pipeline
+        icon: scaffolder
+        if: ${{ parameters.pipeline == "none" and (parameters.delivery == "apply" or parameters.delivery == "repository") }}
+        url: '/create/templates/default/new-pipeline?formData=${{ { cluster: parameters.cluster, namespace: parameters.namespace, owner: parameters.owner } | dump | urlencode }}'
       - title: Open the environment
         icon: catalog
         if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
@@ -701,7 +737,7 @@ spec:
         url: /agent-workloads?cluster=${{ parameters.cluster }}&namespace=${{ parameters.namespace }}
       - title: Open the pipeline
         icon: catalog
-        if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
+        if: ${{ parameters.pipeline != "none" and (parameters.delivery == "apply" or parameters.delivery == "repository") }}
         url: /catalog/default/resource/${{ steps.values.output.values.pipelineEntity }}
       - title: Open the repository
         icon: github

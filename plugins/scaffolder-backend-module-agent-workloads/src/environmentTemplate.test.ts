@@ -142,6 +142,13 @@ const CHANGE: JsonObject = {
   changeImage: 'registry.example/change-steps:1',
   litellm: 'none',
 };
+const WITHOUT_PIPELINE: JsonObject = {
+  ...COMMON,
+  pipeline: 'none',
+  postgres: 'none',
+  browserless: 'none',
+  litellm: 'none',
+};
 const CHANGE_WITH_AGENT: JsonObject = {
   ...CHANGE,
   codingAgentImage: 'registry.example/coder:1',
@@ -517,6 +524,18 @@ describe('an environment that exists', () => {
     ['shared', ANSWERS],
     ['change', CHANGE],
     ['coding agent', CHANGE_WITH_AGENT],
+    ['no', WITHOUT_PIPELINE],
+    [
+      'optional',
+      {
+        ...WITHOUT_PIPELINE,
+        postgres: 'install',
+        browserless: 'shared',
+        litellm: 'bring',
+        litellmUrl: 'https://models.example',
+        modelName: 'my-model',
+      },
+    ],
     ['limited', { ...ANSWERS, runUsd: 0.5, runTokens: 1000, monthUsd: 100 }],
     ['limited change', { ...CHANGE, monthUsd: 100 }],
     ['installed', { ...INSTALLED, bucket: 'mine', delivery: 'apply' }],
@@ -550,6 +569,25 @@ describe('an environment that exists', () => {
     await expect(
       valuesOf({ ...after, basis: present.form.basis }),
     ).rejects.toThrow(`was set up for the pipeline ${name}`);
+  });
+
+  it('stays without a pipeline, and drops the services that it no longer wants', async () => {
+    present = await formOf('own-agent', { ...BROUGHT, pipeline: 'none' });
+    const { answers, basis } = present.form;
+    await expect(valuesOf({ ...ANSWERS, basis })).rejects.toThrow(
+      'was set up without a pipeline',
+    );
+    const { workspacePath } = await rendered('own-agent-changed', {
+      ...answers,
+      ...WITHOUT_PIPELINE,
+      basis,
+    } as JsonObject);
+    const { manifests } = await readWorkspace(workspacePath, ['environment']);
+    const text = JSON.stringify(manifests.map(({ object }) => object));
+    expect(text).toContain('prepare-bucket');
+    expect(text).not.toMatch(
+      /WorkflowTemplate|postgres_dsn|browserless_url|models\.example|"name":"[^"]*(postgres|browser|litellm|model)/,
+    );
   });
 
   it('forgets the answers to a choice that people took back', async () => {

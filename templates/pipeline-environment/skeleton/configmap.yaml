@@ -53,13 +53,18 @@ data:
   sign_commits: '${{ "true" if values.signCommits else "false" }}'
   github_app_id: ${{ values.githubAppId | dump }}
   max_diff_kib: ${{ values.maxDiffKib | dump }}
-{%- else %}
+{%- elif values.browserlessUrl %}
   # CDP endpoint of the browser: ws(s)://… of Browserless, or http(s)://… of a Chrome.
   browserless_url: ${{ values.browserlessUrl | dump }}
 {%- endif %}
   # OpenAI-compatible endpoint, without /v1: steps add it.
   litellm_url: ${{ values.litellmUrl | replace(r/\/(v1\/?)?$/, "") | dump }}
-{%- if values.pipeline != "change-component" %}
+{%- if values.pipeline == "none" %}
+  model_name: ${{ values.modelName | dump }}
+  # Tells the form that no pipeline is missing here, so that a change doesn't add one.
+  pipeline: none
+{%- endif %}
+{%- if values.postgresDsn %}
   # Without user and password: these come from Secret agent-workloads-postgres.
   postgres_dsn: ${{ values.postgresDsn | dump }}
 {%- endif %}

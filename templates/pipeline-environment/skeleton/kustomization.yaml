@@ -33,4 +33,6 @@ resources:
   - services/opa/opa.yaml
 {%- endif %}
   - prepare.yaml
+{%- if values.pipeline != "none" %}
   - workflowtemplate.yaml
+{%- endif %}

@@ -182,7 +182,7 @@ spec:
               kubernetes.io/metadata.name: ${{ namespace }}
 {%- endfor %}
 {%- endif %}
-{%- else %}
+{%- elif values.postgresDsn %}
 {%- if values.installPostgres %}
 ${{- installed("pgbouncer", 6432) }}
 {%- else %}
@@ -209,7 +209,7 @@ ${{- brought(values.ports.postgres) }}
 {%- endif %}
 {%- endif %}
 ---
-{%- if values.pipeline == "change-component" %}
+{%- if values.pipeline == "change-component" or values.pipeline == "none" %}
 # Public addresses, such as package registries. With allowed_hosts, also all of serviceNamespaces and serviceCidrs.
 {%- else %}
 # Public addresses. The steps of the shipped pipeline reach them only through their own egress proxy, which looks at every address that
@@ -248,7 +248,7 @@ spec:
 {%- if values.proxy %}
 ${{- companyProxy() }}
 {%- endif %}
-{%- if values.pipeline != "change-component" %}
+{%- if values.browserlessUrl %}
 ---
 # The steps screenshot and dom drive the browser, which fetches its pages through their proxies. Nothing else connects to
 # a pod of a run. A browser that is brought must have an address in serviceNamespaces or serviceCidrs to come back.

@@ -1,4 +1,4 @@
-# What the whole environment may use. {% if values.pipeline == "change-component" %}A run takes up to 3 CPUs and 4.75 Gi.{% else %}A run takes up to 5 CPUs and 5 Gi while it looks and extracts side by side.{% endif %}
+# What the whole environment may use.{% if values.pipeline == "change-component" %} A run takes up to 3 CPUs and 4.75 Gi.{% elif values.pipeline != "none" %} A run takes up to 5 CPUs and 5 Gi while it looks and extracts side by side.{% endif %}
 apiVersion: v1
 kind: ResourceQuota
 metadata:

@@ -404,6 +404,8 @@ ${{- container("pull-request", "1000m", "1Gi", "/work") }}
             value: '60'
 ${{- writeCredential() }}
 ${{- commitSettings() }}
+{% elif values.pipeline == "none" -%}
+# This environment comes without a pipeline. Add yours with the template "New pipeline".
 {% else -%}
 # The visual-analysis pipeline: scrape, capture and extract in parallel, let a model help if asked, wait at the gate,
 # then publish and write the report.

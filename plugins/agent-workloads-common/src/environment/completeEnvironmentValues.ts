@@ -25,6 +25,9 @@ import {
 } from './valueSchemas';
 import { TEMPLATE_VERSION } from './templateVersion.generated';
 
+/** The value `pipeline` of an environment for a team's own agents. @public */
+export const NO_PIPELINE = 'none';
+
 /** Services that an environment can install. @public */
 export type EnvironmentService =
   | 's3'
@@ -47,7 +50,7 @@ export interface EnvironmentValues extends Partial<ChangeEnvironmentValues> {
   system: string;
   external: boolean;
   approvers: string[];
-  /** The environment's first pipeline: `visual-analysis-template` or `change-component`. */
+  /** The environment's first pipeline: `visual-analysis-template`, `change-component` or `none`. */
   pipeline?: string;
   /** Whether applying a pipeline requires the permission `agentworkload.pipeline.govern`. */
   restrictPipelines?: boolean;
@@ -154,6 +157,16 @@ const size = (preset: string) => text(QUANTITY, preset);
 const image = (name: keyof typeof ENVIRONMENT_IMAGES) =>
   text(IMAGE, ENVIRONMENT_IMAGES[name]);
 
+/** Without `preset`, they are required. */
+const serviceAddresses = (preset?: string) => ({
+  // PostgreSQL would take a slash at the end for a part of the database's name.
+  postgresDsn: url(['postgresql:', 'postgres:'], preset).transform(dsn =>
+    dsn.replace(/^([^?]*[^/?])\/+(?=\?|$)/, '$1'),
+  ),
+  browserlessUrl: url(['ws:', 'wss:', ...HTTP], preset),
+  litellmUrl: url(HTTP, preset),
+});
+
 /** The prepare Job depends on them. Their order is part of its revision. */
 const SERVICES = {
   installS3: flag,
@@ -165,12 +178,7 @@ const SERVICES = {
   s3Region: text(/^[-a-z0-9]+$/, 'us-east-1'),
   s3TemporaryKeys: flag,
   s3OwnAuthority: flag,
-  // PostgreSQL would take a slash at the end for a part of the database's name.
-  postgresDsn: url(['postgresql:', 'postgres:']).transform(dsn =>
-    dsn.replace(/^([^?]*[^/?])\/+(?=\?|$)/, '$1'),
-  ),
-  browserlessUrl: url(['ws:', 'wss:', ...HTTP]),
-  litellmUrl: url(HTTP),
+  ...serviceAddresses(),
 };
 
 const FIELDS = {
@@ -183,7 +191,7 @@ const FIELDS = {
   external: flag,
   approvers: list(ENTITY_REF, ['group:default/approvers']),
   pipeline: text(
-    /^(visual-analysis-template|change-component)$/,
+    /^(visual-analysis-template|change-component|none)$/,
     'visual-analysis-template',
   ),
   restrictPipelines: flag,
@@ -248,6 +256,7 @@ const FIELDS = {
 };
 
 const SCHEMA = object(FIELDS);
+const NO_PIPELINE_SCHEMA = object({ ...FIELDS, ...serviceAddresses('') });
 const CHANGE_SCHEMA = object({
   ...FIELDS,
   ...CHANGE_FIELDS,
@@ -268,6 +277,11 @@ const CHANGE_SCHEMA = object({
     error: 'needs the provider github',
   },
 );
+
+function selectSchema(pipeline: unknown) {
+  if (pipeline === CHANGE_PIPELINE) return CHANGE_SCHEMA;
+  return pipeline === NO_PIPELINE ? NO_PIPELINE_SCHEMA : SCHEMA;
+}
 
 /** Replaces the addresses of installed services. They also work from other namespaces. */
 function withOwnAddresses(given: unknown): unknown {
@@ -304,9 +318,9 @@ function portOf(address: string): number {
 export function completeEnvironmentValues(
   given: unknown,
 ): { values: EnvironmentValues } | { problems: string[] } {
-  const isChange = isRecord(given) && given.pipeline === CHANGE_PIPELINE;
-  const schema = isChange ? CHANGE_SCHEMA : SCHEMA;
-  const parsed = schema.safeParse(withOwnAddresses(given));
+  const pipeline = isRecord(given) ? given.pipeline : undefined;
+  const isChange = pipeline === CHANGE_PIPELINE;
+  const parsed = selectSchema(pipeline).safeParse(withOwnAddresses(given));
   if (!parsed.success)
     return {
       problems: parsed.error.issues.map(

@@ -2,6 +2,7 @@ import Alert from '@material-ui/lab/Alert';
 import {
   limitProblem,
   neededSecrets,
+  NO_PIPELINE,
   secretCommand,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { CommandSnippet } from '../shared/components/CommandSnippet';
@@ -25,7 +26,8 @@ export const EnvironmentHints = (props: {
   });
   const resized = resizedServices(before, answers);
   const warnings = [
-    ...limits,
+    // What the team's own agent needs is unknown.
+    ...(answers.pipeline === NO_PIPELINE ? [] : limits),
     answers.s3 === 'install' &&
       before.s3 !== 'install' &&
       t('fields.changes.minio'),

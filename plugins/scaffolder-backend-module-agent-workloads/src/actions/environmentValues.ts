@@ -33,7 +33,7 @@ export const createEnvironmentValuesAction = (
             .record(z.unknown())
             .describe('The form values. Optional ones may be empty'),
         services: z => {
-          const source = z.enum(['shared', 'bring', 'install']);
+          const source = z.enum(['shared', 'bring', 'install', 'none']);
           return z
             .object({
               s3: source.optional(),
@@ -42,7 +42,7 @@ export const createEnvironmentValuesAction = (
               litellm: source.optional(),
             })
             .describe(
-              'Where each service comes from: shared by the platform, your own (with its URL in values), or installed. Default: bring',
+              'Where each service comes from: shared by the platform, your own (with its URL in values), installed, or none. Default: bring',
             )
             .optional();
         },

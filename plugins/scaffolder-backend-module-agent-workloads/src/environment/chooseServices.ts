@@ -3,9 +3,9 @@ import type { JsonObject, JsonValue } from '@backstage/types';
 import { toJsonObject } from '../support/jsonObject';
 
 /**
- * Where an environment gets a service: shared by the platform, brought by the user, or installed in the environment.
+ * Where an environment gets a service: shared by the platform, brought by the user, installed in the environment, or not at all.
  */
-export type ServiceSource = 'shared' | 'bring' | 'install';
+export type ServiceSource = 'shared' | 'bring' | 'install' | 'none';
 
 interface Service {
   title: string;
@@ -75,6 +75,11 @@ export function chooseServices(options: {
   for (const [name, service] of entries()) {
     const source = sources[name] ?? 'bring';
     values[service.install] = source === 'install';
+    // The form keeps an address that was taken back, and so does an existing environment.
+    if (source === 'none') {
+      delete values[service.address];
+      delete secrets[name];
+    }
     if (source !== 'shared') continue;
     const missing = !isFilled(shared[service.address]);
     if (missing)

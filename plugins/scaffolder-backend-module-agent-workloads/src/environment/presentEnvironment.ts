@@ -1,10 +1,11 @@
 import { InputError, NotFoundError } from '@backstage/errors';
 import type { ActionContext } from '@backstage/plugin-scaffolder-node';
 import type { JsonObject, JsonValue } from '@backstage/types';
-import type {
-  EnvironmentRef,
-  EnvironmentValues,
-  TemplateForm,
+import {
+  type EnvironmentRef,
+  type EnvironmentValues,
+  NO_PIPELINE,
+  type TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { asInitiator, type Portal } from '../support';
 import { withoutEmpty } from './chooseServices';
@@ -67,10 +68,16 @@ export function assertSamePipeline(
   { namespace, pipeline = 'visual-analysis-template' }: JsonObject,
   { answers }: TemplateForm,
 ): void {
-  if (answers.pipeline !== undefined && answers.pipeline !== pipeline)
-    throw new InputError(
-      `The environment ${namespace} was set up for the pipeline ${answers.pipeline}, and that can't be changed. Set up another environment for ${pipeline}`,
-    );
+  if (answers.pipeline === undefined || answers.pipeline === pipeline) return;
+  const describe = (name: unknown) =>
+    name === NO_PIPELINE ? 'without a pipeline' : `for the pipeline ${name}`;
+  throw new InputError(
+    `The environment ${namespace} was set up ${describe(
+      answers.pipeline,
+    )}, and that can't be changed. Set up another environment ${describe(
+      pipeline,
+    )}`,
+  );
 }
 
 /** The entries of a list that may be missing. */

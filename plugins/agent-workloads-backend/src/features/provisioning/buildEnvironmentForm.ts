@@ -2,6 +2,7 @@ import {
   CHANGE_PIPELINE,
   ENVIRONMENT_CONFIGMAP,
   ENVIRONMENT_IMAGES,
+  NO_PIPELINE,
   readQuantity,
   shortDigest,
   type TemplateForm,
@@ -259,6 +260,10 @@ function buildFormAnswers(
       shared[address] !== undefined &&
       normalizeAddress(values[address]) === normalizeAddress(shared[address]);
     if (values[install] || (isChange && !values[address])) continue;
+    if (values.pipeline === NO_PIPELINE && name !== 's3' && !values[address]) {
+      answers[name] = 'none';
+      continue;
+    }
     answers[name] = isShared ? 'shared' : 'bring';
     if (isShared) continue;
     for (const key of [address, ...beside]) answers[key] = values[key];

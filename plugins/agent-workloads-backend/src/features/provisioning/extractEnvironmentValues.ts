@@ -1,6 +1,7 @@
 import {
   ANNOTATIONS,
   CHANGE_PIPELINE,
+  NO_PIPELINE,
   type EnvironmentValues,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parse } from 'yaml';
@@ -90,7 +91,10 @@ export function extractEnvironmentValues(
   // The ConfigMap decides, because users can delete a pipeline or create one with this name.
   const isChange = data.change_image !== undefined;
   const pipelineName = isChange ? CHANGE_PIPELINE : 'visual-analysis-template';
-  const pipeline = find('WorkflowTemplate', pipelineName);
+  const hasPipeline = isChange || data.pipeline !== NO_PIPELINE;
+  const pipeline = hasPipeline
+    ? find('WorkflowTemplate', pipelineName)
+    : undefined;
   const { approvers } = parseFloorAnnotation(pipeline);
   const { parameters } = (pipeline?.spec as Spec | undefined)?.arguments ?? {};
   const getParameter = (wanted: string) =>
@@ -102,7 +106,7 @@ export function extractEnvironmentValues(
     system: annotations[ANNOTATIONS.system],
     external: annotations[ANNOTATIONS.catalog] === 'external',
     approvers,
-    pipeline: pipelineName,
+    pipeline: hasPipeline ? pipelineName : NO_PIPELINE,
     budget: readBudget(pipeline).budget,
     restrictPipelines:
       annotations[ANNOTATIONS.restrictPipelines] === 'true' || undefined,
