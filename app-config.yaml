@@ -162,6 +162,8 @@ agentWorkloads:
     # What new environments may use instead of services of their own.
     sharedServices:
       - cluster: embedded
+        # It can't run Deployments or StatefulSets.
+        offerInstall: false
         values:
           agentImage: agent-workloads/agent-steps:dev
           changeImage: agent-workloads/change-steps:dev

@@ -14,6 +14,8 @@ export interface Config {
       sharedServices?: Array<{
         /** Name of the cluster in `agentWorkloads.clusters`. */
         cluster: string;
+        /** Whether the form offers to install services in an environment. The API accepts them either way. Default: true. */
+        offerInstall?: boolean;
         /**
          * Values of the environment's skeleton (templates/pipeline-environment/README.md): addresses, the image of the
          * steps, quotas. No secrets: `secrets.<service>: config:<name>` refers to

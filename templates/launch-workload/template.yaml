@@ -22,6 +22,7 @@ spec:
           title: Environment
           type: string
           ui:field: AgentWorkloadEnvironmentPicker
+          ui:options: { requires: mayLaunch }
         pipeline:
           title: Pipeline
           type: string

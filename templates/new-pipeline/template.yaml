@@ -52,6 +52,7 @@ spec:
           type: string
           pattern: *label
           ui:field: AgentWorkloadEnvironmentPicker
+          ui:options: { requires: mayAddPipeline }
         draft: &draft { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
     - title: Describe the agent
       description: >-

@@ -140,7 +140,7 @@ spec:
             - properties:
                 pipeline: { enum: [none] }
     - title: Services
-      description: Runs need these services. Use the platform's, bring your own, or install them in the namespace. The local cluster of `npm start` can't run installed services.
+      description: Choose where runs get each service.
       required: [s3, litellm]
       # What a choice asks for stands right below it.
       ui:order:
@@ -201,10 +201,13 @@ spec:
           enumNames: [Shared by the platform, Use my own S3 storage, Install Versity S3 Gateway, MinIO (existing environments only)]
           ui:enumDisabled: [install]
           ui:widget: radio
+          ui:field: AgentWorkloadServicePicker
+          ui:options: { basisField: basis }
         bucket:
           title: Bucket
           description: Created if it doesn't exist. Defaults to the namespace followed by -artifacts.
           type: string
+          ui:field: AgentWorkloadEnvironmentValue
           maxLength: 63
           pattern: '^([a-z0-9][-a-z0-9.]{1,61}[a-z0-9])?$'
           errorMessage: { pattern: 'Enter 3 to 63 lowercase letters, digits, dots and hyphens, e.g. team-files.' }
@@ -212,6 +215,7 @@ spec:
           title: Private hosts that steps may reach
           description: Comma-separated, as host:port. Defaults to the value in app-config.yaml.
           type: string
+          ui:field: AgentWorkloadEnvironmentValue
           maxLength: 2000
           pattern: '^[\s,]*(([-a-zA-Z0-9.]+|\[[0-9a-fA-F:.]+\]):[1-9][0-9]{0,4}([\s,]+|$))*$'
           errorMessage: { pattern: 'Enter each host with its port and without https://, e.g. crm.example:443.' }
@@ -219,6 +223,7 @@ spec:
           title: Outbound proxy
           description: Needed if your network reaches the internet only through a proxy. Defaults to the value in app-config.yaml.
           type: string
+          ui:field: AgentWorkloadEnvironmentValue
           maxLength: 2000
           pattern: '^(https?://\S+)?$'
           errorMessage: &urlProblem { pattern: 'Enter a URL that starts with http:// or https://.' }
@@ -226,6 +231,7 @@ spec:
           title: Hosts that bypass the proxy
           description: 'Comma-separated hosts, domains with a leading dot, and CIDR ranges. Only saved if there is a proxy.'
           type: string
+          ui:field: AgentWorkloadEnvironmentValue
           maxLength: 2000
         serviceCidrs:
           title: Private IP ranges that steps may connect to
@@ -380,6 +386,8 @@ spec:
                       enum: [shared, bring, install]
                       enumNames: [Shared by the platform, Use my own database, Install PostgreSQL with PgBouncer]
                       ui:widget: radio
+                      ui:field: AgentWorkloadServicePicker
+                      ui:options: { basisField: basis }
                     browserless:
                       title: Browser for screenshots
                       type: string
@@ -387,6 +395,8 @@ spec:
                       enum: [shared, bring, install]
                       enumNames: [Shared by the platform, Use my own browser, Install Browserless]
                       ui:widget: radio
+                      ui:field: AgentWorkloadServicePicker
+                      ui:options: { basisField: basis }
                     litellm:
                       title: Model for reports
                       type: string
@@ -394,6 +404,8 @@ spec:
                       enum: [shared, bring, install]
                       enumNames: [Shared by the platform, Use my own OpenAI-compatible endpoint, Install LiteLLM]
                       ui:widget: radio
+                      ui:field: AgentWorkloadServicePicker
+                      ui:options: { basisField: basis }
                     opa: &opa
                       title: Policy at the gate
                       type: string
@@ -401,6 +413,8 @@ spec:
                       enum: [portal, install]
                       enumNames: [Use the built-in policy engine, Install OPA with the same policy (an administrator must add it to app-config.yaml)]
                       ui:widget: radio
+                      ui:field: AgentWorkloadServicePicker
+                      ui:options: { basisField: basis }
                 - required: [gitProvider, allowedRepositories]
                   properties:
                     pipeline: { enum: [change-component] }
@@ -486,6 +500,7 @@ spec:
                       title: Image of the steps
                       description: Your build of change-steps, with a tag or digest. Defaults to the value in app-config.yaml.
                       type: string
+                      ui:field: AgentWorkloadEnvironmentValue
                       maxLength: 500
                     codingAgentImage:
                       title: Image for commands and the coding agent
@@ -505,6 +520,8 @@ spec:
                       enum: [none, shared, bring, install]
                       enumNames: [No model, Shared by the platform, Use my own OpenAI-compatible endpoint, Install LiteLLM]
                       ui:widget: radio
+                      ui:field: AgentWorkloadServicePicker
+                      ui:options: { basisField: basis }
                 - properties:
                     pipeline: { enum: [none] }
                     postgres:
@@ -514,6 +531,8 @@ spec:
                       enum: [none, shared, bring, install]
                       enumNames: [No database, Shared by the platform, Use my own database, Install PostgreSQL with PgBouncer]
                       ui:widget: radio
+                      ui:field: AgentWorkloadServicePicker
+                      ui:options: { basisField: basis }
                     browserless:
                       title: Browser
                       type: string
@@ -521,6 +540,8 @@ spec:
                       enum: [none, shared, bring, install]
                       enumNames: [No browser, Shared by the platform, Use my own browser, Install Browserless]
                       ui:widget: radio
+                      ui:field: AgentWorkloadServicePicker
+                      ui:options: { basisField: basis }
                     litellm:
                       title: Model
                       type: string
@@ -528,6 +549,8 @@ spec:
                       enum: [none, shared, bring, install]
                       enumNames: [No model, Shared by the platform, Use my own OpenAI-compatible endpoint, Install LiteLLM]
                       ui:widget: radio
+                      ui:field: AgentWorkloadServicePicker
+                      ui:options: { basisField: basis }
                     opa: *opa
     - title: Apply or publish
       required: [delivery]

@@ -22,6 +22,7 @@ spec:
           title: Environment
           type: string
           ui:field: AgentWorkloadEnvironmentPicker
+          ui:options: { requires: mayRemove }
         confirmation:
           title: Type the namespace to confirm
           type: string

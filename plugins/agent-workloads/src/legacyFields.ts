@@ -10,12 +10,14 @@ import {
   draft,
   entityPicker,
   environmentPicker,
+  environmentValue,
   namedList,
   namespaceName,
   parameters,
   pipelineName,
   pipelinePicker,
   removal,
+  servicePicker,
   summary,
   urls,
 } from './fields/definitions';
@@ -59,3 +61,7 @@ export const AgentWorkloadRemoval = provide(removal);
 export const AgentWorkloadDraft = provide(draft);
 /** Form field that shows nothing, and repeats in the review what a template changes or removes. @public */
 export const AgentWorkloadSummary = provide(summary);
+/** Form field for where an environment gets a service. @public */
+export const AgentWorkloadServicePicker = provide(servicePicker);
+/** Form field for an optional value of an environment. It shows the default. @public */
+export const AgentWorkloadEnvironmentValue = provide(environmentValue);

@@ -4029,6 +4029,24 @@ export const spec = {
             },
             "description": "What templates may call a new namespace, e.g. `team-*`, where * stands for any characters."
           },
+          "sharedServices": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "What the platform shares with environments: `s3`, `postgres`, `browserless` or `litellm`."
+          },
+          "offerInstall": {
+            "type": "boolean",
+            "description": "Whether forms offer to install services in an environment."
+          },
+          "environmentDefaults": {
+            "type": "object",
+            "additionalProperties": {
+              "type": "string"
+            },
+            "description": "What the platform uses for empty fields of the environment form, e.g. `proxyUrl`. Only for callers who may apply manifests."
+          },
           "writeProblem": {
             "type": "string",
             "description": "Why the portal changes nothing in this cluster, e.g. because another portal holds it."
@@ -4326,6 +4344,14 @@ export const spec = {
           "mayLaunch": {
             "type": "boolean",
             "description": "Whether the caller may launch there."
+          },
+          "mayAddPipeline": {
+            "type": "boolean",
+            "description": "Whether the caller may apply a pipeline there. Only in the list."
+          },
+          "mayRemove": {
+            "type": "boolean",
+            "description": "Whether the caller may remove the environment. Only in the list."
           }
         }
       },

@@ -865,6 +865,9 @@ components:
         message: { type: string, description: Why it is not healthy. }
         problems: { type: array, items: { $ref: '#/components/schemas/Gap' }, description: Namespaces that can't be read while the others can. }
         newNamespaces: { type: array, items: { type: string }, description: 'What templates may call a new namespace, e.g. `team-*`, where * stands for any characters.' }
+        sharedServices: { type: array, items: { type: string }, description: 'What the platform shares with environments: `s3`, `postgres`, `browserless` or `litellm`.' }
+        offerInstall: { type: boolean, description: Whether forms offer to install services in an environment. }
+        environmentDefaults: { type: object, additionalProperties: { type: string }, description: 'What the platform uses for empty fields of the environment form, e.g. `proxyUrl`. Only for callers who may apply manifests.' }
         writeProblem: { type: string, description: 'Why the portal changes nothing in this cluster, e.g. because another portal holds it.' }
     Gap:
       type: object
@@ -944,6 +947,8 @@ components:
         external: { type: boolean, description: True when a repository registers its entity. }
         pipelines: { type: array, items: { type: string }, description: Names of the WorkflowTemplates that may be launched there. }
         mayLaunch: { type: boolean, description: Whether the caller may launch there. }
+        mayAddPipeline: { type: boolean, description: Whether the caller may apply a pipeline there. Only in the list. }
+        mayRemove: { type: boolean, description: Whether the caller may remove the environment. Only in the list. }
     EnvironmentDetail:
       allOf:
         - $ref: '#/components/schemas/Environment'

@@ -1185,6 +1185,14 @@ export interface components {
             problems?: components["schemas"]["Gap"][];
             /** @description What templates may call a new namespace, e.g. `team-*`, where * stands for any characters. */
             newNamespaces?: string[];
+            /** @description What the platform shares with environments: `s3`, `postgres`, `browserless` or `litellm`. */
+            sharedServices?: string[];
+            /** @description Whether forms offer to install services in an environment. */
+            offerInstall?: boolean;
+            /** @description What the platform uses for empty fields of the environment form, e.g. `proxyUrl`. Only for callers who may apply manifests. */
+            environmentDefaults?: {
+                [key: string]: string;
+            };
             /** @description Why the portal changes nothing in this cluster, e.g. because another portal holds it. */
             writeProblem?: string;
         };
@@ -1282,6 +1290,10 @@ export interface components {
             pipelines: string[];
             /** @description Whether the caller may launch there. */
             mayLaunch: boolean;
+            /** @description Whether the caller may apply a pipeline there. Only in the list. */
+            mayAddPipeline?: boolean;
+            /** @description Whether the caller may remove the environment. Only in the list. */
+            mayRemove?: boolean;
         };
         EnvironmentDetail: components["schemas"]["Environment"] & {
             /** @description Absent if the portal could not read them. */

@@ -13,12 +13,14 @@ import {
   changes,
   clusterPicker,
   environmentPicker,
+  environmentValue,
   namedList,
   namespaceName,
   parameters,
   pipelineName,
   pipelinePicker,
   removal,
+  servicePicker,
   summary,
   urls,
 } from '../fields/definitions';
@@ -39,6 +41,8 @@ const FIELDS = [
   pipelineName,
   removal,
   summary,
+  servicePicker,
+  environmentValue,
 ].map(field => ({ ...field, schema: field.schema.schema }));
 
 /** Instead of the field that asks the catalog. */

@@ -1,9 +1,27 @@
+import type { EnvironmentView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useEnvironments } from '../shared/hooks/useEnvironments';
 import { entityName } from '../shared/format/format';
 import { gapsIn } from '../shared/format/gaps';
 import { useText } from '../shared/hooks/useText';
 import { type FieldProps, placeOf } from './fieldProps';
 import { Picker } from './Picker';
+
+/** Keeps the environments in which the user may do what the form does. */
+function filterUsable(
+  environments: EnvironmentView[],
+  { uiSchema, formData }: FieldProps<string>,
+): EnvironmentView[] {
+  const { requires } = uiSchema['ui:options'] ?? {};
+  if (!requires) return environments;
+  const isAllowed = (each: EnvironmentView) => each[requires] !== false;
+  // With GitOps, people may apply pipelines nowhere, and open a pull request instead.
+  if (requires === 'mayAddPipeline' && !environments.some(isAllowed))
+    return environments;
+  // A link's environment stays, or the picker would silently select another one.
+  return environments.filter(
+    each => isAllowed(each) || each.namespace === formData,
+  );
+}
 
 /** Selects an environment of the chosen cluster. The value is its namespace. */
 export const EnvironmentPicker = (props: FieldProps<string>) => {
@@ -19,18 +37,17 @@ export const EnvironmentPicker = (props: FieldProps<string>) => {
         failed: t('fields.environment.failed'),
       }}
       offer={({ items, incomplete }) => ({
-        choices: items
-          .filter(each => each.cluster === cluster)
-          .map(({ namespace, title, owner }) => ({
-            value: namespace,
-            title,
-            detail: t('fields.environment.where', {
-              namespace,
-              owner: owner
-                ? entityName(owner)
-                : t('fields.environment.unowned'),
-            }),
-          })),
+        choices: filterUsable(
+          items.filter(each => each.cluster === cluster),
+          props,
+        ).map(({ namespace, title, owner }) => ({
+          value: namespace,
+          title,
+          detail: t('fields.environment.where', {
+            namespace,
+            owner: owner ? entityName(owner) : t('fields.environment.unowned'),
+          }),
+        })),
         waitsFor: cluster ? undefined : t('fields.environment.first'),
         nothing: {
           title: t('fields.environment.empty', { cluster: cluster ?? '' }),

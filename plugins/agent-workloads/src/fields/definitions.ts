@@ -4,6 +4,7 @@ import { ClusterPicker } from './ClusterPicker';
 import { DraftField } from './DraftField';
 import { EntityField } from './EntityField';
 import { EnvironmentPicker } from './EnvironmentPicker';
+import { EnvironmentValue } from './EnvironmentValue';
 import type { FormPlace } from './fieldProps';
 import { NamedList } from './NamedList';
 import { NamespaceName } from './NamespaceName';
@@ -11,6 +12,7 @@ import { ParametersField } from './ParametersField';
 import { PipelineName } from './PipelineName';
 import { PipelinePicker } from './PipelinePicker';
 import { RemovalField } from './RemovalField';
+import { ServicePicker } from './ServicePicker';
 import { SummaryField } from './SummaryField';
 import { UrlsField } from './UrlsField';
 import {
@@ -70,7 +72,29 @@ export const environmentPicker = {
   component: EnvironmentPicker,
   schema: makeFieldSchema({
     output: z => z.string(),
-    uiOptions: sources('cluster'),
+    uiOptions: z =>
+      sources('cluster')(z).extend({
+        requires: z
+          .enum(['mayLaunch', 'mayAddPipeline', 'mayRemove'])
+          .describe('Offer only environments in which the user may do this')
+          .optional(),
+      }),
+  }),
+};
+export const servicePicker = {
+  name: 'AgentWorkloadServicePicker',
+  component: ServicePicker,
+  schema: makeFieldSchema({
+    output: z => z.string(),
+    uiOptions: sources('cluster', 'basis'),
+  }),
+};
+export const environmentValue = {
+  name: 'AgentWorkloadEnvironmentValue',
+  component: EnvironmentValue,
+  schema: makeFieldSchema({
+    output: z => z.string(),
+    uiOptions: sources('cluster', 'namespace'),
   }),
 };
 export const pipelinePicker = {

@@ -32,4 +32,6 @@ export const formFields = [
   extension('removal', 'removal'),
   extension('draft', 'draft'),
   extension('summary', 'summary'),
+  extension('service', 'servicePicker'),
+  extension('environment-value', 'environmentValue'),
 ];

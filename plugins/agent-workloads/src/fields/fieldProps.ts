@@ -1,6 +1,6 @@
 import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
 
-/** Names of other fields in the form that this field depends on. */
+/** Names of other fields in the form that this field depends on, and what it offers. */
 export type FormSources = {
   clusterField?: string;
   namespaceField?: string;
@@ -9,6 +9,8 @@ export type FormSources = {
   titleField?: string;
   /** A field of the kind `AgentWorkloadChanges`. */
   basisField?: string;
+  /** What the user must be allowed to do in an environment for the picker to offer it. */
+  requires?: 'mayLaunch' | 'mayAddPipeline' | 'mayRemove';
 };
 
 /** Props of every field here. */

@@ -32,6 +32,7 @@ export const CONFIG_KEYS = {
     "secretNamespaces": {},
     "sharedServices": {
       "cluster": {},
+      "offerInstall": {},
       "values": {}
     }
   },

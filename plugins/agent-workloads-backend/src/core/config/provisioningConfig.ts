@@ -44,6 +44,7 @@ export const provisioningSchema = strict({
     .array(
       z.object({
         cluster: z.string(),
+        offerInstall: z.boolean().optional(),
         values: z.record(z.string(), z.unknown()).default({}),
       }),
     )

@@ -1,5 +1,6 @@
 import {
   ANNOTATIONS,
+  ENVIRONMENT_CONFIGMAP,
   LABELS,
   type EnvironmentView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -24,6 +25,19 @@ export function listEnvironments(
     .filter(environment => visible.includes(environment))
     .map(view => ({ ...view, mayLaunch: launchable.includes(view) }))
     .sort((a, b) => toNamespaceRef(a).localeCompare(toNamespaceRef(b), 'en'));
+}
+
+/** Whether only governors and platform engineers may apply pipelines there. */
+export function restrictsPipelines(
+  clusters: Clusters,
+  { cluster, namespace }: EnvironmentView,
+): boolean {
+  const configMap = clusters
+    .get(cluster)
+    ?.environments.get({ namespace, name: ENVIRONMENT_CONFIGMAP });
+  return (
+    configMap?.metadata.annotations?.[ANNOTATIONS.restrictPipelines] === 'true'
+  );
 }
 
 export function toEnvironmentView(

@@ -53,6 +53,9 @@ describe('GET /clusters and /pipelines', () => {
       {
         name: 'embedded',
         newNamespaces: [],
+        sharedServices: [],
+        offerInstall: true,
+        environmentDefaults: {},
         namespaces: ['demo'],
         healthy: false,
         message: 'workflows: the watch is down; templates: not listed yet',
@@ -290,6 +293,8 @@ describe('GET /environments', () => {
           external: true,
           pipelines: ['visual-analysis-template'],
           mayLaunch: true,
+          mayAddPipeline: true,
+          mayRemove: true,
         },
       ],
       incomplete: [],

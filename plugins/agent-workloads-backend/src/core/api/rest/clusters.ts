@@ -1,6 +1,18 @@
 import type { Router } from 'express';
+import {
+  agentWorkloadCreatePermission,
+  agentWorkloadEnvironmentDeletePermission,
+  agentWorkloadEnvironmentReadPermission,
+  agentWorkloadManifestApplyPermission,
+  agentWorkloadPipelineApplyPermission,
+  agentWorkloadPipelineGovernPermission,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { describeSharedServices } from '../inventory/describeSharedServices';
 import { listClusterViews } from '../inventory/listClusterViews';
-import { listEnvironments } from '../inventory/Environments';
+import {
+  listEnvironments,
+  restrictsPipelines,
+} from '../inventory/Environments';
 import { findInventoryGaps } from '../inventory/cacheGaps';
 import { listPipelines } from '../inventory/Pipelines';
 import type { CoreServices } from '../../wiring/createCoreServices';
@@ -19,10 +31,19 @@ export function addClusterRoutes(
   router.get(
     '/clusters',
     read(async (_req, { credentials }) => {
-      const visible = await namespacePermissions.getVisible(credentials);
+      const { visible, changeable } = await namespacePermissions.authorize(
+        credentials,
+        {
+          visible: agentWorkloadEnvironmentReadPermission,
+          changeable: agentWorkloadManifestApplyPermission,
+        },
+      );
       return {
         items: listClusterViews(clusters, visible).map(view => ({
           ...view,
+          ...describeSharedServices(services.config.provisioning, view.name, {
+            withDefaults: !changeable.isDenied,
+          }),
           newNamespaces: connections.some(
             ({ store, provisioner }) => provisioner && store.name === view.name,
           )
@@ -44,9 +65,24 @@ export function addClusterRoutes(
     '/environments',
     read(async (req, { credentials }) => {
       const where = getValidatedQuery<{ cluster?: string }>(req);
-      const view = await namespacePermissions.getView(credentials);
+      const view = await namespacePermissions.authorize(credentials, {
+        visible: agentWorkloadEnvironmentReadPermission,
+        launchable: agentWorkloadCreatePermission,
+        pipelines: agentWorkloadPipelineApplyPermission,
+        governed: agentWorkloadPipelineGovernPermission,
+        changeable: agentWorkloadManifestApplyPermission,
+        removable: agentWorkloadEnvironmentDeletePermission,
+      });
       return {
-        items: listEnvironments(clusters, where, view),
+        items: listEnvironments(clusters, where, view).map(environment => ({
+          ...environment,
+          mayAddPipeline:
+            view.pipelines.includes(environment) &&
+            (!restrictsPipelines(clusters, environment) ||
+              view.governed.includes(environment) ||
+              view.changeable.includes(environment)),
+          mayRemove: view.removable.includes(environment),
+        })),
         incomplete: findInventoryGaps(clusters, where, view.visible),
       };
     }),

@@ -1,7 +1,10 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import {
   agentWorkloadCreatePermission,
+  agentWorkloadEnvironmentDeletePermission,
   agentWorkloadEnvironmentReadPermission,
+  agentWorkloadManifestApplyPermission,
+  agentWorkloadPipelineGovernPermission,
   ANNOTATIONS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import request from 'supertest';
@@ -54,6 +57,23 @@ const launch = (namespace: string) =>
       targetUrls: ['https://shop.example/'],
       pipeline: { name: 'visual-analysis-template' },
     });
+
+it('tells forms where somebody may add a pipeline or remove the environment', async () => {
+  const { metadata, ...environment } = anEnvironment();
+  const annotations = { [ANNOTATIONS.restrictPipelines]: 'true' };
+  api.store.put({
+    ...environment,
+    metadata: { ...metadata, namespace: 'secret', annotations },
+  });
+  onlyInDemo(agentWorkloadEnvironmentDeletePermission);
+  onlyInDemo(agentWorkloadManifestApplyPermission);
+  expect((await get('/environments')).body.items[1].mayAddPipeline).toBe(true);
+  onlyInDemo(agentWorkloadPipelineGovernPermission);
+  expect((await get('/environments')).body.items).toMatchObject([
+    { namespace: 'demo', mayAddPipeline: true, mayRemove: true },
+    { namespace: 'secret', mayAddPipeline: false, mayRemove: false },
+  ]);
+});
 
 describe('a namespace that somebody may not see', () => {
   beforeEach(() => onlyInDemo(agentWorkloadEnvironmentReadPermission));

@@ -1,0 +1,41 @@
+import { useEffect, useState } from 'react';
+import { useClusters } from '../shared/hooks/useClusters';
+import { type FieldProps, isChange, placeOf } from './fieldProps';
+import type { FormPart } from './listChanges';
+
+const INSTALLING = ['install', 'versitygw'];
+
+/** Selects where a service comes from, without the choices that would fail in the cluster. The field is named after the service. */
+export const ServicePicker = (props: FieldProps<string>) => {
+  const { name, schema, uiSchema, formData, onChange } = props;
+  const place = placeOf(props);
+  const cluster = useClusters().data?.find(each => each.name === place.cluster);
+  // An existing environment can always keep what it has.
+  const [present] = useState(isChange(place) ? formData : undefined);
+  const isOffered = (choice: string) => {
+    if (choice === present) return true;
+    if (uiSchema['ui:enumDisabled']?.includes(choice))
+      return choice === formData;
+    if (choice === 'shared')
+      return cluster?.sharedServices?.includes(name) ?? true;
+    return !INSTALLING.includes(choice) || cluster?.offerInstall !== false;
+  };
+  const { enum: all = [], enumNames } = schema as FormPart;
+  const choices = all.map(String).filter(isOffered);
+  const selected = choices.find(each => each === formData) ?? choices[0];
+  // After every render: if two fields change at the same time, one change gets lost in the form.
+  useEffect(() => {
+    if (selected !== formData) onChange(selected);
+  });
+  const offered = {
+    ...schema,
+    enum: choices,
+    enumNames: choices.map(each => enumNames?.[all.indexOf(each)] ?? each),
+  };
+  const { StringField } = props.registry.fields;
+  // The form leaves the label to a custom field, and this one leaves it to the standard field.
+  const { 'ui:field': _, ...standard } = uiSchema;
+  return StringField ? (
+    <StringField {...props} schema={offered} uiSchema={standard} />
+  ) : null;
+};

@@ -1,0 +1,99 @@
+import { screen, waitFor } from '@testing-library/react';
+import { anEnvironment } from '../../dev/examples';
+import { page, renderForm } from '../__testUtils__/renderForm';
+
+const cluster = 'embedded';
+
+describe('the environment picker', () => {
+  const form = page({
+    namespace: {
+      type: 'string',
+      'ui:field': 'AgentWorkloadEnvironmentPicker',
+      'ui:options': { requires: 'mayAddPipeline' },
+    },
+  });
+  const allowed = anEnvironment({ namespace: 'allowed', mayAddPipeline: true });
+  const restricted = anEnvironment({
+    namespace: 'restricted',
+    mayAddPipeline: false,
+  });
+
+  it.each([
+    [
+      'selects the only usable environment',
+      [allowed, restricted],
+      '',
+      'allowed',
+    ],
+    [
+      'keeps the environment of a link',
+      [allowed, restricted],
+      'restricted',
+      'restricted',
+    ],
+    [
+      'still works for people who can only open pull requests',
+      [restricted],
+      '',
+      'restricted',
+    ],
+  ])('%s', async (_, environments, namespace, expected) => {
+    await renderForm([form], { environments, initial: { cluster, namespace } });
+    const picker = await screen.findByRole('button', { name: /^Environment/ });
+    await waitFor(() => expect(picker).toHaveTextContent(expected));
+  });
+});
+
+describe('the services of an environment', () => {
+  const service = (name: string) => ({
+    type: 'string',
+    default: 'shared',
+    enum: ['shared', 'bring', 'install'],
+    enumNames: [`Shared ${name}`, `Own ${name}`, `Install ${name}`],
+    'ui:widget': 'radio',
+    'ui:field': 'AgentWorkloadServicePicker',
+    'ui:options': { basisField: 'basis' },
+  });
+  const form = page({
+    s3: service('S3'),
+    postgres: service('database'),
+    litellm: service('model'),
+    proxyUrl: { type: 'string', 'ui:field': 'AgentWorkloadEnvironmentValue' },
+  });
+  const clusters = [
+    {
+      name: cluster,
+      namespaces: [],
+      healthy: true,
+      sharedServices: ['s3'],
+      offerInstall: false,
+      environmentDefaults: { proxyUrl: 'http://proxy.example' },
+    },
+  ];
+  const listRadios = (checked?: boolean) =>
+    screen
+      .getAllByRole('radio', { checked })
+      .map(radio => radio.closest('label')?.textContent);
+
+  it('are those that work in the cluster, with its defaults', async () => {
+    await renderForm([form], { clusters, initial: { cluster } });
+    expect(
+      await screen.findByPlaceholderText('http://proxy.example'),
+    ).toHaveValue('');
+    await waitFor(() =>
+      expect(listRadios(true)).toEqual([
+        'Shared S3',
+        'Own database',
+        'Own model',
+      ]),
+    );
+    expect(listRadios(false)).toEqual(['Own S3']);
+  });
+
+  it('include what an existing environment has', async () => {
+    const initial = { cluster, basis: '0123abcd', postgres: 'install' };
+    await renderForm([form], { clusters, initial });
+    await screen.findByPlaceholderText('http://proxy.example');
+    expect(listRadios(true)).toContain('Install database');
+  });
+});
