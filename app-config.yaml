@@ -8,11 +8,17 @@ app:
   disableStaticFallbackCache: true
   packages: all
   extensions:
-    # Environments and pipelines are resources, and most people own none.
-    - catalog-filter:catalog/kind:
-        config: { initialFilter: resource }
+    # Most sample users own few components.
     - catalog-filter:catalog/list:
         config: { initialFilter: all }
+    - sub-page:scaffolder/templates:
+        config:
+          groups:
+            - title: Agent Workloads
+              filter:
+                { spec.type: { $in: [environment, pipeline, agent-workload] } }
+          # The launch page does the same. Links and API clients can still use this template.
+          templateFilter: { $not: { metadata.name: launch-workload } }
 
 organization:
   name: Example Company
