@@ -12,7 +12,7 @@ const INDEXED = [
  */
 exports.up = async function up(knex) {
   await knex('attempts')
-    .where({ state: 'Failed' })
+    .where({ phase: 'Failed' })
     .orWhere({ standing: 'NothingFound' })
     .update({ summed: false });
   await knex.schema.alterTable('usage_days', table => {

@@ -105,7 +105,7 @@ export const EnvironmentSection = (group: PipelineGroup) => {
             >
               {t('launch.pipeline.where', { cluster, namespace })}
             </EntityLink>
-            {getTemplateLink && (
+            {getTemplateLink && environment.mayAddPipeline && (
               <Link
                 to={getTemplateLink('new-pipeline', { cluster, namespace })}
               >
