@@ -199,6 +199,7 @@ test('the review has the titles of the form, and no answers that people took bac
 }) => {
   await openTemplate(petra, 'pipeline-environment');
   await describeEnvironment(petra, 'Review');
+  await petra.getByLabel('Monthly budget').fill('70');
   await next(petra);
   const select = (name: string) => petra.getByRole('radio', { name }).click();
   await select('Use my own S3 storage');
@@ -209,13 +210,22 @@ test('the review has the titles of the form, and no answers that people took bac
     .getByRole('radio', { name: 'Shared by the platform' })
     .first()
     .click();
-  await select('Install PostgreSQL with PgBouncer');
+  await select('Use my own database');
+  await petra
+    .getByRole('textbox', { name: /^Database DSN/ })
+    .fill('postgresql://db.example/checkpoints');
   await next(petra);
   await expect(petra.getByText('This is new.')).toBeVisible();
   await petra.getByRole('button', { name: 'Review', exact: true }).click();
   await expect(
-    petra.getByRole('row', { name: /Database volume size/ }),
-  ).toContainText('5Gi');
+    petra.getByRole('row', { name: /Database credentials/ }),
+  ).toContainText('existing');
+  await expect(petra.getByRole('row', { name: /^PostgreSQL/ })).toContainText(
+    'Use my own database',
+  );
+  await expect(
+    petra.getByRole('row', { name: /^Monthly budget/ }),
+  ).toContainText('70');
   await expect(petra.getByText('taken.back')).toBeHidden();
 });
 

@@ -116,29 +116,31 @@ spec:
           pattern: '^[0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)?$'
           errorMessage: *sizeProblem
         draft: *draft
-      # A budget belongs to a pipeline.
-      dependencies:
-        pipeline:
-          oneOf:
-            - properties:
-                pipeline: { enum: [visual-analysis-template, change-component] }
-                runUsd:
-                  title: Cost limit per run (USD)
-                  description: At the limit, the pipeline stops calling the model and asks for approval of what it has. Leave empty for no limit.
-                  type: number
-                  exclusiveMinimum: 0
-                runTokens:
-                  title: Token limit per run
-                  description: Also works for models without a known price.
-                  type: integer
-                  minimum: 1
-                monthUsd:
-                  title: Monthly budget (USD)
-                  description: When it's used up, new runs wait and the owner is asked for more.
-                  type: number
-                  exclusiveMinimum: 0
-            - properties:
-                pipeline: { enum: [none] }
+      # A budget belongs to a pipeline. The form follows a field of an earlier page only in `allOf`.
+      dependencies: { pipeline: [] }
+      allOf:
+        - dependencies:
+            pipeline:
+              oneOf:
+                - properties:
+                    pipeline: { enum: [visual-analysis-template, change-component] }
+                    runUsd:
+                      title: Cost limit per run (USD)
+                      description: At the limit, the pipeline stops calling the model and asks for approval of what it has. Leave empty for no limit.
+                      type: number
+                      exclusiveMinimum: 0
+                    runTokens:
+                      title: Token limit per run
+                      description: Also works for models without a known price.
+                      type: integer
+                      minimum: 1
+                    monthUsd:
+                      title: Monthly budget (USD)
+                      description: When it's used up, new runs wait and the owner is asked for more.
+                      type: number
+                      exclusiveMinimum: 0
+                - properties:
+                    pipeline: { enum: [none] }
     - title: Services
       description: Choose where runs get each service.
       required: [s3, litellm]
@@ -287,14 +289,15 @@ spec:
                 - properties:
                     s3: { enum: [versitygw, install] }
                     s3Size: { title: S3 volume size, type: string, default: 10Gi, pattern: '^[0-9]+(M|Mi|G|Gi|T|Ti)$', errorMessage: *sizeProblem }
+        # The review puts a branch's `enum` before that of the field. Without `enumNames` here, it would name the wrong choice.
         - dependencies:
             postgres:
               oneOf:
                 - properties:
-                    postgres: { enum: [shared, none] }
+                    postgres: { enum: [shared, none], enumNames: [Shared by the platform, No database] }
                 - required: [postgresDsn]
                   properties:
-                    postgres: { enum: [bring] }
+                    postgres: { enum: [bring], enumNames: [Use my own database] }
                     postgresDsn: { title: 'Database DSN (without user and password)', type: string, pattern: '^postgres(ql)?://[^@\s]+$', errorMessage: { pattern: 'Enter the DSN without user and password, e.g. postgresql://db.example:5432/checkpoints.' } }
                     postgresSecret:
                       title: Database credentials
@@ -310,16 +313,16 @@ spec:
                       maxItems: 10
                       items: *namespaceItem
                 - properties:
-                    postgres: { enum: [install] }
+                    postgres: { enum: [install], enumNames: [Install PostgreSQL with PgBouncer] }
                     postgresSize: { title: Database volume size, type: string, default: 5Gi, pattern: '^[0-9]+(M|Mi|G|Gi|T|Ti)$', errorMessage: *sizeProblem }
         - dependencies:
             browserless:
               oneOf:
                 - properties:
-                    browserless: { enum: [shared, none] }
+                    browserless: { enum: [shared, none], enumNames: [Shared by the platform, No browser] }
                 - required: [browserlessUrl]
                   properties:
-                    browserless: { enum: [bring] }
+                    browserless: { enum: [bring], enumNames: [Use my own browser] }
                     browserlessUrl: { title: Browser URL (CDP), type: string, pattern: '^(wss?|https?)://\S+$', errorMessage: { pattern: 'Enter a URL that starts with ws://, wss://, http:// or https://.' } }
                     browserlessSecret:
                       title: Browser token
@@ -335,15 +338,15 @@ spec:
                       maxItems: 10
                       items: *namespaceItem
                 - properties:
-                    browserless: { enum: [install] }
+                    browserless: { enum: [install], enumNames: [Install Browserless] }
         - dependencies:
             litellm:
               oneOf:
                 - properties:
-                    litellm: { enum: [shared] }
+                    litellm: { enum: [shared], enumNames: [Shared by the platform] }
                 - required: [litellmUrl]
                   properties:
-                    litellm: { enum: [bring] }
+                    litellm: { enum: [bring], enumNames: [Use my own OpenAI-compatible endpoint] }
                     litellmUrl: { title: Model endpoint URL, type: string, pattern: '^https?://\S+$', errorMessage: *urlProblem }
                     modelName: { title: Model name, description: Visual analysis needs a vision model., type: string, default: agent-vision, maxLength: 100 }
                     litellmSecret:
@@ -361,7 +364,7 @@ spec:
                       items: *namespaceItem
                 - required: [upstreamModel]
                   properties:
-                    litellm: { enum: [install] }
+                    litellm: { enum: [install], enumNames: [Install LiteLLM] }
                     upstreamModel: { title: Model name in LiteLLM, description: 'For example openai/gpt-5-vision.', type: string, maxLength: 200, pattern: '^\S+$', errorMessage: { pattern: 'Enter the name without spaces.' } }
                     upstreamUrl: { title: Model URL, description: 'Defaults to the URL of the provider.', type: string, pattern: '^(https?://\S+)?$', errorMessage: *urlProblem }
                     upstreamSecret:
@@ -372,7 +375,7 @@ spec:
                       pattern: *secretPattern
                       errorMessage: *secretProblem
                 - properties:
-                    litellm: { enum: [none] }
+                    litellm: { enum: [none], enumNames: [No model] }
         - dependencies:
             pipeline:
               oneOf:
@@ -522,7 +525,8 @@ spec:
                       ui:widget: radio
                       ui:field: AgentWorkloadServicePicker
                       ui:options: { basisField: basis }
-                - properties:
+                - required: [postgres, browserless]
+                  properties:
                     pipeline: { enum: [none] }
                     postgres:
                       title: PostgreSQL

@@ -449,10 +449,12 @@ describe('templates/pipeline-environment', () => {
         )
         .filter(([, { title }]) => title),
     ];
-    // Both pipelines ask for a model.
+    // Several pipelines ask for the same service.
     const names = [...new Set(fields.map(([name]) => name))];
     expect([...services['ui:order']].sort()).toEqual(['*', ...names].sort());
-    const titles = fields.map(([, { title }]) => title);
+    const titles = [...new Set(fields.map(([, field]) => field))].map(
+      ({ title }) => title,
+    );
     expect(titles).toEqual([...new Set(titles)]);
     // The pipeline is chosen on an earlier page.
     delete choices.pipeline;
