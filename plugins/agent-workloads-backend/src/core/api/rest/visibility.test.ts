@@ -67,7 +67,10 @@ it('tells forms where somebody may add a pipeline or remove the environment', as
   });
   onlyInDemo(agentWorkloadEnvironmentDeletePermission);
   onlyInDemo(agentWorkloadManifestApplyPermission);
-  expect((await get('/environments')).body.items[1].mayAddPipeline).toBe(true);
+  // Another user, because decisions are cached.
+  const governor = mockCredentials.user.header('user:default/grace');
+  const { body } = await get('/environments', governor);
+  expect(body.items[1].mayAddPipeline).toBe(true);
   onlyInDemo(agentWorkloadPipelineGovernPermission);
   expect((await get('/environments')).body.items).toMatchObject([
     { namespace: 'demo', mayAddPipeline: true, mayRemove: true },
