@@ -42,17 +42,6 @@ test('a template waits for a decision, and goes on with the answer of the approv
     petra.getByText('Approved. Select Retry to finish'),
   ).toBeVisible();
 
-  const asker = await Person.signIn(new URL(rita.url()).origin, 'rita');
-  await expect
-    .poll(async () => {
-      const answer = await asker.ask(`/notifications?search=${name}`);
-      return (await answer.json()).notifications[0]?.payload;
-    })
-    .toMatchObject({
-      link: task,
-      description: expect.stringMatching(/^Select Retry to continue your task/),
-    });
-
   await rita.getByRole('button', { name: 'Retry', exact: true }).click();
   await expect(
     rita.getByText(`The database ${name} is created in us-east with 100 GB.`),

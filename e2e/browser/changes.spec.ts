@@ -17,26 +17,6 @@ async function describeChange(page: Page, component: string): Promise<void> {
     .fill(`Upgrade to Node.js 24 (${freshName('change')})`);
 }
 
-test('a change goes from a component’s page to a pushed branch', async ({
-  rita,
-  adam,
-}) => {
-  await describeChange(rita, 'orders-api');
-  await expect(
-    rita.getByText(/^Needs 1 approval from Approvers/),
-  ).toBeVisible();
-  await button(rita, 'Launch').click();
-  await expect(rita).toHaveURL(/\/agent-workloads-sample-changes\//);
-  const run = new URL(rita.url()).pathname;
-
-  await open(adam, `${run}/gate`);
-  await button(adam, 'Approve').click(RUN);
-  await expect(adam.getByText(/Pushed the branch/).first()).toBeVisible(RUN);
-
-  await open(rita, '/catalog/default/component/orders-api');
-  await expect(rita.locator(`a[href="${run}"]`)).toBeVisible();
-});
-
 test('a batch tries one component, launches the rest, and stops them', async ({
   rita,
   adam,

@@ -136,7 +136,14 @@ const SUITES = [
     stage: 'browser',
     project: 'journeys',
     folder: 'e2e/browser/',
-    uses: [/^(plugins|packages)\/.*(?<!\.md)$/, 'e2e/pages/', ...MANIFESTS],
+    uses: [
+      /^(plugins|packages)\/.*(?<!\.md)$/,
+      'e2e/pages/',
+      'docs/tutorial/',
+      'docs/how-to/change-components.md',
+      'docs/how-to/template-approval.md',
+      ...MANIFESTS,
+    ],
     about: 'the product or its browser tests',
   },
   {

@@ -1,0 +1,242 @@
+import { writeFileSync } from 'node:fs';
+import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { expect, type Page, test } from '@playwright/test';
+import { hasEnded, isWaiting, Person } from '../Person';
+import { aRequester, PORTAL } from './asking';
+import { open } from './portal';
+import { applyRefunds, runRefunds } from './refunds';
+import { Walkthrough } from './Walkthrough';
+
+/** Visual analysis reads the shops in a Chrome that other tests use too. */
+const RUN_SECONDS = 300;
+const RUN_PATH = /\/embedded\/([^/]+)\/([^/?]+)/;
+
+// Each test has a window of its own, because it switches users.
+test.use({
+  actionTimeout: 30_000,
+  contextOptions: { reducedMotion: 'reduce' },
+});
+test.describe.configure({ timeout: 600_000 });
+
+/** Waits for the run that the page shows. Returns its name. */
+async function waitForRun(
+  page: Page,
+  isReady: (run: WorkloadDetail) => boolean,
+): Promise<string> {
+  await expect(page).toHaveURL(RUN_PATH);
+  const [, namespace = '', name = ''] = RUN_PATH.exec(page.url()) ?? [];
+  const rita = await Person.signIn(PORTAL, 'rita');
+  await rita.until(
+    { cluster: 'embedded', namespace, name },
+    isReady,
+    RUN_SECONDS,
+  );
+  return name;
+}
+
+async function describeAnalysis(page: Page, docs: Walkthrough): Promise<void> {
+  await docs.select('Launch workload', 'link');
+  await docs.fill('Pipeline', 'Visual analysis');
+  // Other tests create environments with the same pipeline.
+  await docs.select(
+    'Visual analysis',
+    page.getByRole('option', { name: 'Example environment' }),
+  );
+  await docs.fill('Objective');
+  for (const [index, url] of docs.readValues('URLs').entries()) {
+    if (index > 0) await docs.select('Add URL');
+    await docs.fill(`URL ${index + 1}`, url);
+  }
+}
+
+test('Your first run', async ({ page }) => {
+  const docs = new Walkthrough(page, 'tutorial/first-run.md');
+  // `npm start` launches this example.
+  const refunds = await runRefunds(await applyRefunds());
+  await docs.signIn('Adam Osei');
+  await (await Person.signIn(PORTAL, 'adam')).until(refunds, isWaiting);
+  await docs.openApproval('Refund the open complaints of this week', refunds);
+  await page.getByRole('checkbox', { name: /Kim/ }).uncheck();
+  await docs.see('No', page.getByRole('button', { name: /voucher/ }));
+  await docs.select('Approve 4 actions');
+  await waitForRun(page, hasEnded);
+  await docs.select('Logs', 'tab');
+  await docs.expectOutput(page.getByRole('log'));
+  await expect(page.getByRole('log')).not.toContainText('Kim');
+
+  await docs.switchUser('Rita Reyes');
+  await docs.select('Workloads', 'link');
+  await describeAnalysis(page, docs);
+  await docs.select('Launch');
+  await docs.see('Overview', 'tab');
+  const analysis = await waitForRun(page, isWaiting);
+
+  await docs.switchUser('Adam Osei');
+  await docs.openApproval(docs.readValues('Objective').join(), analysis);
+  const evidence = page.getByRole('region', { name: 'Evidence' });
+  await expect(evidence.getByRole('table').first()).toBeVisible();
+  await docs.select('Approve');
+  await waitForRun(page, hasEnded);
+  await docs.select('Artifacts', 'tab');
+  await expect(page.getByRole('region', { name: 'Report' })).toContainText(
+    'Screenshots',
+  );
+  docs.expectAllLabelsSeen();
+});
+
+test('Monitor a competitor’s prices', async ({ page }) => {
+  const docs = new Walkthrough(page, 'tutorial/watch-prices.md');
+  await docs.signIn('Rita Reyes');
+  await describeAnalysis(page, docs);
+  await docs.select('Parameters', page.getByRole('button'));
+  await docs.fill('Notify threshold');
+  await docs.see('Follow links', page.locator('label'));
+  await docs.see('Max pages', 'textbox');
+  await page.getByLabel(docs.read(/\| (.*?) +\| On,/)).check();
+  await docs.select('Create schedule');
+  await expect(page).toHaveURL(/\/schedules\/./);
+  const schedule = new URL(page.url()).pathname;
+
+  const runNow = async () => {
+    await docs.select('Run now');
+    await docs.select('Run now', page.getByRole('dialog').getByRole('button'));
+    await expect(page).not.toHaveURL(/\/schedules\//);
+  };
+  await runNow();
+  const nextMinute = new Date().setSeconds(61);
+  await waitForRun(page, hasEnded);
+
+  await expect(
+    await page.request.post(docs.read(/curl -X POST '(.*)'/)),
+  ).toBeOK();
+  await docs.select('Workloads', 'link');
+  await docs.select('Schedules', 'link');
+  await page.locator(`a[href="${schedule}"]`).first().click();
+  // A schedule starts at most one run per minute.
+  await page.waitForTimeout(Math.max(0, nextMinute - Date.now()));
+  await runNow();
+  await waitForRun(page, hasEnded);
+
+  const change = new RegExp(
+    `Ridge 2 Tent.*${docs.read(/is ([\d.]+)% cheaper/)}`,
+  );
+  await docs.select('Artifacts', 'tab');
+  await expect(page.getByRole('region', { name: 'Report' })).toContainText(
+    change,
+  );
+  await docs.select('Notifications', 'link');
+  await expect(page.getByRole('tab', { name: 'Artifacts' })).toBeHidden();
+  await expect(page.getByText(change).first()).toBeVisible();
+  docs.expectAllLabelsSeen();
+});
+
+test('Run your own agent', async ({ page }, testInfo) => {
+  const docs = new Walkthrough(page, 'tutorial/your-agent.md');
+  // The tutorial's path may have the developer's own script.
+  const script = testInfo.outputPath('agent.py');
+  writeFileSync(script, docs.readBlock('python'));
+  await docs.signIn('Rita Reyes');
+  await docs.chooseTemplate('New pipeline');
+  await docs.fill('Name');
+  await docs.fill('Title');
+  await page.getByRole('button', { name: /^Environment/ }).click();
+  const environment = await docs.see(
+    'Example environment',
+    page.getByRole('option'),
+  );
+  await expect(page.getByRole('listbox')).not.toContainText('Sample changes');
+  await environment.click();
+  await docs.select('Next');
+  await docs.fill('Image');
+  for (const field of ['Command', 'Command after the gate'])
+    await docs.fill(
+      field,
+      docs
+        .readValues(field)
+        .join()
+        .replace(docs.read(/Save this as `(.*)`/), `'${script}'`),
+    );
+  await docs.select('Next');
+  await expect(page.getByText(/This is new|Nothing changes/)).toBeVisible();
+  await docs.select('Review');
+  await docs.select('Apply');
+
+  await docs.select('Launch a workload', 'link');
+  const objective = docs.read(/Enter the objective `(.*)`/);
+  await docs.fill('Objective', objective);
+  await docs.select('Launch');
+  const run = await waitForRun(page, isWaiting);
+  await docs.select('Gate', 'tab');
+  await expect(page.getByText('100.00 EUR').first()).toBeVisible();
+
+  await docs.switchUser('Adam Osei');
+  await docs.openApproval(objective, run);
+  await docs.select('Edit', page.getByRole('button', { name: /Sam/ }));
+  await page
+    .getByRole('textbox', { name: 'amount' })
+    .fill(docs.read(/amount to `(\d+)`/));
+  await docs.select('Apply');
+  await docs.select('Approve 2 actions');
+  await waitForRun(page, hasEnded);
+  await docs.select('Overview', 'tab');
+  await docs.expectOutput(page.getByRole('tabpanel', { name: 'Overview' }));
+  docs.expectAllLabelsSeen();
+});
+
+test('Change components with an agent: Try it', async ({ page }) => {
+  const docs = new Walkthrough(page, 'how-to/change-components.md', 'Try it');
+  await docs.signIn('Rita Reyes');
+  await docs.select('Catalog', 'link');
+  await docs.select('Orders API', page.getByRole('link'));
+  await docs.select('Change with an agent', 'link');
+  const objective = docs.read(/Enter `(.*?)`/);
+  await docs.fill('Objective', objective);
+  await expect(
+    page.getByText(/^Needs 1 approval from Approvers/),
+  ).toBeVisible();
+  await docs.select('Launch');
+  const run = await waitForRun(page, isWaiting);
+
+  await docs.switchUser('Adam Osei');
+  await docs.openApproval(objective, run);
+  await docs.select('Approve');
+  await waitForRun(page, hasEnded);
+  await expect(page.getByText(/Pushed the branch/).first()).toBeVisible();
+  docs.expectAllLabelsSeen();
+
+  await open(page, '/catalog/default/component/orders-api');
+  await expect(page.locator(`a[href$="/${run}"]`)).toBeVisible();
+});
+
+test('Add an approval step to a software template: Try it', async ({
+  page,
+}) => {
+  const docs = new Walkthrough(page, 'how-to/template-approval.md', 'Try it');
+  await aRequester();
+  await docs.signIn('Rita Reyes');
+  await docs.chooseTemplate('Example: database with an approval');
+  const name = docs.read(/Enter `(.*?)`/);
+  await docs.fill('Name', name);
+  await docs.select('Review');
+  await docs.select('Create');
+  await expect(page.getByRole('link', { name: 'Open the gate' })).toBeVisible();
+  const task = new URL(page.url()).pathname;
+
+  await docs.switchUser('Petra Lind');
+  await docs.select('Notifications', 'link');
+  await page
+    .getByRole('link', { name: `asks: New database ${name}` })
+    .first()
+    .click();
+  await docs.select('Approve');
+  await expect(page.getByText('You approved.')).toBeVisible();
+
+  await docs.switchUser('Rita Reyes');
+  await docs.select('Notifications', 'link');
+  await page.locator(`a[href$="${task}"]`, { hasText: name }).click();
+  await docs.select('Retry');
+  await expect(
+    page.getByText(`The database ${name} is created.`),
+  ).toBeVisible();
+  docs.expectAllLabelsSeen();
+});
