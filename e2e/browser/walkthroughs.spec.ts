@@ -110,7 +110,7 @@ test('Monitor a competitor’s prices', async ({ page }) => {
     await page.request.post(docs.read(/curl -X POST '(.*)'/)),
   ).toBeOK();
   await docs.select('Workloads', 'link');
-  await docs.select('Schedules', 'link');
+  await docs.select('Schedules', 'tab');
   await page.locator(`a[href="${schedule}"]`).first().click();
   // A schedule starts at most one run per minute.
   await page.waitForTimeout(Math.max(0, nextMinute - Date.now()));
