@@ -7,7 +7,7 @@ import type { TeamRule } from '@agent-workloads/backstage-plugin-agent-workloads
 import { ADAM, anOffer, aPipeline, aTrial } from '../../dev/examples';
 import type { Changes, RecordedPortal } from '../../dev/RecordedPortal';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
-import type { Rule } from '../policies/sayRules';
+import type { Rule } from '../policies/formatRules';
 import { EntityPolicyContent } from './EntityPolicyContent';
 
 const PIPELINE: Entity = {

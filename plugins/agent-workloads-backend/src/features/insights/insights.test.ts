@@ -162,7 +162,7 @@ describe.each(databases.eachSupportedId())('insights, %s', id => {
     const { add, get, db } = await start();
     const ended = (reason: string) => [
       {
-        type: 'Succeeded',
+        type: 'Succeeded' as const,
         status: 'False' as const,
         reason,
         message: '',
