@@ -14,14 +14,12 @@ import {
 import { configApiRef, useApi } from '@backstage/core-plugin-api';
 import { NavContentBlueprint } from '@backstage/plugin-app-react';
 import { SidebarSearchModal } from '@backstage/plugin-search';
-import { NotificationsSidebarItem } from '@backstage/plugin-notifications';
 import { UserSettingsSignInAvatar } from '@backstage/plugin-user-settings';
-import Badge from '@material-ui/core/Badge';
 import MenuIcon from '@material-ui/icons/Menu';
-import NotificationsIcon from '@material-ui/icons/Notifications';
 import SearchIcon from '@material-ui/icons/Search';
 import { useLocation } from 'react-router-dom';
 import { SwitchUserItem } from '../signIn';
+import { NotificationsItem, UnreadIcon } from './NotificationsItem';
 import { SidebarLogo } from './SidebarLogo';
 
 /** The page's title is the name of the portal, so this item has a shorter one. */
@@ -52,17 +50,6 @@ const DocumentationItem = (props: {
   );
 };
 
-const UnreadIcon = () => (
-  <NotificationsSidebarItem
-    snackbarEnabled={false}
-    renderItem={({ unreadCount }) => (
-      <Badge badgeContent={unreadCount} color="primary" overlap="rectangular">
-        <NotificationsIcon />
-      </Badge>
-    )}
-  />
-);
-
 export const sidebarContent = NavContentBlueprint.make({
   params: {
     component: ({ navItems }) => {
@@ -73,7 +60,7 @@ export const sidebarContent = NavContentBlueprint.make({
       ));
       // Search has its own place above.
       nav.take('page:search');
-      // The plugin has its own item, with the number of unread notifications.
+      // It has its own item, with the number of unread notifications.
       nav.take('page:notifications');
       return (
         <Sidebar>
@@ -109,8 +96,7 @@ export const sidebarContent = NavContentBlueprint.make({
             icon={<UnreadIcon />}
             to="/notifications"
           >
-            {/* The number is enough. A message would cover the buttons of a gate. */}
-            <NotificationsSidebarItem snackbarEnabled={false} />
+            <NotificationsItem />
           </SidebarGroup>
           <SidebarGroup
             label="Settings"

@@ -109,8 +109,6 @@ function complete(body: string) {
       prompt_tokens: prompt,
       completion_tokens: completion,
       total_tokens: prompt + completion,
-      // No price list has the stand-in.
-      cost: 0,
     },
   };
 }
