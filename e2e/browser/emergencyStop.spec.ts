@@ -41,7 +41,7 @@ test('an operator stops a pipeline, releases it, and runs the ended run again', 
     await button(banner, 'Release').click();
     await button(dialog, 'Release').click();
     await expect(banner).toContainText('Nothing was restarted');
-    await expect(petra.getByRole('table')).toContainText(ended);
+    await expect(petra.getByRole('row', { name: ended })).toBeVisible();
     await button(petra, 'Run again (1)').click();
     await button(dialog, 'Run again').click();
     await button(dialog, 'Close').click();

@@ -15,6 +15,7 @@ const figures = (size: number): InsightFigures => ({
     changed: 3 * size,
     rejected: 2 * size,
     expired: size,
+    failed: 2 * size,
   },
   ...(size > 1 && { costUsd: 7.31 * size }),
   isCostLowerBound: size % 2 === 1,

@@ -109,7 +109,7 @@ export const PAGES: Shown[] = [
     name: 'approvals',
     ...asAdam,
     path: own('/approvals'),
-    says: ANALYSIS,
+    says: /^Open to /,
   },
   {
     name: 'approvals-decided',

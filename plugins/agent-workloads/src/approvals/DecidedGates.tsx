@@ -43,7 +43,9 @@ function DecidedRow({ gate, id }: { gate: DecidedGate; id?: string }) {
       <RowFacts
         target={target}
         items={[
-          gateName && t('workload.banner.gate', { gate: gateName }),
+          gateName !== 'gate' &&
+            gateName &&
+            t('workload.banner.gate', { gate: gateName }),
           !nothingProposed && gate.by.length > 0 && <RefText text={by} />,
           <RelativeTime at={gate.at} />,
           id,

@@ -1,4 +1,4 @@
-import { useCallback, useState } from 'react';
+import { useCallback, useState, lazy, Suspense } from 'react';
 import Button from '@material-ui/core/Button';
 import Checkbox from '@material-ui/core/Checkbox';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
@@ -23,9 +23,13 @@ import {
 } from './listFilters';
 import { FormField } from '../form/FormField';
 import { LaunchedFields } from './LaunchedFields';
-import { PickedFields } from './PickedFields';
 import { SearchField } from '../shared/components/SearchField';
 import { useText } from '../shared/hooks/useText';
+
+// Its autocomplete is a fifth of the list's code.
+const PickedFields = lazy(() =>
+  import('./PickedFields').then(m => ({ default: m.PickedFields })),
+);
 
 const ANY = 'any';
 
@@ -57,15 +61,15 @@ type Props = {
   onlyWaiting?: boolean;
 };
 
-/** All filters of the list. On phones and in the inbox, most of them are folded. */
+/** All filters of the list. Most of them are folded, unless the URL sets one. */
 export const ListFilterBar = (props: Props) => {
   const { filters, onChange, onlyWaiting } = props;
   const t = useText();
   const classes = useStyles();
   const phone = useMediaQuery<Theme>(theme => theme.breakpoints.down('xs'));
-  const isFolded = phone || onlyWaiting;
-  const [open, setOpen] = useState(false);
+
   const count = countFilters(filters);
+  const [open, setOpen] = useState(count > 0 && !phone);
   const setText = useCallback(
     (text: string) => onChange(changed(filters, { text }), { replace: true }),
     [filters, onChange],
@@ -79,24 +83,22 @@ export const ListFilterBar = (props: Props) => {
           onChange={setText}
         />
       </div>
-      {isFolded && (
-        <Button
-          variant="outlined"
-          startIcon={<FilterListIcon />}
-          aria-expanded={open}
-          onClick={() => setOpen(!open)}
-        >
-          {count > 0
-            ? t('list.filter.openSome', { number: String(count) })
-            : t('list.filter.open')}
-        </Button>
-      )}
+      <Button
+        variant="outlined"
+        startIcon={<FilterListIcon />}
+        aria-expanded={open}
+        onClick={() => setOpen(!open)}
+      >
+        {count > 0
+          ? t('list.filter.openSome', { number: String(count) })
+          : t('list.filter.open')}
+      </Button>
       {!onlyWaiting && (!phone || open || filters.archived) && (
         <div className={classes.end}>
           <HistoryToggle filters={filters} onChange={onChange} />
         </div>
       )}
-      {(!isFolded || open) && <Fields {...props} />}
+      {open && <Fields {...props} />}
     </ControlBar>
   );
 };
@@ -122,12 +124,14 @@ function Fields({ filters, onChange, onlyWaiting }: Props) {
           onChange={state => change({ state })}
         />
       )}
-      <PickedFields
-        names={PICKED}
-        className={classes.field}
-        filters={filters}
-        onChange={change}
-      />
+      <Suspense fallback={null}>
+        <PickedFields
+          names={PICKED}
+          className={classes.field}
+          filters={filters}
+          onChange={change}
+        />
+      </Suspense>
       <LaunchedFields
         className={classes.field}
         filters={filters}

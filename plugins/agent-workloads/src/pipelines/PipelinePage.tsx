@@ -15,6 +15,7 @@ import { Notice } from '../shared/components/Notice';
 import { PageHeader } from '../shared/components/PageHeader';
 import { Section } from '../shared/components/Section';
 import { useLinks, pipelineKey } from '../shared/hooks/useLinks';
+import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 import { usePipeline } from '../shared/hooks/usePipelines';
 import { useText } from '../shared/hooks/useText';
 import { StopBanner } from '../stop/StopBanner';
@@ -36,17 +37,18 @@ export const PipelinePage = () => {
   const ref = { cluster, namespace, name };
   const query = usePipeline(ref);
   const pipeline = query.data;
+  const mayLaunch = useMayLaunch(ref);
   return (
     <>
       <PageHeader
         title={pipeline?.title ?? name}
         back={{ to: links.pipelines(), label: t('pipelines.back') }}
         actions={
+          mayLaunch &&
           pipeline &&
           !pipeline.forPrograms && (
             <LaunchLink
               to={links.launch({ pipeline: pipelineKey(pipeline) })}
-              place={pipeline}
             />
           )
         }

@@ -60,7 +60,9 @@ function Loaded({ schedule }: Props) {
         back={{ to: links.schedules(), label: t('schedule.one.back') }}
         actions={<ScheduleControls schedule={schedule} />}
       >
-        <ScheduleStateLabel schedule={schedule} />
+        <Box mt={1}>
+          <ScheduleStateLabel schedule={schedule} />
+        </Box>
       </PageHeader>
       <StopBanner target={schedule} />
       {problem && (

@@ -11,7 +11,12 @@ const useStyles = makeStyles(theme => ({
 
 /** A row of controls above a list or a log. */
 export const ControlBar = (props: { role?: 'search'; children: ReactNode }) => (
-  <ButtonRow gap={12} className={useStyles().bar} role={props.role}>
+  <ButtonRow
+    gap={12}
+    style={{ rowGap: 12 }}
+    className={useStyles().bar}
+    role={props.role}
+  >
     {props.children}
   </ButtonRow>
 );

@@ -1,6 +1,7 @@
-import { makeStyles } from '@material-ui/core/styles';
+import { makeStyles, type Theme } from '@material-ui/core/styles';
 import Tab from '@material-ui/core/Tab';
 import Tabs from '@material-ui/core/Tabs';
+import useMediaQuery from '@material-ui/core/useMediaQuery';
 import { type ReactNode, useId, type FocusEvent } from 'react';
 import { Link } from 'react-router-dom';
 
@@ -34,6 +35,7 @@ export function LinkTabs<Name extends string>(props: {
 }) {
   const { value } = props;
   const classes = useStyles();
+  const isPhone = useMediaQuery<Theme>(theme => theme.breakpoints.down('xs'));
   const id = useId();
   return (
     <>
@@ -41,7 +43,9 @@ export function LinkTabs<Name extends string>(props: {
         value={value}
         className={classes.tabs}
         variant="scrollable"
-        scrollButtons="off"
+        // Without arrows, nothing says that a phone shows only the first tabs.
+        scrollButtons={isPhone && props.tabs.length > 5 ? 'on' : 'off'}
+        TabScrollButtonProps={{ style: { width: 20 } }}
         indicatorColor="primary"
         textColor="inherit"
         aria-label={props.label}

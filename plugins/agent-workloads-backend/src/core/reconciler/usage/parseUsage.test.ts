@@ -65,7 +65,7 @@ it.each([
 ])('has no cost for %s', (_name, model) => {
   const usage = parse({ models: [model] });
   expect(usage).not.toHaveProperty('costUsd');
-  expect(usage.problem).toMatch(/^No price is known for calls to /);
+  expect(usage.problem).toMatch(/^There is no list price for /);
 });
 
 it.each([

@@ -74,7 +74,7 @@ function findPriceProblem(
     'an unnamed model';
   if (costUsd === undefined)
     return hasTokens(entry)
-      ? `No price is known for calls to ${model}.`
+      ? `There is no list price for ${model}.`
       : `The usage of some calls to ${model} is unknown.`;
   return (
     entry.unpriced &&
