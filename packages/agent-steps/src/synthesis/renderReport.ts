@@ -40,7 +40,8 @@ export function renderReport(input: ReportInput): string {
 
 /** The first line of the report, and its name in lists of files. */
 export function titleOf({ facts }: Pick<ReportInput, 'facts'>): string {
-  return facts.nothingFound ? 'Nothing found' : 'Report';
+  if (facts.nothingFound) return 'Nothing found';
+  return isSiteReport(facts) ? 'Site analysis' : 'Price analysis';
 }
 
 function renderResults(input: ReportInput): string[] {
