@@ -249,7 +249,7 @@ describe('LaunchPage', () => {
     ).toBeVisible();
     expect(screen.getAllByPlaceholderText('Stays empty')).toHaveLength(2);
     await userEvent.type(await field(/^Place/), 'x{Backspace}');
-    expect(screen.getAllByText('Stays empty')).toHaveLength(1);
+    expect(screen.getAllByPlaceholderText('Stays empty')).toHaveLength(1);
     const launch = jest.spyOn(api, 'launch');
     await press('Launch');
     await waitFor(() => expect(launch).toHaveBeenCalled());
