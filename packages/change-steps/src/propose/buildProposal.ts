@@ -20,10 +20,15 @@ export interface CheckReport {
   sentence: string;
   /** Unless it passed, such as "failed with exit code 1". */
   problem?: string;
+  /** The evidence file with its output. */
+  file?: string;
 }
 
 /** GitLab's limit, the lowest of the providers. */
 const MAX_TITLE = 255;
+
+/** The variables in which a command finds the approvers' comments. */
+const READS_PROMPT = /\bPROMPT(_FILE)?\b/;
 
 const SCHEMA = {
   type: 'object',
@@ -68,6 +73,7 @@ export function buildProposal(input: {
   const suffix =
     source.folder && ` (${request.target.entityRef.replace(/.*\//, '')})`;
   const texts = splitObjective(request.objective, suffix);
+  const command = request.parameters.command?.trim();
   const repeated =
     last.patchSha256 === patchSha256 ? ' This is the same diff as before.' : '';
   return {
@@ -90,7 +96,20 @@ export function buildProposal(input: {
           // The branch may have changed since an attempt with the same diff, so the action never counts as done before.
           ...(request.attempt > 1 && { attempt: request.attempt }),
         },
-        evidence: { file: DIFF_FILE, sha256: patchSha256, paths },
+        evidence: {
+          file: DIFF_FILE,
+          sha256: patchSha256,
+          paths,
+          ...(command
+            ? { command, ignoresFeedback: !READS_PROMPT.test(command) }
+            : { prompt: request.objective }),
+          ...(check.problem && {
+            failedCheck: {
+              message: `The check ${check.problem}`,
+              file: check.file,
+            },
+          }),
+        },
         schema: SCHEMA,
       },
     ],

@@ -107,5 +107,8 @@ async function reportCheck(
   const result = `The check ${outcome}, as reported by the agent's step.`;
   const evidence = `${result}\n\n$ ${command}\n${output}\n`;
   await writeOutput(environment, 'evidence/check.txt', evidence);
-  return { sentence: result, ...(exitCode !== 0 && { problem: outcome }) };
+  return {
+    sentence: result,
+    ...(exitCode !== 0 && { problem: outcome, file: 'check.txt' }),
+  };
 }

@@ -116,6 +116,7 @@ export {
 export { type Proposal, parseProposal } from './domain/contract/proposal';
 export { RESULT_ARTIFACT } from './domain/contract/result';
 export { canonicalJson, computeDigest, sha256Hex } from './domain/digest';
+export { parseJson } from './domain/parseJson';
 export { findReachable } from './domain/findReachable';
 export {
   getActionVerdict,
@@ -332,6 +333,7 @@ export {
 } from './kube/templates';
 export { type GateEvaluation, toGateLink } from './policy/GateEvaluationStore';
 export { listMissingPipelines } from './policy/OrphanedPolicies';
+export { readBoundedText } from './policy/readBoundedText';
 export { RegoEngine } from './policy/RegoEngine';
 export {
   type PipelineKey,
@@ -366,6 +368,7 @@ export { ArtifactStores } from './storage/artifacts/ArtifactStores';
 export { readAll } from './storage/artifacts/readAll';
 export type { History } from './storage/history/History';
 export { decodeCursor, encodeCursor } from './storage/history/cursor';
+export { narrowFilter, SCOPE_COLUMNS } from './storage/history/narrowFilter';
 export { applyFilter } from './storage/history/filterSql';
 export type {
   AttemptKey,

@@ -9,6 +9,7 @@ import { initMcp } from './mcp/feature';
 import { initNotifications } from './notifications/feature';
 import { initPolicies } from './policies/feature';
 import { initProvisioning } from './provisioning/feature';
+import { initPullRequests } from './pullRequests/feature';
 import { initRequests } from './requests/feature';
 import { initSchedules } from './schedules/feature';
 import { initSetup } from './setup/feature';
@@ -32,6 +33,7 @@ export function initFeatures(
   initNotifications(services, extensions);
   initPolicies(services, extensions);
   initProvisioning(services, extensions);
+  initPullRequests(services, extensions);
   initRequests(services, extensions);
   initSchedules(services, extensions);
   initSetup(services, extensions);

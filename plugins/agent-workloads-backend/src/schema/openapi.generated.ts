@@ -1633,6 +1633,15 @@ export const spec = {
               "type": "boolean",
               "default": false
             }
+          },
+          {
+            "name": "groupBatches",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Lists only one workload of each batch. `batches` and `total` count all of them.",
+            "schema": {
+              "type": "boolean"
+            }
           }
         ],
         "responses": {
@@ -3496,11 +3505,65 @@ export const spec = {
         }
       }
     },
+    "/pull-requests": {
+      "get": {
+        "operationId": "listPullRequests",
+        "description": "Up to 50 pull requests that runs opened for a catalog entity. The open ones come first, then the latest.",
+        "parameters": [
+          {
+            "name": "target",
+            "in": "query",
+            "required": true,
+            "allowReserved": true,
+            "description": "An entity ref.",
+            "schema": {
+              "type": "string",
+              "maxLength": 253
+            }
+          }
+        ],
+        "responses": {
+          "200": {
+            "description": "OK",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "type": "object",
+                  "required": [
+                    "items"
+                  ],
+                  "properties": {
+                    "items": {
+                      "type": "array",
+                      "items": {
+                        "$ref": "#/components/schemas/TargetPullRequest"
+                      }
+                    }
+                  }
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
     "/batches": {
       "get": {
         "operationId": "listBatches",
         "description": "The batches that the caller created, newest first.",
         "parameters": [
+          {
+            "name": "all",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Also those of others whose workloads the caller may read.",
+            "schema": {
+              "type": "boolean"
+            }
+          },
           {
             "name": "cursor",
             "in": "query",
@@ -3604,6 +3667,89 @@ export const spec = {
                 }
               }
             }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
+    "/batches/{id}/targets/run": {
+      "parameters": [
+        {
+          "name": "id",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        }
+      ],
+      "post": {
+        "operationId": "runBatchTargets",
+        "description": "Launches these targets, or runs them again, with the caller as their requester. It skips those that are under way. If one can't run, its message says why.",
+        "requestBody": {
+          "required": true,
+          "content": {
+            "application/json": {
+              "schema": {
+                "type": "object",
+                "additionalProperties": false,
+                "required": [
+                  "targets"
+                ],
+                "properties": {
+                  "targets": {
+                    "type": "array",
+                    "minItems": 1,
+                    "maxItems": 200,
+                    "description": "Entity refs.",
+                    "items": {
+                      "type": "string",
+                      "maxLength": 253
+                    }
+                  }
+                }
+              }
+            }
+          }
+        },
+        "responses": {
+          "200": {
+            "description": "The batch",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/Batch"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
+    "/batches/{id}/gates/reminders": {
+      "parameters": [
+        {
+          "name": "id",
+          "in": "path",
+          "required": true,
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        }
+      ],
+      "post": {
+        "operationId": "remindBatchApprovers",
+        "description": "Sends one reminder to each person who can decide at a gate of the batch, at most once an hour.",
+        "responses": {
+          "200": {
+            "$ref": "#/components/responses/Requested"
           },
           "default": {
             "$ref": "#/components/responses/Error"
@@ -5035,6 +5181,29 @@ export const spec = {
             "type": "integer",
             "description": "Matches of the whole query."
           },
+          "batches": {
+            "type": "array",
+            "description": "With `groupBatches`: how many matching workloads of the batches on this page are in each state.",
+            "items": {
+              "type": "object",
+              "required": [
+                "id",
+                "state",
+                "count"
+              ],
+              "properties": {
+                "id": {
+                  "type": "string"
+                },
+                "state": {
+                  "$ref": "#/components/schemas/ShownState"
+                },
+                "count": {
+                  "type": "integer"
+                }
+              }
+            }
+          },
           "waitingGates": {
             "type": "integer",
             "description": "Waiting gates of all matches. With `waitingForMe`, only those that it asks for."
@@ -5833,6 +6002,33 @@ export const spec = {
               },
               "sha256": {
                 "type": "string"
+              },
+              "command": {
+                "type": "string",
+                "description": "The command that made the file."
+              },
+              "prompt": {
+                "type": "string",
+                "description": "The prompt from which an agent made the file."
+              },
+              "ignoresFeedback": {
+                "type": "boolean",
+                "description": "True if comments can't change the file, so the page doesn't offer Send back."
+              },
+              "failedCheck": {
+                "type": "object",
+                "required": [
+                  "message"
+                ],
+                "properties": {
+                  "message": {
+                    "type": "string"
+                  },
+                  "file": {
+                    "type": "string",
+                    "description": "The evidence file with its output."
+                  }
+                }
               },
               "paths": {
                 "type": "object",
@@ -6928,6 +7124,10 @@ export const spec = {
           "expired": {
             "type": "integer"
           },
+          "merged": {
+            "type": "integer",
+            "description": "Pull requests, on the day of their merge. Absent if there is none."
+          },
           "costUsd": {
             "type": "number",
             "description": "Absent if no cost is known."
@@ -6984,6 +7184,10 @@ export const spec = {
           "isPartial": {
             "type": "boolean",
             "description": "True if the caller's permissions use a custom rule that sums can't apply. Runs that depend on it are left out."
+          },
+          "unknownPullRequests": {
+            "type": "integer",
+            "description": "How many have an unknown state, and may be missing from `merged`."
           },
           "incomplete": {
             "type": "array",
@@ -8355,7 +8559,7 @@ export const spec = {
           "copiedFrom": {
             "type": "string",
             "maxLength": 64,
-            "description": "ID of a batch of the caller that this one corrects. The steps of both get the same `batch` in request.json."
+            "description": "ID of the batch that this one corrects. The caller must have created it, or may run its targets again. The steps of both get the same `batch` in request.json."
           },
           "tryFirst": {
             "type": "boolean",
@@ -8434,7 +8638,11 @@ export const spec = {
               },
               "canControl": {
                 "type": "boolean",
-                "description": "True if the caller can launch, retry and stop its targets."
+                "description": "True if the caller created it, or has the permission to run some of its targets again."
+              },
+              "isPartial": {
+                "type": "boolean",
+                "description": "True if it has other targets, which the caller may not read."
               }
             }
           }
@@ -8490,8 +8698,95 @@ export const spec = {
           "url": {
             "type": "string",
             "description": "The link that its last step reported, such as a pull request."
+          },
+          "pullRequest": {
+            "$ref": "#/components/schemas/PullRequest"
+          },
+          "failedCheck": {
+            "type": "string",
+            "description": "How the check of its latest proposal failed."
+          },
+          "continuedIn": {
+            "type": "string",
+            "description": "ID of the copy of the batch that has taken it over."
+          },
+          "canRun": {
+            "type": "boolean",
+            "description": "True if the caller can launch it, or run it again."
+          },
+          "canStop": {
+            "type": "boolean"
+          },
+          "canRemind": {
+            "type": "boolean"
           }
         }
+      },
+      "PullRequest": {
+        "type": "object",
+        "required": [
+          "url",
+          "number",
+          "state",
+          "openedAt"
+        ],
+        "properties": {
+          "url": {
+            "type": "string"
+          },
+          "number": {
+            "type": "integer"
+          },
+          "state": {
+            "type": "string",
+            "description": "`conflicting` and `failing` (its checks) are open too.",
+            "enum": [
+              "open",
+              "conflicting",
+              "failing",
+              "merged",
+              "closed",
+              "unknown"
+            ]
+          },
+          "problem": {
+            "type": "string",
+            "description": "Why the state is unknown, incomplete or outdated."
+          },
+          "openedAt": {
+            "type": "string",
+            "format": "date-time"
+          },
+          "endedAt": {
+            "type": "string",
+            "format": "date-time",
+            "description": "When it was merged or closed."
+          },
+          "checkedAt": {
+            "type": "string",
+            "format": "date-time",
+            "description": "When the Git server last reported its state."
+          }
+        }
+      },
+      "TargetPullRequest": {
+        "allOf": [
+          {
+            "$ref": "#/components/schemas/PullRequest"
+          },
+          {
+            "type": "object",
+            "required": [
+              "objective"
+            ],
+            "properties": {
+              "objective": {
+                "type": "string",
+                "description": "Of the last run that changed it. Its first 200 characters at most."
+              }
+            }
+          }
+        ]
       },
       "EmergencyStopScope": {
         "type": "object",

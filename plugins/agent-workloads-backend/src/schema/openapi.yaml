@@ -322,6 +322,7 @@ paths:
         - { name: cursor, in: query, allowReserved: true, schema: { type: string, maxLength: 1024 } }
         - { name: limit, in: query, allowReserved: true, schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
         - { name: archived, in: query, allowReserved: true, schema: { type: boolean, default: false } }
+        - { name: groupBatches, in: query, allowReserved: true, description: 'Lists only one workload of each batch. `batches` and `total` count all of them.', schema: { type: boolean } }
       responses:
         '200':
           description: OK
@@ -722,11 +723,23 @@ paths:
           description: Created
           content: { application/json: { schema: { $ref: '#/components/schemas/WorkloadDetail' } } }
         default: { $ref: '#/components/responses/Error' }
+  /pull-requests:
+    get:
+      operationId: listPullRequests
+      description: Up to 50 pull requests that runs opened for a catalog entity. The open ones come first, then the latest.
+      parameters:
+        - { name: target, in: query, required: true, allowReserved: true, description: An entity ref., schema: { type: string, maxLength: 253 } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { type: object, required: [items], properties: { items: { type: array, items: { $ref: '#/components/schemas/TargetPullRequest' } } } } } }
+        default: { $ref: '#/components/responses/Error' }
   /batches:
     get:
       operationId: listBatches
       description: The batches that the caller created, newest first.
       parameters:
+        - { name: all, in: query, allowReserved: true, description: Also those of others whose workloads the caller may read., schema: { type: boolean } }
         - { name: cursor, in: query, allowReserved: true, schema: { type: string, maxLength: 1024 } }
         - { name: limit, in: query, allowReserved: true, schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
       responses:
@@ -753,6 +766,36 @@ paths:
       description: The batch's creator sees every target. Others see the targets whose workloads they may read.
       responses:
         '200': *batchResponse
+        default: { $ref: '#/components/responses/Error' }
+  /batches/{id}/targets/run:
+    parameters:
+      - { name: id, in: path, required: true, schema: { type: string, maxLength: 63 } }
+    post:
+      operationId: runBatchTargets
+      description: >-
+        Launches these targets, or runs them again, with the caller as their requester. It skips those that are under way. If one
+        can't run, its message says why.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [targets]
+              properties:
+                targets: { type: array, minItems: 1, maxItems: 200, description: Entity refs., items: { type: string, maxLength: 253 } }
+      responses:
+        '200': *batchResponse
+        default: { $ref: '#/components/responses/Error' }
+  /batches/{id}/gates/reminders:
+    parameters:
+      - { name: id, in: path, required: true, schema: { type: string, maxLength: 63 } }
+    post:
+      operationId: remindBatchApprovers
+      description: Sends one reminder to each person who can decide at a gate of the batch, at most once an hour.
+      responses:
+        '200': { $ref: '#/components/responses/Requested' }
         default: { $ref: '#/components/responses/Error' }
   /batches/{id}/{action}:
     parameters:
@@ -1106,6 +1149,10 @@ components:
         items: { type: array, items: { $ref: '#/components/schemas/WorkloadSummary' } }
         nextCursor: { type: string, description: Absent on the last page. }
         total: { type: integer, description: Matches of the whole query. }
+        batches:
+          type: array
+          description: 'With `groupBatches`: how many matching workloads of the batches on this page are in each state.'
+          items: { type: object, required: [id, state, count], properties: { id: { type: string }, state: { $ref: '#/components/schemas/ShownState' }, count: { type: integer } } }
         waitingGates: { type: integer, description: 'Waiting gates of all matches. With `waitingForMe`, only those that it asks for.' }
         counts:
           type: object
@@ -1324,6 +1371,15 @@ components:
           properties:
             file: { type: string }
             sha256: { type: string }
+            command: { type: string, description: The command that made the file. }
+            prompt: { type: string, description: The prompt from which an agent made the file. }
+            ignoresFeedback: { type: boolean, description: 'True if comments can''t change the file, so the page doesn''t offer Send back.' }
+            failedCheck:
+              type: object
+              required: [message]
+              properties:
+                message: { type: string }
+                file: { type: string, description: The evidence file with its output. }
             paths:
               type: object
               description: 'If the file is a diff: paths in it that the gate collapses or flags.'
@@ -1591,6 +1647,7 @@ components:
         changed: { type: integer, description: 'Approved with edited or excluded actions, or sent back.' }
         rejected: { type: integer, description: By people. }
         expired: { type: integer }
+        merged: { type: integer, description: 'Pull requests, on the day of their merge. Absent if there is none.' }
         costUsd: { type: number, description: Absent if no cost is known. }
         isCostLowerBound: { type: boolean, description: True if some or all of the cost is unknown. }
         medianSeconds: { type: integer, description: 'How long people took to decide, to within 5%.' }
@@ -1605,6 +1662,7 @@ components:
         prunedBefore: { type: string, description: Present if retention has deleted days of this week. They are not in `days`. }
         isCatchingUp: { type: boolean, description: 'True while archived attempts are still being added, e.g. after an upgrade.' }
         isPartial: { type: boolean, description: True if the caller's permissions use a custom rule that sums can't apply. Runs that depend on it are left out. }
+        unknownPullRequests: { type: integer, description: 'How many have an unknown state, and may be missing from `merged`.' }
         incomplete: { type: array, description: Clusters whose waiting gates may be missing., items: { $ref: '#/components/schemas/Gap' } }
         total: { $ref: '#/components/schemas/InsightFigures' }
         days: { type: array, items: { allOf: [{ $ref: '#/components/schemas/InsightFigures' }, { type: object, required: [day], properties: { day: { type: string } } }] } }
@@ -1852,7 +1910,7 @@ components:
           allOf: [{ $ref: '#/components/schemas/LaunchRequest' }]
           description: 'What to launch for each target, without `name`, `jobId` and the target parameter of the pipeline.'
         targets: { type: array, minItems: 1, maxItems: 200, description: Entity refs., items: { type: string, maxLength: 253 } }
-        copiedFrom: { type: string, maxLength: 64, description: 'ID of a batch of the caller that this one corrects. The steps of both get the same `batch` in request.json.' }
+        copiedFrom: { type: string, maxLength: 64, description: 'ID of the batch that this one corrects. The caller must have created it, or may run its targets again. The steps of both get the same `batch` in request.json.' }
         tryFirst: { type: boolean, description: 'Launches only the first target. The action `launch` launches the rest.' }
     BatchSummary:
       type: object
@@ -1877,7 +1935,8 @@ components:
           properties:
             launch: { $ref: '#/components/schemas/LaunchRequest' }
             targets: { type: array, items: { $ref: '#/components/schemas/BatchTarget' } }
-            canControl: { type: boolean, description: 'True if the caller can launch, retry and stop its targets.' }
+            canControl: { type: boolean, description: 'True if the caller created it, or has the permission to run some of its targets again.' }
+            isPartial: { type: boolean, description: 'True if it has other targets, which the caller may not read.' }
     BatchTarget:
       type: object
       required: [entityRef, state]
@@ -1889,6 +1948,30 @@ components:
         waitingFor: { type: array, description: Refs of the approvers., items: { type: string } }
         canDecide: { type: boolean, description: True if it waits for the caller. }
         url: { type: string, description: 'The link that its last step reported, such as a pull request.' }
+        pullRequest: { $ref: '#/components/schemas/PullRequest' }
+        failedCheck: { type: string, description: 'How the check of its latest proposal failed.' }
+        continuedIn: { type: string, description: ID of the copy of the batch that has taken it over. }
+        canRun: { type: boolean, description: 'True if the caller can launch it, or run it again.' }
+        canStop: { type: boolean }
+        canRemind: { type: boolean }
+    PullRequest:
+      type: object
+      required: [url, number, state, openedAt]
+      properties:
+        url: { type: string }
+        number: { type: integer }
+        state: { type: string, description: '`conflicting` and `failing` (its checks) are open too.', enum: [open, conflicting, failing, merged, closed, unknown] }
+        problem: { type: string, description: 'Why the state is unknown, incomplete or outdated.' }
+        openedAt: { type: string, format: date-time }
+        endedAt: { type: string, format: date-time, description: When it was merged or closed. }
+        checkedAt: { type: string, format: date-time, description: When the Git server last reported its state. }
+    TargetPullRequest:
+      allOf:
+        - $ref: '#/components/schemas/PullRequest'
+        - type: object
+          required: [objective]
+          properties:
+            objective: { type: string, description: Of the last run that changed it. Its first 200 characters at most. }
     EmergencyStopScope:
       type: object
       additionalProperties: false

@@ -36,6 +36,10 @@ export type BatchSummary = Schemas['BatchSummary'];
 export type BatchPage = Schemas['BatchPage'];
 /** The state of one entity in a batch. @public */
 export type BatchTarget = Schemas['BatchTarget'];
+/** A pull request that a run opened. @public */
+export type PullRequest = Schemas['PullRequest'];
+/** A pull request of a catalog entity. @public */
+export type TargetPullRequest = Schemas['TargetPullRequest'];
 /** A stop of everything, one environment or one pipeline. @public */
 export type EmergencyStop = Schemas['EmergencyStop'];
 /** What to stop, and why. @public */

@@ -1006,6 +1006,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/pull-requests": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description Up to 50 pull requests that runs opened for a catalog entity. The open ones come first, then the latest. */
+        get: operations["listPullRequests"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/batches": {
         parameters: {
             query?: never;
@@ -1037,6 +1054,44 @@ export interface paths {
         get: operations["getBatch"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/batches/{id}/targets/run": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Launches these targets, or runs them again, with the caller as their requester. It skips those that are under way. If one can't run, its message says why. */
+        post: operations["runBatchTargets"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/batches/{id}/gates/reminders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Sends one reminder to each person who can decide at a gate of the batch, at most once an hour. */
+        post: operations["remindBatchApprovers"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1509,6 +1564,12 @@ export interface components {
             nextCursor?: string;
             /** @description Matches of the whole query. */
             total: number;
+            /** @description With `groupBatches`: how many matching workloads of the batches on this page are in each state. */
+            batches?: {
+                id: string;
+                state: components["schemas"]["ShownState"];
+                count: number;
+            }[];
             /** @description Waiting gates of all matches. With `waitingForMe`, only those that it asks for. */
             waitingGates?: number;
             /** @description For the summary strip, over everything the caller may read, whatever the filter. */
@@ -1774,6 +1835,17 @@ export interface components {
             evidence?: {
                 file: string;
                 sha256: string;
+                /** @description The command that made the file. */
+                command?: string;
+                /** @description The prompt from which an agent made the file. */
+                prompt?: string;
+                /** @description True if comments can't change the file, so the page doesn't offer Send back. */
+                ignoresFeedback?: boolean;
+                failedCheck?: {
+                    message: string;
+                    /** @description The evidence file with its output. */
+                    file?: string;
+                };
                 /** @description If the file is a diff: paths in it that the gate collapses or flags. */
                 paths?: {
                     generated?: string[];
@@ -2118,6 +2190,8 @@ export interface components {
             /** @description By people. */
             rejected: number;
             expired: number;
+            /** @description Pull requests, on the day of their merge. Absent if there is none. */
+            merged?: number;
             /** @description Absent if no cost is known. */
             costUsd?: number;
             /** @description True if some or all of the cost is unknown. */
@@ -2138,6 +2212,8 @@ export interface components {
             isCatchingUp: boolean;
             /** @description True if the caller's permissions use a custom rule that sums can't apply. Runs that depend on it are left out. */
             isPartial: boolean;
+            /** @description How many have an unknown state, and may be missing from `merged`. */
+            unknownPullRequests?: number;
             /** @description Clusters whose waiting gates may be missing. */
             incomplete: components["schemas"]["Gap"][];
             total: components["schemas"]["InsightFigures"];
@@ -2534,7 +2610,7 @@ export interface components {
             launch: components["schemas"]["LaunchRequest"];
             /** @description Entity refs. */
             targets: string[];
-            /** @description ID of a batch of the caller that this one corrects. The steps of both get the same `batch` in request.json. */
+            /** @description ID of the batch that this one corrects. The caller must have created it, or may run its targets again. The steps of both get the same `batch` in request.json. */
             copiedFrom?: string;
             /** @description Launches only the first target. The action `launch` launches the rest. */
             tryFirst?: boolean;
@@ -2556,8 +2632,10 @@ export interface components {
         Batch: components["schemas"]["BatchSummary"] & {
             launch: components["schemas"]["LaunchRequest"];
             targets: components["schemas"]["BatchTarget"][];
-            /** @description True if the caller can launch, retry and stop its targets. */
+            /** @description True if the caller created it, or has the permission to run some of its targets again. */
             canControl: boolean;
+            /** @description True if it has other targets, which the caller may not read. */
+            isPartial?: boolean;
         };
         BatchTarget: {
             entityRef: string;
@@ -2576,6 +2654,42 @@ export interface components {
             canDecide?: boolean;
             /** @description The link that its last step reported, such as a pull request. */
             url?: string;
+            pullRequest?: components["schemas"]["PullRequest"];
+            /** @description How the check of its latest proposal failed. */
+            failedCheck?: string;
+            /** @description ID of the copy of the batch that has taken it over. */
+            continuedIn?: string;
+            /** @description True if the caller can launch it, or run it again. */
+            canRun?: boolean;
+            canStop?: boolean;
+            canRemind?: boolean;
+        };
+        PullRequest: {
+            url: string;
+            number: number;
+            /**
+             * @description `conflicting` and `failing` (its checks) are open too.
+             * @enum {string}
+             */
+            state: "open" | "conflicting" | "failing" | "merged" | "closed" | "unknown";
+            /** @description Why the state is unknown, incomplete or outdated. */
+            problem?: string;
+            /** Format: date-time */
+            openedAt: string;
+            /**
+             * Format: date-time
+             * @description When it was merged or closed.
+             */
+            endedAt?: string;
+            /**
+             * Format: date-time
+             * @description When the Git server last reported its state.
+             */
+            checkedAt?: string;
+        };
+        TargetPullRequest: components["schemas"]["PullRequest"] & {
+            /** @description Of the last run that changed it. Its first 200 characters at most. */
+            objective: string;
         };
         /** @description Empty: everything. With `cluster` and `namespace`: one environment. With `pipeline` too: one of its pipelines. */
         EmergencyStopScope: {
@@ -3634,6 +3748,8 @@ export interface operations {
                 cursor?: string;
                 limit?: number;
                 archived?: boolean;
+                /** @description Lists only one workload of each batch. `batches` and `total` count all of them. */
+                groupBatches?: boolean;
             };
             header?: never;
             path?: never;
@@ -4489,9 +4605,37 @@ export interface operations {
             default: components["responses"]["Error"];
         };
     };
+    listPullRequests: {
+        parameters: {
+            query: {
+                /** @description An entity ref. */
+                target: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        items: components["schemas"]["TargetPullRequest"][];
+                    };
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
     listBatches: {
         parameters: {
             query?: {
+                /** @description Also those of others whose workloads the caller may read. */
+                all?: boolean;
                 cursor?: string;
                 limit?: number;
             };
@@ -4560,6 +4704,51 @@ export interface operations {
                     "application/json": components["schemas"]["Batch"];
                 };
             };
+            default: components["responses"]["Error"];
+        };
+    };
+    runBatchTargets: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description Entity refs. */
+                    targets: string[];
+                };
+            };
+        };
+        responses: {
+            /** @description The batch */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Batch"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    remindBatchApprovers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["Requested"];
             default: components["responses"]["Error"];
         };
     };

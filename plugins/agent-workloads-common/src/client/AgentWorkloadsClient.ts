@@ -8,6 +8,7 @@ import type {
   Batch,
   BatchPage,
   BatchRequest,
+  TargetPullRequest,
   ClusterView,
   DecidedGate,
   DecisionRequest,
@@ -696,9 +697,9 @@ export class AgentWorkloadsClient {
     return this.#json('delete', route, { path, query: { uid } }, options);
   }
 
-  /** The batches that the caller created, newest first. */
+  /** The batches that the caller created, newest first. With `all`, also those of others. */
   listBatches(
-    query: { cursor?: string; limit?: number },
+    query: { cursor?: string; limit?: number; all?: boolean },
     options?: RequestOptions,
   ): Promise<BatchPage> {
     return this.#json('get', '/batches', { query }, options);
@@ -721,6 +722,36 @@ export class AgentWorkloadsClient {
   ): Promise<Batch> {
     const path = { id, action };
     return this.#json('post', '/batches/{id}/{action}', { path }, options);
+  }
+
+  /** Launches these targets of a batch, or runs them again. */
+  runBatchTargets(
+    id: string,
+    targets: string[],
+    options?: RequestOptions,
+  ): Promise<Batch> {
+    const request = { path: { id }, body: { targets } };
+    return this.#json('post', '/batches/{id}/targets/run', request, options);
+  }
+
+  remindBatchApprovers(
+    id: string,
+    options?: RequestOptions,
+  ): Promise<RequestResult> {
+    return this.#json(
+      'post',
+      '/batches/{id}/gates/reminders',
+      { path: { id } },
+      options,
+    );
+  }
+
+  /** The pull requests that runs opened for a catalog entity. */
+  listPullRequests(
+    target: string,
+    options?: RequestOptions,
+  ): Promise<{ items: TargetPullRequest[] }> {
+    return this.#json('get', '/pull-requests', { query: { target } }, options);
   }
 
   /** The stops in force that concern the caller, and those released in the last 7 days. */

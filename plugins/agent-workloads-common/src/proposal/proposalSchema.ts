@@ -32,6 +32,33 @@ const evidenceSchema = z
       )
       .describe('Its path below out/evidence of the same step.'),
     sha256: z.string().regex(/^[0-9a-f]{64}$/),
+    command: z
+      .string()
+      .max(32_768)
+      .optional()
+      .describe('The command that made the file.'),
+    prompt: z
+      .string()
+      .max(32_768)
+      .optional()
+      .describe('The prompt from which an agent made the file.'),
+    ignoresFeedback: z
+      .boolean()
+      .optional()
+      .describe(
+        "True if comments can't change the file, so the page doesn't offer Send back.",
+      ),
+    failedCheck: z
+      .strictObject({
+        message: z.string().min(1).max(256),
+        file: z
+          .string()
+          .max(512)
+          .optional()
+          .describe('The evidence file with its output.'),
+      })
+      .optional()
+      .describe('A check of the file that did not pass. Pages show it in red.'),
     paths: z
       .strictObject({
         generated: paths('The gate collapses them.'),

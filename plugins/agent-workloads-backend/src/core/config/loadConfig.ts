@@ -1,4 +1,5 @@
 import type { Config } from '@backstage/config';
+import { ScmIntegrations } from '@backstage/integration';
 import { CONFIG_KEYS } from './configKeys.generated';
 import { type AgentWorkloadsConfig, readConfig } from './readConfig';
 import { loadKey } from './integrity/loadKey';
@@ -10,6 +11,8 @@ export interface LoadedConfig extends AgentWorkloadsConfig {
   integrityKey: string;
   /** The keys that the backend ignores. */
   unknownKeys: readonly string[];
+  /** Lazy, so that a mistake in Backstage's `integrations` doesn't turn the plugin off. */
+  readIntegrations(): ScmIntegrations;
 }
 
 /** Throws with the path of each wrong value. */
@@ -17,6 +20,7 @@ export function loadConfig(root: Config): LoadedConfig {
   const config = readConfig(root);
   return {
     ...config,
+    readIntegrations: () => ScmIntegrations.fromConfig(root),
     integrityKey: loadKey(config.integrity),
     unknownKeys: findUnknownConfigKeys(root.get(CONFIG_ROOT_KEY), CONFIG_KEYS),
   };

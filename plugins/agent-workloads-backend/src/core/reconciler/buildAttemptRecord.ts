@@ -36,6 +36,7 @@ export function buildAttemptRecord(
     requester:
       observed.requester.kind === 'known' ? observed.requester.by : undefined,
     target: observed.target?.entityRef ?? previous?.target,
+    repository: observed.target?.repository ?? previous?.repository,
     batch: metadata.labels?.[LABELS.batch],
     schedule: metadata.labels?.[LABELS.schedule],
     pipeline: { name, kind: kind ?? 'WorkflowTemplate' },

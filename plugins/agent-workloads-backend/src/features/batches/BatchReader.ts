@@ -9,6 +9,7 @@ import {
   verifyLaunchRequester,
   type CoreServices,
 } from '../../core';
+import { PullRequestStore, type WorkloadPullRequest } from '../pullRequests';
 import { BatchStore, type BatchRecord, type TargetRecord } from './BatchStore';
 import { getRunState, type RunState } from './getRunState';
 
@@ -19,16 +20,25 @@ export interface TargetStatus extends RunState {
   error?: string;
 }
 
+export interface TargetProgress extends TargetStatus {
+  tracked?: WorkloadPullRequest;
+}
+
+export const listUids = ({ target, run }: TargetStatus): string[] =>
+  [target.uid, run?.uid, target.otherUids].flatMap(uid => uid ?? []);
+
 /** A workload that is still missing from a healthy cache after this long was deleted. */
 const MAX_CACHE_LAG_MS = 30_000;
 
 /** Finds the workloads of batches. Anyone who edits workloads can copy the label, so it only says where to look. */
 export class BatchReader {
   readonly store: BatchStore;
+  readonly #pullRequests: PullRequestStore;
   readonly #services: CoreServices;
 
   constructor(services: CoreServices) {
     this.store = new BatchStore(services.db);
+    this.#pullRequests = new PullRequestStore(services);
     this.#services = services;
   }
 
@@ -53,17 +63,26 @@ export class BatchReader {
     const live = liveWorkloads.find({ ...batch.launch, name: target.name });
     if (!live || !worksOnTarget(batch, target, live.spec)) return undefined;
     // The uid is recorded only after all launches of a request.
-    const isMember = target.uid
-      ? target.uid === live.uid
-      : this.isAsLaunched(batch, live);
+    const { uid, launchingBy = uid ? undefined : batch.createdBy } = target;
+    const isMember =
+      uid === live.uid ||
+      (live.batch === batch.id && this.#isLaunchedBy(live, launchingBy));
     return isMember ? live : undefined;
   }
 
-  /** True if the batch's creator launched the workload, and its spec hasn't changed since. */
-  isAsLaunched(batch: BatchRecord, live: LiveWorkload): boolean {
+  /** True if the batch launched the workload, and its spec hasn't changed since. */
+  isAsLaunched(
+    batch: BatchRecord,
+    { launchedBy = batch.createdBy, launchingBy }: TargetRecord,
+    live: LiveWorkload,
+  ): boolean {
+    return [launchedBy, launchingBy].some(by => this.#isLaunchedBy(live, by));
+  }
+
+  #isLaunchedBy(live: LiveWorkload, by: string | undefined): boolean {
     const { sealer } = this.#services;
     const seal = verifyLaunchRequester(sealer, live.clusterUid, live.stored);
-    return seal.kind === 'known' && seal.by === batch.createdBy;
+    return seal.kind === 'known' && seal.by === by;
   }
 
   /** Reads the caches, and makes at most one request to the archive. */
@@ -79,7 +98,8 @@ export class BatchReader {
             (target.uid
               ? uid === target.uid
               : resource.name === target.name &&
-                resource.requester === batch.createdBy) &&
+                resource.requester ===
+                  (target.launchingBy ?? batch.createdBy)) &&
             worksOnTarget(batch, target, spec),
         );
       const status = run
@@ -91,12 +111,41 @@ export class BatchReader {
     });
   }
 
-  /** True if a workload of the batch is in the cluster or the archive, or may be. */
-  async hasWorkloads(batch: BatchRecord): Promise<boolean> {
-    const { cluster, namespace } = batch.launch;
-    const isWatched = this.#services.clusters.get(cluster)?.watches(namespace);
-    if (isWatched && this.findCacheProblem(batch)) return true;
-    return (await this.readTargets(batch)).some(({ run }) => run);
+  /** Adds each target's pull request: one that was merged, or else the latest. */
+  async readProgress(batch: BatchRecord): Promise<TargetProgress[]> {
+    const targets = await this.readTargets(batch);
+    const all = await this.#pullRequests.listByWorkloads(
+      targets.flatMap(listUids),
+    );
+    return targets.map(status => {
+      const uids = listUids(status);
+      const own = all.filter(({ uid }) => uids.includes(uid));
+      const merged = own.find(
+        ({ pullRequest }) => pullRequest.state === 'merged',
+      );
+      return { ...status, tracked: merged ?? own[0] };
+    });
+  }
+
+  /** Deletes old batches that have neither a workload nor a recently checked pull request, and the old pull requests that no batch shows. */
+  async prune(before: Date): Promise<void> {
+    const keptUids = new Set<string>();
+    await this.store.prune(before, async batch => {
+      const { cluster, namespace } = batch.launch;
+      const isWatched = this.#services.clusters
+        .get(cluster)
+        ?.watches(namespace);
+      const targets = await this.readProgress(batch);
+      const isInUse =
+        Boolean(isWatched && this.findCacheProblem(batch)) ||
+        targets.some(
+          ({ run, tracked }) =>
+            run || new Date(tracked?.pullRequest.checkedAt ?? 0) >= before,
+        );
+      if (isInUse) targets.flatMap(listUids).forEach(uid => keptUids.add(uid));
+      return isInUse;
+    });
+    await this.#pullRequests.prune(before, keptUids);
   }
 
   /** Why the cache may lack workloads of the batch. */
@@ -124,7 +173,8 @@ export class BatchReader {
       },
       // Later workloads can reuse a name.
       sort: 'created',
-      limit: 2 * targets.length,
+      limit:
+        2 * targets.length + targets.flatMap(one => one.otherUids ?? []).length,
     });
     // The archive doesn't follow a run that is under way.
     return items

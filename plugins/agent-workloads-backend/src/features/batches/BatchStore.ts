@@ -1,12 +1,28 @@
 import type { LaunchRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
-import { decodeCursor, encodeCursor } from '../../core';
+import {
+  applyFilter,
+  decodeCursor,
+  encodeCursor,
+  narrowFilter,
+  SCOPE_COLUMNS,
+  toStorableRow,
+  type HistoryFilter,
+} from '../../core';
 
 export interface TargetRecord {
   entityRef: string;
   /** Name of its workload, which may not exist yet. */
   name: string;
   uid?: string;
+  /** Its deleted workloads, and those in related batches. Their pull requests count for this target. */
+  otherUids?: string[];
+  /** Who is launching a workload whose uid isn't recorded yet. */
+  launchingBy?: string;
+  /** Who launched its workload. Default: the batch's creator. */
+  launchedBy?: string;
+  /** The copy of the batch that has taken it over. */
+  continuedIn?: string;
   /** The last attempt that the batch requested, and when. The caches may not have it yet. */
   requested?: { attempt: number; at: string };
   /** Attempts up to this one must not start. */
@@ -21,6 +37,8 @@ export interface BatchRecord {
   createdAt: string;
   /** Of a copy: the batch that it goes back to. */
   firstBatch?: string;
+  /** Of a copy: the last batches that led to it. */
+  ancestors?: string[];
   launch: LaunchRequest;
   targetParameter: string;
   /** Tells a repeated request from another one with the same key. */
@@ -31,12 +49,15 @@ export interface BatchRecord {
 /** Changes to targets, by entity ref. */
 export type TargetChanges = ReadonlyMap<string, Partial<TargetRecord>>;
 
-interface Row {
+interface Row extends Record<(typeof SCOPE_COLUMNS)[number], string> {
   id: string;
   created_by: string;
   created_at: string;
   record: string;
 }
+
+/** How many related workloads and batches are remembered. */
+export const MAX_RELATED = 20;
 
 const NEWEST_FIRST = { column: 'created', descending: true } as const;
 const parseRow = ({ record }: Row): BatchRecord => JSON.parse(record);
@@ -58,32 +79,59 @@ export class BatchStore {
   /** Returns the stored batch, which is an earlier one if the id was taken. */
   async add(batch: BatchRecord): Promise<BatchRecord> {
     const { id, createdBy: created_by, createdAt: created_at } = batch;
+    const { cluster, namespace, pipeline, owner = created_by } = batch.launch;
+    const scope = toStorableRow({
+      cluster,
+      namespace,
+      pipeline: pipeline.name,
+      owner: owner.toLowerCase(),
+      requester: created_by.toLowerCase(),
+    });
     await this.#db<Row>('batches')
-      .insert({ id, created_by, created_at, record: JSON.stringify(batch) })
+      .insert({
+        ...scope,
+        id,
+        created_by,
+        created_at,
+        record: JSON.stringify(batch),
+      })
       .onConflict('id')
       .ignore();
     return (await this.get(id)) ?? batch;
   }
 
-  /** Locks the row, so that concurrent actions keep each other's changes. */
+  /** Locks the row, so that concurrent actions keep each other's changes. `otherUids` are added. */
   update(batch: BatchRecord, changes: TargetChanges): Promise<BatchRecord> {
     return this.#db.transaction(async transaction => {
       const query = () => transaction<Row>('batches').where({ id: batch.id });
       const row = await query().forUpdate().first();
-      const targets = (row ? parseRow(row) : batch).targets.map(target => ({
-        ...target,
-        ...changes.get(target.entityRef),
-      }));
+      const targets = (row ? parseRow(row) : batch).targets.map(target => {
+        const change = changes.get(target.entityRef);
+        const otherUids =
+          change?.otherUids &&
+          [
+            ...new Set([...(target.otherUids ?? []), ...change.otherUids]),
+          ].slice(-MAX_RELATED);
+        return { ...target, ...change, ...(otherUids && { otherUids }) };
+      });
       await query().update({ record: JSON.stringify({ ...batch, targets }) });
       return { ...batch, targets };
     });
   }
 
+  /** The user's own batches, and those that match `others`. */
   async list(
     createdBy: string,
     { cursor, limit = 25 }: { cursor?: string; limit?: number },
+    others: HistoryFilter = { anyOf: [] },
   ): Promise<{ items: BatchRecord[]; nextCursor?: string }> {
-    const query = this.#db<Row>('batches').where({ created_by: createdBy });
+    const query = this.#db<Row>('batches').where(row =>
+      row
+        .where({ created_by: createdBy })
+        .orWhere(other =>
+          applyFilter(other, narrowFilter(others, SCOPE_COLUMNS)),
+        ),
+    );
     const from = decodeCursor(cursor, NEWEST_FIRST);
     if (from)
       query.whereRaw('(created_at, id) < (?, ?)', [from.value, from.key]);

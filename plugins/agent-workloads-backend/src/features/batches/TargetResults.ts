@@ -1,20 +1,28 @@
 import type { BatchTarget } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   getErrorMessage,
+  getRunFiles,
+  loadAttempt,
+  type AllowedWorkloads,
+  type CallContext,
+  type ReadOptions,
   RunFiles,
   toArchivedRun,
   type CoreServices,
   type WorkloadSnapshot,
 } from '../../core';
 
-export type TargetResult = Pick<BatchTarget, 'message' | 'url'> & {
+export type TargetResult = Pick<
+  BatchTarget,
+  'message' | 'url' | 'failedCheck'
+> & {
   hasFailed?: boolean;
 };
 
 const MAX_CACHE_ENTRIES = 5_000;
 const RETRY_INTERVAL_MS = 30_000;
 
-/** What the steps of ended runs reported. That doesn't change, so each replica reads it once. */
+/** What the steps of runs reported. That doesn't change, so each replica reads it once. */
 export class TargetResults {
   readonly #services: CoreServices;
   readonly #cache = new Map<
@@ -27,15 +35,54 @@ export class TargetResults {
   }
 
   get(run: WorkloadSnapshot, signal: AbortSignal): Promise<TargetResult> {
-    const now = this.#services.clock.now().getTime();
     const key = `${run.clusterUid} ${run.uid} ${run.attempt}`;
+    return this.#getCached(key, 'the result', () => this.#read(run, signal));
+  }
+
+  /** Whether the proposal at the run's last gate reports a failed check. */
+  async getCheck(
+    context: CallContext & ReadOptions,
+    { resource, uid, attempt, status }: WorkloadSnapshot,
+    readable: AllowedWorkloads,
+  ): Promise<TargetResult> {
+    const gate = status.gates?.at(-1);
+    if (!gate?.proposalDigest || gate.nothingFound) return {};
+    return this.#getCached(
+      `${uid} ${gate.proposalDigest}`,
+      'the proposal',
+      async () => {
+        context.signal.throwIfAborted();
+        const snapshot = await loadAttempt(
+          context,
+          { ...resource, uid, attempt },
+          readable,
+        );
+        const proposal = await getRunFiles(
+          context,
+          snapshot,
+        ).readVerifiedProposal(gate);
+        if (!proposal) throw new Error('it is gone or has changed');
+        const [check] = proposal.actions.flatMap(
+          ({ evidence }) => evidence?.failedCheck ?? [],
+        );
+        return { failedCheck: check?.message };
+      },
+    );
+  }
+
+  #getCached(
+    key: string,
+    subject: string,
+    read: () => Promise<TargetResult>,
+  ): Promise<TargetResult> {
+    const now = this.#services.clock.now().getTime();
     const cached = this.#cache.get(key);
     if (cached && now < cached.until) return cached.result;
     const entry = {
       until: Infinity,
-      result: this.#read(run, signal).catch((error): TargetResult => {
+      result: read().catch((error): TargetResult => {
         entry.until = now + RETRY_INTERVAL_MS;
-        return { message: `Can't read the result: ${getErrorMessage(error)}` };
+        return { message: `Can't read ${subject}: ${getErrorMessage(error)}` };
       }),
     };
     this.#cache.set(key, entry);

@@ -1,28 +1,24 @@
-import { randomUUID } from 'node:crypto';
-import { ConflictError, InputError, NotFoundError } from '@backstage/errors';
-import {
-  agentWorkloadCreatePermission,
-  agentWorkloadReadPermission,
-  agentWorkloadStopPermission,
-  LABELS,
-  type BatchRequest,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ConflictError, InputError, NotAllowedError } from '@backstage/errors';
+import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   launchWorkload,
   runWorkloadAgain,
   stopWorkload,
-  assertCacheSynced,
-  computeDigest,
   computeSpecDigest,
-  createTemplateLookup,
-  getClusterOrThrow,
   getErrorMessage,
   mapLimited,
+  normalizeTargetRef,
   truncate,
 } from '../../core';
+import { hasEnded } from '../pullRequests';
+import {
+  readVisibleBatch,
+  type VisibleBatch,
+  type VisibleTarget,
+} from './access';
 import type { TargetStatus } from './BatchReader';
-import type { BatchRecord, TargetRecord } from './BatchStore';
-import { defineBatch } from './defineBatch';
+import type { BatchRecord, TargetChanges, TargetRecord } from './BatchStore';
+import { findRunRefusal } from './findRunRefusal';
 import { isUnfinished } from './getRunState';
 import type { UserContext } from './queries';
 
@@ -31,172 +27,187 @@ type TargetChange = Partial<TargetRecord>;
 const WRITE_CONCURRENCY = 8;
 const MAX_ERROR_LENGTH = 1024;
 
-// Creates batches, and launches, retries and stops their targets. Each of these needs the caller's own permission.
-
-/** Returns the batch's id. A repeated request launches what the first one didn't get to. */
-export async function createBatch(
-  context: UserContext,
-  request: BatchRequest,
-  key: string = randomUUID(),
-): Promise<string> {
-  const { clock, clusters, namespacePermissions, reader } = context;
-  const { cluster, namespace, pipeline } = request.launch;
-  const store = getClusterOrThrow(clusters, cluster);
-  await namespacePermissions.assertAllowed(
-    context.credentials,
-    agentWorkloadCreatePermission,
-    [request.launch],
-  );
-  assertCacheSynced(store, namespace);
-  const createdBy = context.credentials.principal.userEntityRef;
-  const id = computeDigest({ createdBy, key }).slice(-20);
-  const requestDigest = computeDigest(request);
-  const template = createTemplateLookup(store, namespace)(
-    pipeline.name,
-    pipeline.kind === 'ClusterWorkflowTemplate',
-  );
-  const batch =
-    (await reader.store.get(id)) ??
-    (await reader.store.add({
-      ...{ id, createdBy, requestDigest },
-      createdAt: clock.now().toISOString(),
-      firstBatch: await findFirstBatch(context, request.copiedFrom),
-      ...defineBatch(id, request, template, context.gateSeconds),
-    }));
-  if (batch.requestDigest !== requestDigest)
-    throw new ConflictError(
-      `This Idempotency-Key has already created the batch ${id} with other content. Use a new key for another batch`,
-    );
-  const all = await reader.readTargets(batch);
-  await launchTargets(context, batch, request.tryFirst ? all.slice(0, 1) : all);
-  return id;
-}
-
-/** Only its creator can copy a batch, because the copy replaces the commits of its pull requests. */
-async function findFirstBatch(
-  { reader, credentials }: UserContext,
-  id: string | undefined,
-): Promise<string | undefined> {
-  if (id === undefined) return undefined;
-  const source = await reader.store.get(id);
-  if (source?.createdBy !== credentials.principal.userEntityRef)
-    throw new InputError(
-      `There is no batch ${id}, or somebody else created it. Remove copiedFrom`,
-    );
-  return source.firstBatch ?? id;
-}
+// Launches, retries and stops the targets of a batch. Each of these needs the caller's own permission.
 
 export async function controlBatch(
   context: UserContext,
   id: string,
   action: string,
 ): Promise<void> {
-  const { reader } = context;
-  const batch = await reader.store.get(id);
-  if (batch?.createdBy !== context.credentials.principal.userEntityRef)
-    throw new NotFoundError(
-      `There is no batch ${id}, or somebody else created it. Only its creator can launch, retry or stop its targets`,
-    );
-  const all = await reader.readTargets(batch);
-  if (action === 'launch') await launchTargets(context, batch, all);
-  else if (action === 'retry') await retryTargets(context, batch, all);
-  else await stopTargets(context, batch, all);
+  const visible = await readVisibleBatch(context, id);
+  if (action === 'stop') return stopTargets(context, visible);
+  const states = action === 'launch' ? ['NotLaunched'] : ['Failed', 'Refused'];
+  const targets = visible.targets.filter(
+    ({ state, tracked }) =>
+      states.includes(state) && !hasEnded(tracked?.pullRequest.state),
+  );
+  return startTargets(
+    context,
+    visible.batch,
+    keepPermitted(visible, targets, 'run'),
+  );
 }
 
-function launchTargets(
+/** Starts a run for each of these targets, unless it has one. */
+export async function runTargets(
+  context: UserContext,
+  id: string,
+  entityRefs: readonly string[],
+): Promise<void> {
+  const visible = await readVisibleBatch(context, id);
+  const refs = new Set(entityRefs.map(ref => normalizeTargetRef(ref) ?? ref));
+  const named = [...refs].map(ref => {
+    const found = visible.targets.find(one => one.target.entityRef === ref);
+    if (found) return found;
+    throw new InputError(
+      `The batch has no target ${ref}, or you don't have permission to view it`,
+    );
+  });
+  const targets = keepPermitted(visible, named, 'run').filter(
+    ({ state }) => !isUnfinished(state),
+  );
+  await applyToTargets(
+    context,
+    visible.batch,
+    targets.filter(findRunRefusal),
+    async status =>
+      toErrorChange(
+        status,
+        new Error(`It wasn't run again, because ${findRunRefusal(status)}`),
+      ),
+  );
+  await startTargets(
+    context,
+    visible.batch,
+    targets.filter(status => !findRunRefusal(status)),
+  );
+}
+
+/** The creator learns of a missing permission from the target's message. Others must not be able to leave such messages. */
+function keepPermitted(
+  { isCreator }: VisibleBatch,
+  targets: VisibleTarget[],
+  action: 'run' | 'stop',
+): VisibleTarget[] {
+  const permitted = targets.filter(({ may }) => isCreator || may[action]);
+  if (targets.length > 0 && permitted.length === 0)
+    throw new NotAllowedError(
+      action === 'stop'
+        ? 'You need the permission agentworkload.stop for these targets'
+        : 'You need the permission agentworkload.create to launch a target, and agentworkload.rerun to run it again',
+    );
+  return permitted;
+}
+
+/** Runs the targets' workloads again, or launches new ones where there are none. */
+export async function startTargets(
   context: UserContext,
   batch: BatchRecord,
-  all: TargetStatus[],
-) {
-  const targets = all.filter(({ state }) => state === 'NotLaunched');
-  return applyToTargets(context, batch, targets, ({ target }) =>
-    launchTarget(context, batch, target),
+  targets: readonly TargetStatus[],
+): Promise<void> {
+  const { reader, credentials } = context;
+  // Otherwise the queue wouldn't know the new workloads until their uids are recorded.
+  const launchingBy = credentials.principal.userEntityRef;
+  const launching = new Map(
+    targets
+      .filter(({ target }) => !reader.findLive(batch, target))
+      .map(({ target }) => [
+        target.entityRef,
+        { launchingBy, stoppedAttempt: undefined },
+      ]),
+  );
+  if (launching.size > 0) await reader.store.update(batch, launching);
+  const launch = { ...batch.launch, owner: await chooseOwner(context, batch) };
+  const changes = await applyToTargets(context, batch, targets, status =>
+    launching.has(status.target.entityRef)
+      ? launchTarget(context, { ...batch, launch }, status.target)
+      : rerunTarget(context, batch, status),
+  );
+  const continued = new Map<string, TargetChange>();
+  for (const [entityRef, { uid }] of changes)
+    if (uid)
+      continued.set(entityRef, { continuedIn: batch.id, otherUids: [uid] });
+  for (const id of batch.ancestors ?? []) {
+    const ancestor = await reader.store.get(id);
+    if (ancestor) await reader.store.update(ancestor, continued);
+  }
+}
+
+/** Nobody can launch in the name of another team, so a colleague from outside it owns what they launch. */
+async function chooseOwner(
+  { credentials, userInfo }: UserContext,
+  { createdBy, launch: { owner } }: BatchRecord,
+): Promise<string | undefined> {
+  if (credentials.principal.userEntityRef === createdBy) return owner;
+  const { ownershipEntityRefs } = await userInfo.getUserInfo(credentials);
+  return ownershipEntityRefs.find(
+    ref => ref.toLowerCase() === owner?.toLowerCase(),
   );
 }
 
 async function launchTarget(
   context: UserContext,
   { id, firstBatch, launch, targetParameter }: BatchRecord,
-  { entityRef, name }: TargetRecord,
+  { entityRef, name, uid }: TargetRecord,
 ): Promise<TargetChange> {
   const parameters = { ...launch.parameters, [targetParameter]: entityRef };
-  const { workload } = await launchWorkload(
+  const { workload, person } = await launchWorkload(
     context,
     { ...launch, name, parameters },
-
-    `${id} ${entityRef}`,
+    [id, entityRef, uid].filter(Boolean).join(' '),
     {
       [LABELS.batch]: id,
       ...(firstBatch && { [LABELS.firstBatch]: firstBatch }),
     },
   );
-  return { uid: workload.metadata.uid, ...markRequested(context, 1) };
+  return {
+    ...markRequested(context, 1),
+    ...(uid && { otherUids: [uid] }),
+    uid: workload.metadata.uid,
+    launchedBy: person.userEntityRef,
+    launchingBy: undefined,
+  };
 }
 
-function retryTargets(
+async function rerunTarget(
   context: UserContext,
   batch: BatchRecord,
-  all: TargetStatus[],
-) {
-  const { reader } = context;
-  const targets = all.filter(
-    ({ state }) => state === 'Failed' || state === 'Refused',
-  );
-  return applyToTargets(
-    context,
-    batch,
-    targets,
-    async ({ target, state, attempt }) => {
-      if (state === 'Refused') return launchTarget(context, batch, target);
-      const live = reader.findLive(batch, target);
-      if (!live)
-        throw new ConflictError(
-          "Can't retry, because the workload was deleted. Launch a new one",
-        );
-      // Otherwise the caller would become the requester of a spec that they never saw.
-      if (!reader.isAsLaunched(batch, live))
-        throw new ConflictError(
-          "Can't retry, because somebody changed the workload. Review it, and run it again from its page",
-        );
-      const specDigest = computeSpecDigest(live.stored.spec);
-      const ref = { ...live.resource, uid: live.uid };
-      await runWorkloadAgain(context, ref, { attempt, specDigest });
-      return markRequested(context, attempt + 1);
-    },
-  );
+  { target, attempt }: TargetStatus,
+): Promise<TargetChange> {
+  const live = context.reader.findLive(batch, target);
+  // Otherwise the caller would become the requester of a spec that they never saw.
+  if (
+    !live ||
+    !context.reader.isAsLaunched(batch, target, live) ||
+    computeSpecDigest(live.spec) !== computeSpecDigest(live.stored.spec)
+  )
+    throw new ConflictError(
+      "Can't retry, because somebody changed the workload. Review it, and run it again from its page",
+    );
+  const specDigest = computeSpecDigest(live.stored.spec);
+  const ref = { ...live.resource, uid: live.uid };
+  await runWorkloadAgain(context, ref, { attempt, specDigest });
+  return markRequested(context, attempt + 1);
 }
 
 async function stopTargets(
   context: UserContext,
-  batch: BatchRecord,
-  all: TargetStatus[],
-) {
-  const { permissions, reader } = context;
-  const { cluster, namespace, owner } = batch.launch;
-  const allowed = await permissions.authorize(context.credentials, {
-    read: agentWorkloadReadPermission,
-    stop: agentWorkloadStopPermission,
-  });
-  const mayStop = ({ run, target: { name } }: TargetStatus) => {
-    const resource = run?.resource ?? {
-      cluster,
-      namespace,
-      name,
-      owner,
-      requester: batch.createdBy,
-    };
-    return allowed.read.includes(resource) && allowed.stop.includes(resource);
-  };
-  const targets = all.filter(
+  visible: VisibleBatch,
+): Promise<void> {
+  const { reader } = context;
+  const { batch } = visible;
+  const { cluster, namespace } = batch.launch;
+  const active = visible.targets.filter(
     ({ state, run, target }) =>
       isUnfinished(state) ||
       // It starts by itself once its problem is fixed, or an earlier stop didn't reach it.
       (run?.state === 'Pending' && !run.stopping) ||
       (state === 'Unknown' && target.uid && reader.findCacheProblem(batch)),
   );
+  const targets = keepPermitted(visible, active, 'stop');
   // Closes the queue first. Otherwise each run that ends would make room for a queued one.
   const closed = targets
-    .filter(mayStop)
+    .filter(({ may }) => may.stop)
     .map(
       ({ target, attempt }) =>
         [target.entityRef, { stoppedAttempt: attempt }] as const,
@@ -210,7 +221,7 @@ async function stopTargets(
       return {};
     } catch (error) {
       // If the queue holds it, it is as good as stopped.
-      const isHeld = status.state === 'Queued' && mayStop(status);
+      const isHeld = status.state === 'Queued' && status.may.stop;
       const state = isHeld ? 'Stopped' : status.state;
       return toErrorChange({ ...status, state }, error);
     }
@@ -218,12 +229,12 @@ async function stopTargets(
 }
 
 /** An error of one target is recorded for it, and doesn't affect the others. */
-async function applyToTargets(
+async function applyToTargets<T extends TargetStatus>(
   context: UserContext,
   batch: BatchRecord,
-  targets: readonly TargetStatus[],
-  act: (status: TargetStatus) => Promise<TargetChange>,
-): Promise<void> {
+  targets: readonly T[],
+  act: (status: T) => Promise<TargetChange>,
+): Promise<TargetChanges> {
   const changes = new Map<string, TargetChange>();
   await mapLimited(targets, WRITE_CONCURRENCY, async status => {
     const change = await act(status).catch(error =>
@@ -232,6 +243,7 @@ async function applyToTargets(
     changes.set(status.target.entityRef, { error: undefined, ...change });
   });
   await context.reader.store.update(batch, changes);
+  return changes;
 }
 
 function markRequested(context: UserContext, attempt: number): TargetChange {

@@ -14,7 +14,8 @@ import {
   type StartLimit,
 } from '../../core';
 import { type BatchContext, listBatches, getBatch } from './queries';
-import { createBatch, controlBatch } from './commands';
+import { controlBatch, runTargets } from './commands';
+import { createBatch } from './createBatch';
 
 /** Launches one pipeline for many catalog entities, a few at a time. */
 export function initBatches(
@@ -31,9 +32,7 @@ export function initBatches(
   extensions.addClusterController((store, wake) =>
     queue.createController(store, wake),
   );
-  extensions.addPruner(before =>
-    reader.store.prune(before, batch => reader.hasWorkloads(batch)),
-  );
+  extensions.addPruner(before => reader.prune(before));
   return start => queue.check(start);
 }
 
@@ -80,6 +79,19 @@ function addBatchRoutes(
   router.get(
     '/batches/:id',
     read(({ params: { id = '' } }, caller) => getBatch(as(caller), id)),
+  );
+
+  router.post(
+    '/batches/:id/targets/run',
+    mutate(({ params: { id = '' }, body }) => ({
+      eventId: 'batch-control',
+      meta: { action: 'run', requested: body.targets },
+      act: async caller => {
+        await runTargets(as(caller), id, body.targets);
+        return getBatch(as(caller), id);
+      },
+      resultMeta,
+    })),
   );
 
   router.post(

@@ -1,6 +1,5 @@
-import { NotFoundError } from '@backstage/errors';
 import {
-  agentWorkloadArtifactReadPermission,
+  agentWorkloadReadPermission,
   isFinalPhase,
   type Batch,
   type BatchPage,
@@ -12,11 +11,13 @@ import {
   mapLimited,
   toWorkloadSummary,
   truncateObjective,
-  VIEW_PERMISSIONS,
   type CallContext,
-  type CallerWith,
   type HttpCaller,
+  type WorkloadSnapshot,
 } from '../../core';
+import { readVisibleBatch, type VisibleBatch } from './access';
+import { findRunRefusal } from './findRunRefusal';
+import { isUnfinished } from './getRunState';
 import type { BatchReader, TargetStatus } from './BatchReader';
 import type { BatchRecord } from './BatchStore';
 import type { TargetResult, TargetResults } from './TargetResults';
@@ -28,22 +29,24 @@ export type BatchContext = CallContext & {
 
 export type UserContext = BatchContext & HttpCaller<BackstageUserPrincipal>;
 
-const PERMISSIONS = {
-  ...VIEW_PERMISSIONS,
-  results: agentWorkloadArtifactReadPermission,
-};
 const NO_RESULT: TargetResult = {};
 const READ_CONCURRENCY = 8;
 /** For all results together, so that the page still loads while S3 is unavailable. */
 const RESULTS_TIMEOUT_MS = 5_000;
 
 export async function listBatches(
-  { reader, credentials }: UserContext,
-  query: { cursor?: string; limit?: number },
+  { reader, credentials, permissions }: UserContext,
+  query: { cursor?: string; limit?: number; all?: boolean },
 ): Promise<BatchPage> {
+  const allowed = query.all
+    ? await permissions.authorize(credentials, {
+        readable: agentWorkloadReadPermission,
+      })
+    : undefined;
   const page = await reader.store.list(
     credentials.principal.userEntityRef,
     query,
+    allowed && (allowed.readable.filter ?? { allOf: [] }),
   );
   return { ...page, items: page.items.map(toBatchSummary) };
 }
@@ -52,35 +55,53 @@ export async function getBatch(
   context: BatchContext,
   id: string,
 ): Promise<Batch> {
-  const { credentials, audience, callers, reader } = context;
-  const caller = await callers.resolve(credentials, PERMISSIONS);
-  audience.add(caller);
-  const batch = await reader.store.get(id);
-  const isCreator = batch?.createdBy === caller.person?.userEntityRef;
-  const visible = (batch ? await reader.readTargets(batch) : []).filter(
-    ({ run }) => isCreator || (run && caller.readable.includes(run.resource)),
+  const { batch, caller, isCreator, targets } = await readVisibleBatch(
+    context,
+    id,
   );
-  if (!batch || visible.length === 0)
-    throw new NotFoundError(
-      `There is no batch ${id}, or you don't have permission to view it`,
-    );
+  context.audience.add(caller);
+  const mayReadResults = ({ resource }: Pick<WorkloadSnapshot, 'resource'>) =>
+    caller.readable.includes(resource) && caller.results.includes(resource);
   const signal = AbortSignal.timeout(RESULTS_TIMEOUT_MS);
   return {
     ...toBatchSummary(batch),
-    targetCount: visible.length,
+    targetCount: targets.length,
+    ...(targets.length < batch.targets.length && { isPartial: true }),
     launch: batch.launch,
-    canControl: isCreator,
-    targets: await mapLimited(visible, READ_CONCURRENCY, async status => ({
-      ...(await toTarget(context, status, caller, signal)),
-      ...(isCreator && status.error && { message: status.error }),
-    })),
+    canControl: isCreator || targets.some(({ may }) => may.copy),
+    targets: await mapLimited(targets, READ_CONCURRENCY, async status => {
+      const { state, run, tracked, may, error } = status;
+      const target = await toTarget(context, status, caller, signal);
+      const check =
+        run && run.attempt === status.attempt && mayReadResults(run)
+          ? await context.results.getCheck(
+              { ...context, signal },
+              run,
+              caller.readable,
+            )
+          : NO_RESULT;
+      return {
+        ...target,
+        failedCheck: check.failedCheck,
+        message:
+          [target.message, check.message].filter(Boolean).join('. ') ||
+          undefined,
+        ...(tracked &&
+          mayReadResults(tracked) && { pullRequest: tracked.pullRequest }),
+        ...((isCreator || may.run || may.stop) && error && { message: error }),
+        continuedIn: status.target.continuedIn,
+        canRun: may.run && !findRunRefusal(status),
+        canStop: may.stop && isUnfinished(state),
+        canRemind: may.remind && state === 'Waiting',
+      };
+    }),
   };
 }
 
 async function toTarget(
   context: BatchContext,
   { target: { entityRef, name }, run, state, message }: TargetStatus,
-  caller: CallerWith<keyof typeof PERMISSIONS>,
+  caller: VisibleBatch['caller'],
   signal: AbortSignal,
 ): Promise<BatchTarget> {
   if (!run) return { entityRef, state, message };

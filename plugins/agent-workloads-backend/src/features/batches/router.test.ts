@@ -98,7 +98,7 @@ describe('create', () => {
     ]);
   });
 
-  it("marks the workloads of a copy with the first batch, which must be the caller's", async () => {
+  it('marks the workloads of a copy with the first batch, whose targets the caller must be allowed to run again', async () => {
     const first = await portal.create({ targets: ['c0'] }, 'first-batch');
     const second = await portal.create(
       { targets: ['c1'], copiedFrom: first.id },
@@ -116,6 +116,8 @@ describe('create', () => {
       targets: ['c3'],
       copiedFrom: first.id,
     };
+    await portal.call('post', '/batches', 'grace').send(copy).expect(201);
+    await deny('agentworkload.rerun');
     await portal.call('post', '/batches', 'grace').send(copy).expect(400);
   });
 
@@ -245,9 +247,10 @@ describe('results', () => {
     await portal.call('get', `/batches/${id}`).expect(404);
   });
 
-  it('shows only what the caller may read, and lets only the creator act', async () => {
+  it('shows only what the caller may read, and lets others act only with their own permissions', async () => {
     const { id } = await finishBatch();
-    await portal.call('post', `/batches/${id}/retry`, 'grace').expect(404);
+    await deny('agentworkload.rerun');
+    await portal.call('post', `/batches/${id}/retry`, 'grace').expect(403);
     await deny('agentworkload.artifact.read');
     const batch = await portal.get(id, 'grace');
     expect(batch.canControl).toBe(false);
@@ -322,11 +325,13 @@ describe('stop', () => {
   it("holds back no queued run if the caller's permission to stop can't be read", async () => {
     const { id } = await portal.create({ targets: listRefs(6) });
     Object.defineProperty(portal.decisions, 'agentworkload.stop', {
+      configurable: true,
       get() {
         throw new Error('The permission backend is unavailable');
       },
     });
     await portal.call('post', `/batches/${id}/stop`);
+    delete portal.decisions['agentworkload.stop'];
     await portal.finish(listRefs(5), 'crash');
     expect(await portal.getStates(id)).toEqual([
       ...repeat('Failed', 5),

@@ -3,15 +3,16 @@ import { stringifyError } from '@backstage/errors';
 import type { Knex } from 'knex';
 import {
   addDays,
+  narrowFilter,
+  SCOPE_COLUMNS,
   toLocalDay,
   applyFilter,
   type HistoryFilter,
 } from '../../core';
-import { narrowFilter } from './narrowFilter';
 import { addUp, listEvents, type Sums } from './sums';
 
 const TEAM_COLUMNS = ['cluster', 'namespace', 'pipeline', 'owner'] as const;
-export const SCOPE_COLUMNS = [...TEAM_COLUMNS, 'requester'] as const;
+
 const DAY_KEY = ['day', ...SCOPE_COLUMNS];
 /** Everything is also summed under this requester, so that most readers need no row per person. */
 const ALL_REQUESTERS = '*';

@@ -7,14 +7,16 @@ import {
   addDays,
   createTemplateLookup,
   findClusterProblem,
+  narrowFilter,
+  SCOPE_COLUMNS,
   toLocalDay,
   type AllowedWorkloads,
   type CallContext,
   type UsageLoss,
   type UsageOfDay,
 } from '../../core';
-import { SCOPE_COLUMNS, type DayKey, type InsightStore } from './InsightStore';
-import { narrowFilter } from './narrowFilter';
+import type { DayKey, InsightStore } from './InsightStore';
+import { PullRequestStore } from '../pullRequests';
 import { addUp, getWait, toFigures, type Sums } from './sums';
 
 const MAX_GROUPS = 100;
@@ -44,13 +46,15 @@ export async function getInsights(
   const to = addDays(toLocalDay(clock.now(), timeZone), -7 * weeksAgo);
   const from = addDays(to, -6);
   const start = from < firstDay ? firstDay : from;
-  const [days, costs, losses] = await Promise.all([
+  const [days, costs, losses, merged] = await Promise.all([
     store.listDays(start, to, filter),
     context.usageStore.listDays(start, to, {}, filter),
     context.usageStore.listLosses({ from: start, to }),
+    new PullRequestStore(context).countMerged(start, to, filter),
   ]);
   const rows = [
     ...joinCosts(days, costs, row => runsNoPod(context, row)),
+    ...merged.days,
     ...(weeksAgo === 0 ? listWaiting(context, readable, to) : []),
   ];
   const byDay = Array.from({ length: 7 }, (_, index) => addDays(from, index))
@@ -68,6 +72,7 @@ export async function getInsights(
   return {
     ...{ from, to, timeZone, isCatchingUp },
     ...(from < firstDay && { prunedBefore: firstDay }),
+    ...(merged.unknown > 0 && { unknownPullRequests: merged.unknown }),
     isPartial: !isDeepStrictEqual(filter, readable.filter),
     incomplete: [...context.clusters.values()].flatMap(cluster => {
       const { name, workloads } = cluster;

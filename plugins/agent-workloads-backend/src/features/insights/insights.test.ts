@@ -29,8 +29,11 @@ import {
   aWorkload,
   InMemoryClusterStore,
 } from '../../testUtils';
-import { InsightStore, SCOPE_COLUMNS } from './InsightStore';
-import { narrowFilter } from './narrowFilter';
+import { InsightStore } from './InsightStore';
+import {
+  narrowFilter,
+  SCOPE_COLUMNS,
+} from '../../core/storage/history/narrowFilter';
 import { UsageStore } from '../../core/storage/usage/UsageStore';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });

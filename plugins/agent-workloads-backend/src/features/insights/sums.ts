@@ -14,7 +14,7 @@ import {
 
 const COUNTS = [
   ...(['runs', 'failed', 'autoApproved', 'rejectedByPolicy'] as const),
-  ...(['approved', 'changed', 'rejected', 'expired'] as const),
+  ...(['approved', 'changed', 'rejected', 'expired', 'merged'] as const),
 ];
 const AMOUNTS = [...COUNTS, 'costUsd'] as const;
 /** Each bucket of decision times is 10% longer than the last, so the median is off by at most 5%. */

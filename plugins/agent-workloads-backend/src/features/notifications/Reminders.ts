@@ -14,7 +14,7 @@ import {
   buildBatchApprovalPayload,
 } from './batchNotifications';
 import { listEligibleApprovers } from './recipients';
-import type { NotificationStore } from './NotificationStore';
+import type { NotificationStore, SentNotification } from './NotificationStore';
 import {
   buildGateLink,
   buildNotificationScope,
@@ -82,18 +82,13 @@ export class Reminders {
       ? { ...resource, name: `${BATCH_NAME_PREFIX}${batch.id}` }
       : resource;
     const earlier = await log.listForWorkload(clusterUid, subject);
-    const last = earlier.find(sent => sent.scope === scope);
-    if (last && now.getTime() < Date.parse(last.content) + REMINDER_COOLDOWN_MS)
+    if (isCoolingDown(earlier, scope, now))
       return {
         changed: false,
         message: 'You already sent a reminder in the last hour',
       };
     const entityRef = await listEligibleApprovers(gate, members, now);
-    if (entityRef.length === 0)
-      return {
-        changed: false,
-        message: 'No approver is available to remind',
-      };
+    if (entityRef.length === 0) return formatReminded(0);
     const getName = await members.loadDisplayNames([by]);
     const prefix = `Reminder from ${getName(by)}`;
     const timeLeft = formatTimeLeft(gate, now);
@@ -129,10 +124,25 @@ export class Reminders {
       people: [],
     };
     await log.put(clusterUid, subject, sent, now);
-    const people = entityRef.length === 1 ? 'person' : 'people';
-    return {
-      changed: true,
-      message: `Reminder sent to ${entityRef.length} ${people}`,
-    };
+    return formatReminded(entityRef.length);
   }
+}
+
+export function isCoolingDown(
+  earlier: readonly SentNotification[],
+  scope: string,
+  now: Date,
+): boolean {
+  return earlier.some(
+    sent =>
+      sent.scope === scope &&
+      now.getTime() < Date.parse(sent.content) + REMINDER_COOLDOWN_MS,
+  );
+}
+
+export function formatReminded(count: number): RequestResult {
+  const people = count === 1 ? 'person' : 'people';
+  return count === 0
+    ? { changed: false, message: 'No approver is available to remind' }
+    : { changed: true, message: `Reminder sent to ${count} ${people}` };
 }

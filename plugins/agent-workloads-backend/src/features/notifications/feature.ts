@@ -1,6 +1,7 @@
 import { BatchReader } from '../batches';
 import { NotificationStore } from './NotificationStore';
 import { Notifier } from './Notifier';
+import { remindBatchApprovers } from './remindBatchApprovers';
 import { Reminders } from './Reminders';
 import { addReminderRoutes } from './router';
 import type { CoreServices, ExtensionRegistry } from '../../core';
@@ -20,6 +21,16 @@ export function initNotifications(
       ...helpers,
       reminders: new Reminders(options),
     }),
+  );
+  extensions.addRoutes((router, { mutate }) =>
+    router.post(
+      '/batches/:id/gates/reminders',
+      mutate(({ params: { id = '' } }) => ({
+        eventId: 'gate-remind',
+        severityLevel: 'low',
+        act: caller => remindBatchApprovers({ ...options, ...caller }, id),
+      })),
+    ),
   );
   extensions.addClusterController(store => new Notifier(store, options));
 }

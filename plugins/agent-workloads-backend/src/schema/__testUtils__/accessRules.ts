@@ -260,12 +260,20 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
   // Its creator needs no permission to see its targets' names.
   getBatch: anyone(['read'], byId('batch'), LINUS),
   createBatch: users(['create'], { body: BATCH }),
-  // Permissions are checked for each target, which the tests of batches cover.
-  controlBatch: {
-    callers: USERS,
-    isOwnerOnly: true,
-    request: byId('batch', { action: 'stop' }),
-  },
+  controlBatch: users(
+    ['read', 'stop'],
+    byId('batch', { action: 'stop' }),
+    LINUS,
+  ),
+  runBatchTargets: users(
+    ['read', 'rerun'],
+    portal => ({ ...byId('batch')(portal), body: { targets: BATCH.targets } }),
+    LINUS,
+  ),
+  remindBatchApprovers: users(['read', 'rerun'], byId('batch'), LINUS),
+  listPullRequests: list(['read', 'artifact.read'], {
+    query: { target: 'shop' },
+  }),
 
   listEmergencyStops: {
     ...list(['environment.read']),

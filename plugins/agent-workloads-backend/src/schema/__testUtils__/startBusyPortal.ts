@@ -9,6 +9,7 @@ import { aPastGate } from '../../features/policies/__testUtils__/pastGates';
 import { anEnvironment, aTemplate } from '../../testUtils';
 import { aDagSpec, advanceWorkflow } from '../../testUtils/advanceWorkflow';
 import { allowIf, CREDENTIALS } from './callers';
+import { PullRequestStore } from '../../features/pullRequests';
 import { listOperations } from './listOperations';
 import {
   startPortal,
@@ -104,6 +105,7 @@ export async function startBusyPortal(engines: Engines) {
   });
   await settle(portal);
   await backend.controllers.stop();
+  await putPullRequest(portal);
   // The first reader of Insights adds up the archive.
   await call('getInsights');
 
@@ -158,6 +160,22 @@ function putEnvironment({ store, objects }: Portal): void {
     ...aTemplate({ metadata: { ...APPROVALS.metadata, uid: 'approvals' } }),
     spec: APPROVALS.spec,
   });
+}
+
+async function putPullRequest({
+  backend: { services },
+}: Portal): Promise<void> {
+  const run = await services.history.findByName({
+    cluster: 'embedded',
+    namespace: 'demo',
+    name: 'ended',
+  });
+  if (!run) throw new Error('The run is not archived');
+  const url = 'https://git.example.com/acme/shop/pulls/1';
+  await new PullRequestStore(services).add(
+    { url, number: 1, openedAt: run.createdAt, reportedAt: run.createdAt },
+    { ...run, target: 'component:default/shop' },
+  );
 }
 
 /** Enough approved refunds for the offer of a team rule. */

@@ -43,6 +43,7 @@ const BODIES: Record<string, object> = {
   deleteSchedule: {},
   runSchedule: { generation: 1 },
   createBatch: { launch: LAUNCH, targets: ['component:default/shop'] },
+  runBatchTargets: { targets: ['component:default/shop'] },
   createEmergencyStop: { scope: {}, reason: 'Wrong amounts' },
 };
 

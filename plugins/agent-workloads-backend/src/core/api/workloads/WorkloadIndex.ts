@@ -162,7 +162,7 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
 
 /** Everything that permissions and list counts depend on. */
 function computeGroupKey(
-  { resource, uid, state, standing, openGates }: WorkloadSnapshot,
+  { resource, uid, state, standing, openGates, batch }: WorkloadSnapshot,
   now: Date,
 ): { key: string; closesAtMs: number } {
   const { cluster, namespace, owner, requester } = resource;
@@ -190,6 +190,7 @@ function computeGroupKey(
       state,
       standing,
       gates,
+      batch,
     ]),
     closesAtMs: Math.min(...closingTimes.filter(end => end > now.getTime())),
   };

@@ -57,6 +57,7 @@ export function buildArchiveQuery(
     filter: { allOf },
     sort: query.sort ?? DEFAULT_SORT,
     cursor: query.cursor,
+    ...(query.groupBatches && { groupBatches: true }),
     limit: query.limit ?? DEFAULT_LIMIT,
   };
 }

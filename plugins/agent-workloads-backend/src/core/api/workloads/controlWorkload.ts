@@ -16,7 +16,7 @@ import {
   evaluateStopRequest,
   type AttemptRequestOutcome,
 } from '../../domain/workload/runAgain';
-import { getTargetRef } from '../../domain/target/target';
+import { getTargetParameter, getTargetRef } from '../../domain/target/target';
 import { computeSpecDigest, applyRunChanges } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
 import { findWorkloadTemplate } from '../../kube/templates';
@@ -273,13 +273,18 @@ async function buildRunRequest(
     throw new ConflictError(
       "The workload's spec has changed since you loaded it. Reload the page and review what would run",
     );
-  const spec = applyRunChanges(nextSpec, request.changes);
+  const template = findWorkloadTemplate(store, stored);
+  const requested = keepTarget(
+    request.changes,
+    nextSpec,
+    getTargetParameter(template),
+  );
+  const spec = applyRunChanges(nextSpec, requested);
   const workload = { metadata: { namespace, name }, spec };
   await assertAdmitted(context.admit, {
     operation: 'runAgain',
     target: toStopTarget(store.name, workload),
   });
-  const template = findWorkloadTemplate(store, workload);
   const previousTarget = target?.();
   if (previousTarget && getTargetRef(template, spec) !== previousTarget)
     throw new InputError(
@@ -295,7 +300,7 @@ async function buildRunRequest(
   const { problems } = await validateRunStart(run, context);
   assertNoProblems(problems, "The workload can't run again");
   const last = requests.find(item => item.attempt === stored.status?.attempt);
-  const changes = { ...last?.changes, ...request.changes };
+  const changes = { ...last?.changes, ...requested };
   const at = context.clock.now().toISOString();
   return seals.sealRunRequest({
     id: computeDigest({ attempt, by, at }).slice(-32),
@@ -305,6 +310,18 @@ async function buildRunRequest(
     by,
     at,
   });
+}
+
+/** New parameters replace the old ones, but the target can't change, so it needn't be repeated. */
+function keepTarget(
+  changes: RunAgainRequest['changes'],
+  { orchestration }: Pick<LiveWorkload['spec'], 'orchestration'>,
+  name: string = '',
+): RunAgainRequest['changes'] {
+  const target = orchestration.parameters?.[name];
+  return changes?.parameters && target
+    ? { ...changes, parameters: { [name]: target, ...changes.parameters } }
+    : changes;
 }
 
 function assertPermitted(

@@ -19,6 +19,8 @@ import { paginateRows } from './paginateRows';
 import { hasEndedSince, type WorkloadSnapshot } from './WorkloadSnapshot';
 import { countDecidableGates, type ViewContext } from './workloadViews';
 
+type BatchCount = NonNullable<WorkloadPage['batches']>[number];
+
 const DAY_MS = 24 * 60 * 60 * 1000;
 
 export const oneDayBefore = (now: Date): string =>
@@ -40,6 +42,7 @@ export function queryLiveWorkloads(
   total: number;
   waitingGates: number;
   counts: WorkloadPage['counts'];
+  batches?: WorkloadPage['batches'];
 } {
   const { sort = DEFAULT_SORT } = query;
   const { newestFirst, groups } = live.read(context.now);
@@ -52,6 +55,7 @@ export function queryLiveWorkloads(
   const matches = ({ source }: WorkloadIndexRow<WorkloadSnapshot>) =>
     filters.every(filter => filter(source));
   const matchingGroups = new Set<WorkloadGroup<WorkloadSnapshot>>();
+  const batches = new Map<string, BatchCount>();
   let [total, waitingGates] = [0, 0];
   for (const group of groups) {
     const { rows } = group;
@@ -74,10 +78,21 @@ export function queryLiveWorkloads(
     matchingGroups.add(group);
     total += size;
     waitingGates += gates * size;
+    if (query.groupBatches && source.batch && size > 0) {
+      const key = `${source.batch} ${standing}`;
+      const sum = size + (batches.get(key)?.count ?? 0);
+      batches.set(key, { id: source.batch, state: standing, count: sum });
+    }
   }
   function* found() {
-    for (const row of newestFirst)
-      if (matchingGroups.has(row.group) && matches(row)) yield row;
+    const listed = new Set<string | undefined>();
+    for (const row of newestFirst) {
+      const { batch } = row.source;
+      if (!matchingGroups.has(row.group) || listed.has(batch) || !matches(row))
+        continue;
+      if (query.groupBatches && batch) listed.add(batch);
+      yield row;
+    }
   }
   const page =
     sort === DEFAULT_SORT
@@ -91,7 +106,18 @@ export function queryLiveWorkloads(
           { ...query, sort },
         );
   const items = page.items.map(({ source }) => source);
-  return { ...page, items, waitingGates, counts };
+  const isOnPage = ({ id }: BatchCount) =>
+    items.some(({ batch }) => batch === id);
+  return {
+    ...page,
+    items,
+    total,
+    waitingGates,
+    counts,
+    ...(query.groupBatches && {
+      batches: [...batches.values()].filter(isOnPage),
+    }),
+  };
 }
 
 function count<T>(all: Iterable<T>, matches: (item: T) => boolean): number {

@@ -1,5 +1,6 @@
 import type { DatabaseService } from '@backstage/backend-plugin-api';
 import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ShownState } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import DataLoader from 'dataloader';
 import type { Knex } from 'knex';
 import { computeStanding } from '../../domain/workload/standing';
@@ -33,6 +34,9 @@ export interface AttemptRow {
   owner: string | null;
   requester: string | null;
   target: string | null;
+  batch: string | null;
+  /** Null once its results have been searched for a pull request. */
+  results_due_at: string | null;
   pipeline: string;
   /** A `WorkloadState`. */
   phase: string;
@@ -174,6 +178,16 @@ export class DatabaseHistory {
     const count = await matches.clone().count({ total: '*' }).first();
     const from = decodeCursor(query.cursor, sort);
     const page = matches.clone();
+    if (query.groupBatches) {
+      const onePerBatch = matches
+        .clone()
+        .where('batch', '>', '')
+        .groupBy('batch')
+        .min('workload_uid');
+      page.where(row =>
+        row.whereNull('batch').orWhereIn('workload_uid', onePerBatch),
+      );
+    }
     if (from) page.whereRaw(...buildCursorCondition(sort, from));
     const direction = sort.descending ? 'desc' : 'asc';
     const rows: AttemptRow[] = await page
@@ -185,6 +199,9 @@ export class DatabaseHistory {
     return {
       items: items.map(parseAttemptRow),
       total: Number(count?.total ?? 0),
+      ...(query.groupBatches && {
+        batches: await countBatches(matches, items),
+      }),
       ...(last &&
         rows.length > items.length && {
           nextCursor: encodeCursor(sort, {
@@ -231,6 +248,25 @@ export class DatabaseHistory {
       .distinct('namespace', 'name');
   }
 
+  /** Ended attempts with a target whose results haven't been searched for a pull request. */
+  async listResultsDue(now: Date, limit: number): Promise<AttemptRecord[]> {
+    const rows = await this.#db<AttemptRow>(TABLE)
+      .where('results_due_at', '<=', now.toISOString())
+      .orderBy('results_due_at')
+      .limit(limit);
+    return rows.map(parseAttemptRow);
+  }
+
+  async setResultsDue(key: AttemptKey, at: Date | undefined): Promise<void> {
+    await this.#db<AttemptRow>(TABLE)
+      .where({
+        cluster_uid: key.clusterUid,
+        workload_uid: key.workloadUid,
+        attempt: key.attempt,
+      })
+      .update({ results_due_at: at?.toISOString() ?? null });
+  }
+
   /** Deletes ended attempts that finished before this time. Returns how many. */
   async prune(finishedBefore: Date): Promise<number> {
     return this.#db<AttemptRow>(TABLE)
@@ -238,6 +274,31 @@ export class DatabaseHistory {
       .andWhere('finished_at', '<', finishedBefore.toISOString())
       .delete();
   }
+}
+
+async function countBatches(
+  matches: Knex.QueryBuilder,
+  page: readonly AttemptRow[],
+): Promise<HistoryPage['batches']> {
+  const columns = ['batch', 'phase', 'standing'];
+  const rows: Array<{
+    batch: string;
+    phase: ShownState;
+    standing: ShownState | null;
+    count: number;
+  }> = await matches
+    .whereIn(
+      'batch',
+      page.flatMap(({ batch }) => batch ?? []),
+    )
+    .groupBy(columns)
+    .select(columns)
+    .count({ count: '*' });
+  return rows.map(({ batch, phase, standing, count }) => ({
+    id: batch,
+    state: standing ?? phase,
+    count: Number(count),
+  }));
 }
 
 /** SQL condition for all rows after the last row of the previous page. */
@@ -268,6 +329,8 @@ function toAttemptRow(record: AttemptRecord): AttemptRow {
     owner: record.owner?.toLowerCase() ?? null,
     requester: record.requester?.toLowerCase() ?? null,
     target: record.target ?? null,
+    batch: record.batch || null,
+    results_due_at: record.ended && record.target ? record.createdAt : null,
     pipeline: record.pipeline.name,
     phase: state,
     standing,

@@ -2,6 +2,7 @@ import type {
   AgentWorkloadSpec,
   AgentWorkloadStatus,
   NodeView,
+  WorkloadPage,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { RunArtifact } from '../../domain/run/RunArtifact';
 import type { Phase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -23,6 +24,8 @@ export interface AttemptRecord extends AttemptKey {
   requester?: string;
   /** Ref of the catalog entity that the attempt worked on. */
   target?: string;
+  /** The target's repository, as it was sealed at the start. Absent in old rows. */
+  repository?: string;
   /** ID of the batch that launched the workload. */
   batch?: string;
   /** Name of the schedule that launched it. Absent in old rows. */
@@ -103,6 +106,8 @@ export interface HistoryQuery {
   /** Cursor from the previous page. An invalid one causes an InputError. */
   cursor?: string;
   limit: number;
+  /** Returns only one workload of each batch. */
+  groupBatches?: boolean;
 }
 
 /** The cluster, namespace, owner and pipeline of archived runs. */
@@ -119,4 +124,5 @@ export interface HistoryPage {
   nextCursor?: string;
   /** Number of matches on all pages. */
   total: number;
+  batches?: WorkloadPage['batches'];
 }

@@ -24,7 +24,7 @@ const TASKS: Task[] = [
   { name: 'publish', after: ['gate'] },
 ];
 const ACTION = { id: 'pull-request', title: 'Open a pull request' };
-export const PULL_REQUEST = 'https://git.example.com/acme/shop/pulls/1';
+export const PULL_REQUEST = 'https://git.example.com/acme/c0/pulls/1';
 
 /** How the steps of a target end. Without an outcome, the first step keeps running. */
 type Outcome = 'change' | 'nothing' | 'crash' | 'failed-action' | 'slow-action';
@@ -108,7 +108,8 @@ export async function startBatches(db: Knex) {
         artifactStore.put('artifacts', key, JSON.stringify(content));
         return key;
       };
-      const actions = outcome === 'nothing' ? [] : [ACTION];
+      const actions =
+        outcome === 'nothing' ? [] : [{ ...ACTION, parameters: { run } }];
       const next = advanceWorkflow(workflow, {
         ...{ spec, now: toKubeTimestamp(clock.now()) },
         tasks: TASKS.map(task =>
@@ -126,7 +127,11 @@ export async function startBatches(db: Knex) {
         const result =
           outcome === 'failed-action'
             ? { ok: false, message: 'The token has expired' }
-            : { ok: true, message: 'Opened #1', url: PULL_REQUEST };
+            : {
+                ok: true,
+                message: 'Opened #1',
+                url: PULL_REQUEST.replace('c0', component.replace(/.*\//, '')),
+              };
         const done = [{ id: ACTION.id, ...result }];
         const key = putFile('publish/result.json', { done });
         publish.outputs = { artifacts: [{ name: 'result', s3: { key } }] };

@@ -1,4 +1,13 @@
-import type { HistoryFilter } from '../../core';
+import type { HistoryFilter } from './records';
+
+/** Everything that the shipped permission rules can check. */
+export const SCOPE_COLUMNS = [
+  'cluster',
+  'namespace',
+  'pipeline',
+  'owner',
+  'requester',
+] as const;
 
 /**
  * Rewrites a filter for rows that have only these columns. The result matches a row only if the original matches every

@@ -1,0 +1,84 @@
+import { NotFoundError } from '@backstage/errors';
+import {
+  agentWorkloadArtifactReadPermission,
+  agentWorkloadCreatePermission,
+  agentWorkloadRerunPermission,
+  agentWorkloadStopPermission,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  VIEW_PERMISSIONS,
+  type CallContext,
+  type CallerWith,
+  type WorkloadResource,
+} from '../../core';
+import type { BatchReader, TargetProgress } from './BatchReader';
+import type { BatchRecord } from './BatchStore';
+
+const PERMISSIONS = {
+  ...VIEW_PERMISSIONS,
+  results: agentWorkloadArtifactReadPermission,
+  rerun: agentWorkloadRerunPermission,
+  stop: agentWorkloadStopPermission,
+};
+
+export interface VisibleTarget extends TargetProgress {
+  /** What the caller's permissions allow, whatever the target's state. */
+  may: Record<'run' | 'stop' | 'remind' | 'copy', boolean>;
+}
+
+export interface VisibleBatch {
+  batch: BatchRecord;
+  caller: CallerWith<keyof typeof PERMISSIONS>;
+  isCreator: boolean;
+  targets: VisibleTarget[];
+}
+
+/** A batch with the targets that the caller may read. Its creator sees all of them. */
+export async function readVisibleBatch(
+  context: CallContext & { reader: BatchReader },
+  id: string,
+): Promise<VisibleBatch> {
+  const { credentials, callers, namespacePermissions, reader } = context;
+  const notFound = () =>
+    new NotFoundError(
+      `There is no batch ${id}, or you don't have permission to view it`,
+    );
+  const caller = await callers.resolve(credentials, PERMISSIONS);
+  const batch = await reader.store.get(id);
+  if (!batch) throw notFound();
+  const { create } = await namespacePermissions.authorize(credentials, {
+    create: agentWorkloadCreatePermission,
+  });
+  const user = caller.person?.userEntityRef;
+  const isCreator = batch.createdBy === user;
+  const mayCreate = user !== undefined && create.includes(batch.launch);
+  const targets = (await reader.readProgress(batch)).flatMap(status => {
+    const resource = status.run?.resource ?? getPlannedResource(batch, status);
+    const isReadable = caller.readable.includes(resource);
+    const has = (permission: 'rerun' | 'stop') =>
+      user !== undefined && isReadable && caller[permission].includes(resource);
+    const mayContinue = isCreator || has('rerun');
+    // A new workload in place of a deleted one also runs the target again.
+    const mayLaunch = mayCreate && (mayContinue || !status.target.uid);
+    const may = {
+      run: status.run && !status.run.archived ? has('rerun') : mayLaunch,
+      stop: has('stop'),
+      remind:
+        isReadable &&
+        (mayContinue || (user !== undefined && resource.requester === user)),
+      copy: mayContinue,
+    };
+    return isCreator || isReadable ? { ...status, may } : [];
+  });
+  if (targets.length === 0) throw notFound();
+  return { batch, caller, isCreator, targets };
+}
+
+/** A target without a workload has the permissions of the one that the creator would launch. */
+function getPlannedResource(
+  { launch, createdBy }: BatchRecord,
+  { target: { name } }: TargetProgress,
+): WorkloadResource {
+  const { cluster, namespace, owner = createdBy } = launch;
+  return { cluster, namespace, name, owner, requester: createdBy };
+}

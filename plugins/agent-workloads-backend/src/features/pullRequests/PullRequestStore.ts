@@ -1,0 +1,229 @@
+import type { PullRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Knex } from 'knex';
+import {
+  applyFilter,
+  narrowFilter,
+  SCOPE_COLUMNS,
+  sha256Hex,
+  toLocalDay,
+  toStorableRow,
+  truncateObjective,
+  type AttemptRecord,
+  type CoreServices,
+  type HistoryFilter,
+  type WorkloadResource,
+} from '../../core';
+import {
+  planNextPoll,
+  toPullRequestView,
+  withReport,
+  type TrackedPullRequest,
+} from './tracking';
+
+const PULLS = 'pull_requests';
+const WORKLOADS = 'pull_request_workloads';
+const TEAM = ['cluster', 'namespace', 'pipeline', 'owner'] as const;
+/** A poll that is this late can't keep the promised 15 minutes. */
+const LATE_MS = 60_000;
+
+export interface StoredPullRequest {
+  id: string;
+  version: number;
+  pull: TrackedPullRequest;
+}
+
+/** A pull request, with a workload that opened or updated it. */
+export interface WorkloadPullRequest {
+  uid: string;
+  resource: WorkloadResource;
+  objective: string;
+  pullRequest: PullRequest;
+}
+
+type MergedOfDay = Record<'day' | (typeof TEAM)[number], string> & {
+  merged: number;
+};
+
+const parseRow = (row: {
+  id: string;
+  version: number;
+  record: string;
+}): StoredPullRequest => ({
+  id: row.id,
+  version: row.version,
+  pull: JSON.parse(row.record),
+});
+
+/** The tracked pull requests. They outlive their workloads, also in the archive. */
+export class PullRequestStore {
+  readonly #db: Knex;
+  readonly #services: Pick<CoreServices, 'clock' | 'settings'>;
+
+  constructor(services: Pick<CoreServices, 'db' | 'clock' | 'settings'>) {
+    this.#db = services.db;
+    this.#services = services;
+  }
+
+  /** Idempotent. */
+  async add(reported: TrackedPullRequest, run: AttemptRecord): Promise<void> {
+    const id = sha256Hex(reported.url.toLowerCase());
+    const { workloadUid: uid, cluster, namespace, name, target } = run;
+    await this.#db.transaction(async tx => {
+      const row = await tx(PULLS).where({ id }).forUpdate().first();
+      const pull = row ? withReport(parseRow(row).pull, reported) : reported;
+      await tx(PULLS)
+        .insert({
+          ...this.#toRow(pull),
+          id,
+          workload_uid: row?.workload_uid ?? uid,
+          version: (row?.version ?? 0) + 1,
+        })
+        .onConflict('id')
+        .merge();
+      const workload = {
+        ...{ uid, cluster, namespace, name, target },
+        pull_request: id,
+        pipeline: run.pipeline.name,
+        owner: run.owner?.toLowerCase() ?? null,
+        requester: run.requester?.toLowerCase() ?? null,
+        objective: truncateObjective(run.spec.objective),
+        reported_at: reported.reportedAt,
+      };
+      await tx(WORKLOADS)
+        .insert(toStorableRow(workload))
+        .onConflict(['uid', 'pull_request'])
+        .merge();
+    });
+  }
+
+  /** Does nothing if a run has reported the pull request since it was read. */
+  async update({ id, version, pull }: StoredPullRequest): Promise<void> {
+    await this.#db(PULLS)
+      .where({ id, version })
+      .update({ ...this.#toRow(pull), version: version + 1 });
+  }
+
+  listHosts(): Promise<string[]> {
+    return this.#db(PULLS).where('deadline', '>', '').distinct().pluck('host');
+  }
+
+  /** The most urgent one that is due. */
+  async findDue(
+    host: string,
+    now: Date,
+  ): Promise<StoredPullRequest | undefined> {
+    const findFirst = (column: string) =>
+      this.#db(PULLS)
+        .where({ host })
+        .where(column, '<=', now.toISOString())
+        .orderBy(column)
+        .first();
+    const row = (await findFirst('deadline')) ?? (await findFirst('due_at'));
+    return row && parseRow(row);
+  }
+
+  /** The last reported first. */
+  listByWorkloads(uids: readonly string[]): Promise<WorkloadPullRequest[]> {
+    return this.#list(this.#select().whereIn('uid', uids));
+  }
+
+  /** The open ones first. */
+  listByTarget(
+    target: string,
+    readable: HistoryFilter,
+    limit: number,
+  ): Promise<WorkloadPullRequest[]> {
+    return this.#list(
+      this.#select(readable)
+        .where({ target })
+        .orderByRaw('due_at is null')
+        .limit(limit),
+    );
+  }
+
+  /** Both days are included. A pull request counts once, for the workload that opened it. */
+  async countMerged(
+    from: string,
+    to: string,
+    readable: HistoryFilter | undefined,
+  ): Promise<{ days: MergedOfDay[]; unknown: number }> {
+    const select = (state: PullRequest['state']) =>
+      this.#select(readable).whereRaw('uid = workload_uid').where({ state });
+    const rows: MergedOfDay[] = await select('merged')
+      .whereBetween('ended_day', [from, to])
+      .groupBy('ended_day', ...TEAM)
+      .select('ended_day as day', ...TEAM)
+      .count({ merged: '*' });
+    const [unknown] = await select('unknown')
+      .whereNotNull('due_at')
+      .count({ count: '*' });
+    return {
+      days: rows.map(row => ({
+        ...row,
+        owner: row.owner ?? '',
+        merged: Number(row.merged),
+      })),
+      unknown: Number(unknown?.count),
+    };
+  }
+
+  /** Deletes those that ended or have been unknown since before this time, unless one of these workloads has them. */
+  async prune(before: Date, keptUids: ReadonlySet<string>): Promise<void> {
+    const day = toLocalDay(before, this.#services.settings.timeZone);
+    const rows = await this.#select()
+      .where('ended_day', '<', day)
+      .orWhere({ state: 'unknown' })
+      .select('id', 'version', 'uid', 'record');
+    const ids = new Set<string>(rows.map(({ id }: { id: string }) => id));
+    for (const row of rows) {
+      const { reportedAt, checkedAt = reportedAt } = parseRow(row).pull;
+      if (keptUids.has(row.uid) || new Date(checkedAt) >= before)
+        ids.delete(row.id);
+    }
+    for (const id of ids)
+      await this.#db.transaction(async tx => {
+        await tx(PULLS).where({ id }).delete();
+        await tx(WORKLOADS).where({ pull_request: id }).delete();
+      });
+  }
+
+  #select(readable?: HistoryFilter): Knex.QueryBuilder {
+    const query = this.#db(WORKLOADS).join(PULLS, 'id', 'pull_request');
+    if (readable)
+      applyFilter(query, narrowFilter(readable, [...SCOPE_COLUMNS, 'name']));
+    return query;
+  }
+
+  async #list(query: Knex.QueryBuilder): Promise<WorkloadPullRequest[]> {
+    const now = this.#services.clock.now().getTime();
+    const found: WorkloadPullRequest[] = [];
+    for (const row of await query.orderBy('reported_at', 'desc')) {
+      const { uid, objective, cluster, namespace, name } = row;
+      const [owner, requester] = [
+        row.owner ?? undefined,
+        row.requester ?? undefined,
+      ];
+      const pullRequest = toPullRequestView(parseRow(row).pull);
+      if (Date.parse(row.deadline) + LATE_MS < now)
+        pullRequest.problem ??= `This may be outdated, because ${row.host} is unavailable or a rate limit is reached`;
+      const resource = { cluster, namespace, name, owner, requester };
+      found.push({ uid, objective, resource, pullRequest });
+    }
+    return found;
+  }
+
+  #toRow(pull: TrackedPullRequest) {
+    const { state, endedAt } = toPullRequestView(pull);
+    const next = planNextPoll(pull);
+    return {
+      host: new URL(pull.url).host.slice(0, 300),
+      state,
+      ended_day: endedAt
+        ? toLocalDay(endedAt, this.#services.settings.timeZone)
+        : null,
+      due_at: next?.dueAt ?? null,
+      deadline: next?.deadline ?? null,
+      record: JSON.stringify(pull),
+    };
+  }
+}

@@ -1,0 +1,2 @@
+export { PullRequestStore, type WorkloadPullRequest } from './PullRequestStore';
+export { hasEnded } from './tracking';
