@@ -40,3 +40,41 @@ test('a batch tries one component, launches the rest, and stops them', async ({
     .click();
   await expect(button(rita, 'Stopped 2')).toBeVisible();
 });
+
+test('a failed check is red everywhere, and a plain command is not sent back', async ({
+  rita,
+  adam,
+}) => {
+  await describeChange(rita, 'orders-api');
+  await rita
+    .getByRole('textbox', { name: /^Check/ })
+    .fill('echo "$((1 + 1)) tests failed"; exit 1');
+  await pick(rita, 'System', 'online-shop');
+  await button(rita, 'Add 2').click();
+  await button(rita, 'Try one first').click();
+  await expect(button(rita, 'Check failed 1')).toBeVisible(RUN);
+
+  await open(adam, '/agent-workloads/approvals');
+  await adam
+    .getByRole('textbox', { name: /^Search/ })
+    .or(adam.getByRole('searchbox'))
+    .fill(await rita.getByRole('heading', { name: /^Upgrade/ }).innerText());
+  await adam
+    .getByRole('listitem')
+    .filter({ hasText: 'Check failed' })
+    .getByRole('link')
+    .click();
+  await expect(
+    adam.getByRole('alert').filter({ hasText: 'The check failed' }),
+  ).toBeVisible();
+  await expect(adam.getByText('2 tests failed')).toBeVisible();
+  await expect(adam.getByText('Made by this command')).toBeVisible();
+  await expect(button(adam, 'Approve anyway')).toBeEnabled();
+  await expect(button(adam, 'Send back')).toBeHidden();
+  await expect(adam.getByText(/manipulated|^[0-9a-f]{40,64}$/)).toHaveCount(0);
+  await adam.getByText('Rules and details').click();
+  await expect(adam.getByText(/^[0-9a-f]{40}$/).first()).toBeVisible();
+  await adam.getByRole('textbox', { name: /^Comment/ }).fill('Fix the tests');
+  await button(adam, 'Reject').click();
+  await expect(button(rita, 'Rejected 1')).toBeVisible(RUN);
+});

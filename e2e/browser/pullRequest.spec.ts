@@ -176,5 +176,9 @@ test("the owner sends a change back and approves the next, and Gitea's pull requ
     await gitea.git(clone, 'write-tree'),
   );
 
+  await expect
+    .poll(() => rita.client.listPullRequests(name), PATIENTLY)
+    .toMatchObject({ items: [{ state: 'open', url: pull.html_url }] });
+
   await petra.client.deleteEnvironment(environment);
 });

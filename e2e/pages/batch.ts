@@ -1,13 +1,38 @@
 import type {
   Batch,
   BatchTarget,
+  PullRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
+const hoursAgo = (hours: number): string =>
+  new Date(Date.now() - hours * 3_600_000).toISOString();
+
+const withPullRequest = (state: PullRequest['state'], number: number) => ({
+  state: 'Done' as const,
+  canRun: state === 'conflicting',
+  pullRequest: {
+    state,
+    number,
+    url: `https://git.example.com/acme/shop/pull/${number}`,
+    openedAt: hoursAgo(50),
+    checkedAt: hoursAgo(0.1),
+    ...(state === 'merged' && { endedAt: hoursAgo(number) }),
+  },
+});
+
 const TARGETS: Record<string, Omit<BatchTarget, 'entityRef'>> = {
-  billing: { state: 'Waiting', canDecide: true },
+  billing: {
+    state: 'Waiting',
+    canDecide: true,
+    canStop: true,
+    canRemind: true,
+  },
   checkout: { state: 'Waiting', waitingFor: ['group:default/platform'] },
   inventory: { state: 'Failed', message: 'The Git token has expired.' },
-  mailer: { state: 'Done', url: 'https://git.example.com/acme/mailer/pull/12' },
+  mailer: withPullRequest('merged', 12),
+  ratings: withPullRequest('merged', 41),
+  returns: withPullRequest('conflicting', 7),
+  taxes: withPullRequest('open', 23),
   payments: { state: 'Running' },
   reviews: { state: 'NothingToChange' },
   search: { state: 'Rejected', message: 'We upgrade after the release.' },
@@ -19,7 +44,7 @@ export const BATCH: Batch = {
   id: 'example',
   objective: 'Upgrade to Node.js 24',
   createdBy: 'user:default/rita',
-  createdAt: new Date().toISOString(),
+  createdAt: hoursAgo(52),
   canControl: true,
   launch: {
     cluster: 'embedded',

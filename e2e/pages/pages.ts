@@ -408,7 +408,7 @@ export const PAGES: Shown[] = [
     ...asRita,
     path: own(`/batches/${BATCH.id}`),
     answer: { path: `/batches/${BATCH.id}`, json: BATCH },
-    says: 'View pull request',
+    says: '2 of 10 merged',
   },
   {
     name: 'batches',

@@ -169,7 +169,7 @@ class Answers {
       };
     if (path === '/signing-keys')
       return { items: [{ keyId: 'id', publicKey: 'PEM', retired: false }] };
-    if (path === '/batches') return { items: [] };
+    if (path === '/batches' || path === '/pull-requests') return { items: [] };
     if (path === '/emergency-stops')
       return { items: [], problems: [], canStop: false };
     if (path === '/setup') return this.#changes.setup ?? { sections: [] };

@@ -16,6 +16,7 @@ import { useThumbnail, useWaitingFiles, useWaitingGate } from './useGates';
 import { useInView } from '../shared/hooks/useInView';
 import { useLinks } from '../shared/hooks/useLinks';
 import { type Approvable, needsPage } from './approvable';
+import { listFailedChecks } from '../gate/evidence/boundEvidence';
 import { GateChip, type WaitingGate } from '../list/GateChip';
 import { ListRow } from '../list/ListRow';
 import { draftName, readDraft } from '../gate/decision/keptDrafts';
@@ -149,6 +150,9 @@ export const ApprovalRow = (props: {
           props.id,
           size,
           actions && formatTotal(t, actions),
+          listFailedChecks(actions ?? []).length > 0 && (
+            <span className={classes.danger}>{t('gate.checkFailed')}</span>
+          ),
           destructive > 0 && (
             <span className={classes.danger}>
               {t('approvals.destructive', { number: String(destructive) })}

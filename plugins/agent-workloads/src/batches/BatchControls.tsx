@@ -3,43 +3,72 @@ import Button from '@material-ui/core/Button';
 import type { Batch } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { Failure } from '../shared/components/Failure';
+import { useServerMutation } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
-import { countAffected } from './targetStates';
-import { useBatchControl } from './useBatch';
+import { useBatchChange } from './useBatch';
 
-const ACTIONS = ['launch', 'retry', 'stop'] as const;
-
-/** The actions that would affect at least one target. */
+/** The actions on the whole batch that would affect at least one target. */
 export const BatchControls = ({ batch: { id, targets } }: { batch: Batch }) => {
   const t = useText();
-  const { start, stop } = useBatchControl(id);
+  const change = useBatchChange(id);
+  const launch = useServerMutation((_, refs: string[]) =>
+    change(api => api.runBatchTargets(id, refs)),
+  );
+  const remind = useServerMutation(api => api.remindBatchApprovers(id));
   const [isConfirming, setConfirming] = useState(false);
-  const offered = ACTIONS.filter(action => countAffected(targets, action) > 0);
+  const rest = targets
+    .filter(({ state, canRun }) => state === 'NotLaunched' && canRun)
+    .map(({ entityRef }) => entityRef);
+  const stoppable = targets.filter(({ canStop }) => canStop).length;
+  const button = {
+    variant: 'outlined',
+    color: 'primary',
+    disabled: launch.isPending,
+  } as const;
   return (
     <>
-      {start.error && (
-        <Failure title={t('batch.controlFailed')} error={start.error} />
+      {launch.error && (
+        <Failure title={t('batch.controlFailed')} error={launch.error} />
       )}
-      {offered.map(action => (
-        <Button
-          key={action}
-          variant={action === 'launch' ? 'contained' : 'outlined'}
-          color="primary"
-          disabled={start.isPending}
-          onClick={() =>
-            action === 'stop' ? setConfirming(true) : start.mutate(action)
-          }
-        >
-          {t(`batch.${action}`)}
+      {remind.error && (
+        <Failure
+          title={t('workload.banner.remindFailed')}
+          error={remind.error}
+        />
+      )}
+      <span aria-live="polite">{remind.data && `${remind.data.message}.`}</span>
+      {targets.some(({ canRemind }) => canRemind) && (
+        <Button {...button} onClick={() => remind.mutate()}>
+          {t('workload.banner.remind')}
         </Button>
-      ))}
+      )}
+      {rest.length > 1 && (
+        <Button {...button} onClick={() => launch.mutate(rest.slice(0, 1))}>
+          {t('batch.tryAnother')}
+        </Button>
+      )}
+      {rest.length > 0 && (
+        <Button
+          {...button}
+          variant="contained"
+          onClick={() => launch.mutate(rest)}
+        >
+          {t('batch.launch')}
+        </Button>
+      )}
+      {stoppable > 0 && (
+        <Button {...button} onClick={() => setConfirming(true)}>
+          {t('batch.stop')}
+        </Button>
+      )}
       {isConfirming && (
         <ConfirmDialog
-          title={t('batch.stopTitle', {
-            count: countAffected(targets, 'stop'),
-          })}
+          title={t('batch.stopTitle', { count: stoppable })}
           action={t('batch.stop')}
-          onConfirm={() => stop().then(() => setConfirming(false))}
+          onConfirm={async () => {
+            await change(api => api.controlBatch(id, 'stop'));
+            setConfirming(false);
+          }}
           onClose={() => setConfirming(false)}
         >
           {t('batch.stopText')}

@@ -3,9 +3,11 @@ import userEvent from '@testing-library/user-event';
 import type {
   Batch,
   BatchTarget,
+  PullRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { RITA } from '../../dev/examples';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
+import { toCsv } from './toCsv';
 
 const target = (
   name: string,
@@ -29,12 +31,34 @@ const aBatch = (targets: BatchTarget[], more: Partial<Batch> = {}): Batch => ({
   targets,
   ...more,
 });
+const pull = (state: PullRequest['state']) => ({
+  pullRequest: {
+    state,
+    url: 'https://git.example.com/a/b/pull/7',
+    number: 7,
+    openedAt: '2026-11-23T12:00:00Z',
+    ...(state === 'merged' && { endedAt: '2026-11-24T12:00:00Z' }),
+  },
+});
 const MIXED = [
-  target('done', 'Done', { url: 'https://git.example.com/a/b/pull/7' }),
-  target('theirs', 'Waiting', { waitingFor: ['group:default/risk'] }),
-  target('broken', 'Failed', { message: 'The token has expired.' }),
-  target('mine', 'Waiting', { canDecide: true }),
-  target('later', 'NotLaunched', { workload: undefined }),
+  target('done', 'Done', pull('merged')),
+  target('theirs', 'Waiting', {
+    waitingFor: ['group:default/risk'],
+    canStop: true,
+  }),
+  target('broken', 'Failed', {
+    message: 'The token has expired.',
+    canRun: true,
+  }),
+  target('mine', 'Waiting', {
+    canDecide: true,
+    canStop: true,
+    failedCheck: 'It failed',
+  }),
+  target('later', 'NotLaunched', { workload: undefined, canRun: true }),
+  target('stuck', 'Done', { ...pull('conflicting'), canRun: true }),
+  target('declined', 'Failed', pull('closed')),
+  target('same', 'NothingToChange'),
 ];
 
 async function renderBatch(batch: Batch) {
@@ -44,7 +68,10 @@ async function renderBatch(batch: Batch) {
   return { ...rendered, answers };
 }
 const getRows = () =>
-  screen.getAllByRole('listitem').map(row => row.textContent);
+  screen
+    .getAllByRole('row')
+    .slice(1)
+    .map(row => row.textContent);
 const press = (name: string) =>
   userEvent.click(screen.getByRole('button', { name }));
 
@@ -53,11 +80,17 @@ describe('BatchPage', () => {
     const { container } = await renderBatch(aBatch(MIXED));
     expect(screen.getByText(/Use version 24/)).toBeVisible();
     expect(screen.getByText('npx upgrade')).toBeVisible();
+    expect(
+      screen.getByRole('heading', { name: '1 of 7 merged' }),
+    ).toBeVisible();
     expect(getRows()).toEqual([
-      'mineWaiting for you',
-      'brokenThe token has expired.Failed',
-      'theirsWaiting for group:default/riskNeeds approval',
-      expect.stringMatching(/^doneView pull request.*Done$/),
+      'mineWaiting for youCheck failed',
+      'brokenFailedThe token has expired.',
+      expect.stringMatching(/^stuckDoneConflicting#7/),
+      'theirsNeeds approvalWaiting for group:default/risk',
+      expect.stringMatching(/^doneDoneMerged#7/),
+      expect.stringMatching(/^declinedFailedClosed#7/),
+      'sameNothing to change',
       'laterNot launched',
     ]);
     expect(screen.getByRole('link', { name: 'mine' })).toHaveAttribute(
@@ -73,15 +106,33 @@ describe('BatchPage', () => {
     expect(getRows()).toEqual([expect.stringMatching(/^broken/)]);
   });
 
-  it.each([
-    ['Launch the rest', 'launch'],
-    ['Retry failed', 'retry'],
-  ])('shows the result of %s', async (label, action) => {
-    const { answers } = await renderBatch(aBatch(MIXED));
-    answers.set(`POST /batches/b1/${action}`, aBatch([target('a', 'Queued')]));
-    await press(label);
+  it('claims no exact number while a state is unknown', async () => {
+    await renderBatch(aBatch([...MIXED, target('x', 'Done', pull('unknown'))]));
+    expect(screen.getByText('At least 1 of 8 merged')).toBeVisible();
+  });
+
+  it('runs again and copies only what the filter shows', async () => {
+    const { api, answers } = await renderBatch(aBatch(MIXED));
+    answers.set(
+      'POST /batches/b1/targets/run',
+      aBatch([target('a', 'Queued')]),
+    );
+    await press('Conflicting 1');
+    expect(screen.getByRole('link', { name: /^Edit/ })).toHaveAttribute(
+      'href',
+      expect.stringMatching(/&rows=5$/),
+    );
+    await press('Run again (1)');
+    await press('Run again');
     await screen.findByRole('button', { name: 'Queued 1' });
-    expect(screen.queryByRole('button', { name: label })).toBeNull();
+    expect(api.sent('/run')).toEqual([{ targets: ['stuck'] }]);
+  });
+
+  it('exports no formula, whichever separator the spreadsheet expects', () => {
+    const message = '=1+1;@x\n-2, ü';
+    expect(toCsv([target('+a', 'Failed', { message })], {})).toContain(
+      `\r\n'+a,,Failed,"'=1+1;'@x\n'-2, ü",`,
+    );
   });
 
   it('asks before it stops', async () => {
@@ -107,9 +158,11 @@ describe('BatchPage', () => {
   });
 
   it('tells others that they see only a part, and offers them no actions', async () => {
-    await renderBatch(aBatch(MIXED, { canControl: false, targetCount: 9 }));
-    expect(screen.getByText(/^Showing 5 of 9/)).toBeVisible();
-    expect(screen.queryByText(/the rest|Retry failed|^Edit/)).toBeNull();
+    await renderBatch(
+      aBatch([target('a', 'Failed')], { canControl: false, isPartial: true }),
+    );
+    expect(screen.getByText(/which you can’t view/)).toBeVisible();
+    expect(screen.queryByText(/the rest|Run again|^Edit/)).toBeNull();
   });
 
   it('can be found again from the list of workloads', async () => {

@@ -1,4 +1,3 @@
-import { Link } from '@backstage/core-components';
 import Box from '@material-ui/core/Box';
 import { useParams } from 'react-router-dom';
 import {
@@ -12,11 +11,13 @@ import { PageHeader } from '../shared/components/PageHeader';
 import { Section } from '../shared/components/Section';
 import { RelativeTime } from '../shared/components/Times';
 import { toHeadline } from '../shared/format/headline';
-import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
+import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { BatchControls } from './BatchControls';
+import { Failure } from '../shared/components/Failure';
+import { BatchProgress } from './BatchProgress';
 import { TargetList } from './TargetList';
-import { useBatch } from './useBatch';
+import { useBatch, useOwners } from './useBatch';
 import { StopBanner } from '../stop/StopBanner';
 
 /** One change to many components, with the state of each. */
@@ -32,31 +33,22 @@ export const BatchPage = () => {
 
 function BatchDetails({ batch }: { batch: Batch }) {
   const t = useText();
-  const { launch, canControl } = batch;
+  const { launch } = batch;
   const { objective, parameters = {} } = launch;
   const title = toHeadline(objective);
   const getLabel = labelsOf(Object.keys(parameters));
   const links = useLinks();
-  const editLink = links.launch({
-    pipeline: pipelineKey({
-      ...launch,
-      kind: 'WorkflowTemplate',
-      ...launch.pipeline,
-    }),
-    batch: batch.id,
-  });
+  const { data: owners = {}, error, refetch } = useOwners(batch);
   return (
     <div style={{ overflowWrap: 'anywhere' }}>
       <PageHeader
         title={title}
         back={{ to: links.batches(), label: t('batch.back') }}
-        actions={canControl && <BatchControls batch={batch} />}
+        actions={<BatchControls batch={batch} />}
       />
       <StopBanner target={launch} />
-      <Section
-        title={t('batch.change')}
-        aside={canControl && <Link to={editLink}>{t('batch.edit')}</Link>}
-      >
+      <BatchProgress batch={batch} owners={owners} />
+      <Section title={t('batch.change')}>
         <Box display="grid" gridGap={12} whiteSpace="pre-wrap">
           {objective !== title && <div dir="auto">{objective}</div>}
           <Definitions
@@ -79,7 +71,14 @@ function BatchDetails({ batch }: { batch: Batch }) {
           />
         </Box>
       </Section>
-      <TargetList batch={batch} />
+      {error && (
+        <Failure
+          title={t('batch.ownersFailed')}
+          error={error}
+          onRetry={refetch}
+        />
+      )}
+      <TargetList batch={batch} owners={owners} />
     </div>
   );
 }

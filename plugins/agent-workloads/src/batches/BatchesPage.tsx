@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { EntityDisplayName } from '@backstage/plugin-catalog-react';
 import Paper from '@material-ui/core/Paper';
 import { ListRow, ListSkeleton } from '../list/ListRow';
 import { Await } from '../shared/components/Await';
@@ -11,7 +12,7 @@ import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { useBatches } from './useBatch';
 
-/** The batches that the user launched. */
+/** The batches that the user may see. */
 export const BatchesPage = () => {
   const t = useText();
   const links = useLinks();
@@ -37,7 +38,12 @@ export const BatchesPage = () => {
                     to={links.batch(batch.id)}
                     end={<RelativeTime at={batch.createdAt} />}
                   >
-                    {t('batch.count', { count: batch.targetCount })}
+                    {t('batch.count', { count: batch.targetCount })} ·{' '}
+                    <EntityDisplayName
+                      entityRef={batch.createdBy}
+                      hideIcon
+                      disableTooltip
+                    />
                   </ListRow>
                 ))}
               </DividedList>

@@ -1,60 +1,121 @@
+import { useState } from 'react';
 import Box from '@material-ui/core/Box';
+import Button from '@material-ui/core/Button';
 import Chip from '@material-ui/core/Chip';
 import type { Batch } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { DividedList } from '../shared/components/DividedList';
+import { useDownload } from '../files/useDownload';
+import { ButtonRow } from '../shared/components/ButtonRow';
 import { Section } from '../shared/components/Section';
+import { ValuePicker } from '../shared/components/ValuePicker';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useText } from '../shared/hooks/useText';
-import { TargetRow } from './TargetRow';
-import { countAffected, groupByState, type TargetState } from './targetStates';
+import { SelectionActions } from './SelectionActions';
+import {
+  filterTargets,
+  listStates,
+  type Owners,
+  TARGET_STATES,
+  type TargetState,
+} from './targetStates';
+import { TargetTable } from './TargetTable';
+import { toCsv } from './toCsv';
 
-/** The targets of a batch, below counts that filter them. */
-export const TargetList = ({ batch }: { batch: Batch }) => {
-  const { targets, targetCount, launch } = batch;
+/** The targets of a batch, below the filters that narrow them. */
+export const TargetList = ({
+  batch,
+  owners,
+}: {
+  batch: Batch;
+  owners: Owners;
+}) => {
   const t = useText();
-  const [filter, setFilter] = useSearchParam('state');
-  const groups = groupByState(targets);
-  // When the last target leaves the chosen state, the list shows all again.
-  const chosen = groups.find(({ state }) => state === filter);
-  const isTrial =
-    targetCount > 1 && countAffected(targets, 'launch') === targetCount - 1;
-  const renderCount = (count: number, state?: TargetState) => (
+  const [state, setState] = useSearchParam('state');
+  const [owner, setOwner] = useSearchParam('owner');
+  const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
+  const ofOwner = filterTargets(batch.targets, { owner }, owners);
+  const states = ofOwner.flatMap(listStates);
+  const shown = filterTargets(ofOwner, { state }, owners);
+  const csv = useDownload(
+    `batch-${batch.id}.csv`,
+    async () => new Blob([toCsv(shown, owners)], { type: 'text/csv' }),
+  );
+  const checked = shown.filter(({ entityRef }) => chosen.has(entityRef));
+  const canSelect = batch.canControl || batch.targets.some(one => one.canRun);
+  const renderFilter = (value?: TargetState) => (
     <Chip
-      key={state}
-      label={`${t(state ? `batch.state.${state}` : 'batch.all')} ${count}`}
-      aria-pressed={state === chosen?.state}
-      color={state === chosen?.state ? 'primary' : 'default'}
-      onClick={() => setFilter(state)}
+      key={value}
+      label={
+        value
+          ? `${t(`batch.state.${value}`)} ${
+              states.filter(one => one === value).length
+            }`
+          : `${t('batch.all')} ${ofOwner.length}`
+      }
+      aria-pressed={value === state}
+      color={value === state ? 'primary' : 'default'}
+      onClick={() => setState(value)}
     />
   );
   return (
-    <Section title={t('batch.targets')}>
-      {isTrial && <Box mb={1.5}>{t('batch.trial')}</Box>}
-      {targets.length < targetCount && (
-        <Box mb={1.5}>
-          {t('batch.partial', {
-            shown: String(targets.length),
-            total: String(targetCount),
-          })}
-        </Box>
-      )}
-      <div role="group" aria-label={t('batch.filter')}>
-        {renderCount(targets.length)}
-        {groups.map(group => renderCount(group.targets.length, group.state))}
-      </div>
-      <DividedList aria-label={t('batch.targets')}>
-        {(chosen ? [chosen] : groups).flatMap(group =>
-          group.targets.map(target => (
-            <TargetRow
-              key={target.entityRef}
-              target={target}
-              state={group.state}
-              cluster={launch.cluster}
-              namespace={launch.namespace}
+    <Section
+      flush
+      title={t('batch.targets')}
+      aside={
+        <Button
+          size="small"
+          color="primary"
+          disabled={shown.length === 0}
+          onClick={csv.download}
+        >
+          {t('batch.export')}
+        </Button>
+      }
+    >
+      <Box px={2} py={1.5}>
+        <div role="group" aria-label={t('batch.filter')}>
+          {renderFilter()}
+          {TARGET_STATES.filter(
+            one => one === state || states.includes(one),
+          ).map(renderFilter)}
+        </div>
+        <ButtonRow style={{ marginTop: 4 }}>
+          <Box width={240}>
+            <ValuePicker
+              label={t('list.column.owner')}
+              value={owner}
+              options={[
+                ...new Set(Object.values(owners).flatMap(ref => ref ?? [])),
+              ]
+                .sort()
+                .map(value => ({
+                  value,
+                  label: value.replace(/^group:(default\/)?/, ''),
+                }))}
+              onChange={setOwner}
             />
-          )),
-        )}
-      </DividedList>
+          </Box>
+          {canSelect && (
+            <SelectionActions
+              batch={batch}
+              targets={checked.length > 0 ? checked : shown}
+              onStarted={() => setChosen(new Set())}
+            />
+          )}
+        </ButtonRow>
+      </Box>
+      <TargetTable
+        launch={batch.launch}
+        targets={shown}
+        owners={owners}
+        chosen={canSelect ? chosen : undefined}
+        onToggle={entityRef =>
+          setChosen(before => {
+            const next = new Set(before);
+            return next.delete(entityRef) ? next : next.add(entityRef);
+          })
+        }
+      />
+      {shown.length === 0 && <Box p={2}>{t('batch.noMatches')}</Box>}
     </Section>
   );
 };

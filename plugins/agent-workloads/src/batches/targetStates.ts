@@ -1,52 +1,94 @@
 import type { BatchTarget } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Tone } from '../shared/theme/tone';
 
-export type TargetState = BatchTarget['state'] | 'WaitingForYou';
-export type TargetGroup = { state: TargetState; targets: BatchTarget[] };
-
-/** In the order of the page: what needs attention comes first. */
-export const TARGET_TONES: Record<TargetState, Tone> = {
+/** The states of runs and, in lower case, of pull requests. What needs attention comes first. */
+export const TARGET_TONES = {
   WaitingForYou: 'waiting',
   Failed: 'failed',
+  CheckFailed: 'failed',
   Refused: 'blocked',
+  conflicting: 'blocked',
+  failing: 'failed',
+  Expired: 'expired',
+  Stopped: 'stopped',
   Unknown: 'blocked',
+  unknown: 'blocked',
   Waiting: 'waiting',
   Running: 'running',
-  Done: 'ok',
-  Rejected: 'rejected',
-  Expired: 'expired',
-  NothingToChange: 'skipped',
-  Stopped: 'stopped',
+  open: 'waiting',
   Queued: 'idle',
+  Continued: 'skipped',
+  Done: 'ok',
+  merged: 'ok',
+  closed: 'rejected',
+  Rejected: 'rejected',
+  NothingToChange: 'skipped',
   NotLaunched: 'skipped',
-};
+} satisfies Record<string, Tone>;
 
-const ACTION_STATES = {
-  launch: ['NotLaunched'],
-  retry: ['Failed', 'Refused'],
-  stop: ['Queued', 'Running', 'Waiting'],
-};
+export type TargetState = keyof typeof TARGET_TONES;
+export const TARGET_STATES = Object.keys(TARGET_TONES) as TargetState[];
 
-export type BatchAction = keyof typeof ACTION_STATES;
+export const isUnderWay = ({ state }: BatchTarget): boolean =>
+  ['Queued', 'Running', 'Waiting'].includes(state);
 
-/** How many targets an action would affect. */
-export const countAffected = (
-  targets: readonly BatchTarget[],
-  action: BatchAction,
-): number =>
-  targets.filter(({ state }) => ACTION_STATES[action].includes(state)).length;
+const hasEnded = ({ pullRequest }: BatchTarget): boolean =>
+  pullRequest?.state === 'merged' || pullRequest?.state === 'closed';
 
-function getState({ state, canDecide }: BatchTarget): TargetState {
-  if (state === 'Waiting' && canDecide) return 'WaitingForYou';
+/** True if it was merged, or its owner has declined it. */
+export const isSettled = (target: BatchTarget): boolean =>
+  hasEnded(target) || target.state === 'Rejected';
+
+export function getRunState(target: BatchTarget): TargetState {
+  const { state } = target;
+  if (state === 'Waiting' && target.canDecide) return 'WaitingForYou';
+  if (target.continuedIn && !isUnderWay(target)) return 'Continued';
   // A newer backend can have more states.
   return state in TARGET_TONES ? state : 'Unknown';
 }
 
-export function groupByState(targets: readonly BatchTarget[]): TargetGroup[] {
-  return (Object.keys(TARGET_TONES) as TargetState[])
-    .map(state => ({
-      state,
-      targets: targets.filter(target => getState(target) === state),
-    }))
-    .filter(group => group.targets.length > 0);
+/** The filters that find a target, in the order of the page. Beside a pull request, only a run that needs attention counts. */
+export function listStates(target: BatchTarget): TargetState[] {
+  const { pullRequest, failedCheck } = target;
+  const run = getRunState(target);
+  const isOver = hasEnded(target) && !isUnderWay(target);
+  const isQuiet =
+    pullRequest && ['Done', 'NothingToChange', 'Continued'].includes(run);
+  const states = [
+    pullRequest?.state,
+    !isOver && !isQuiet && run,
+    !isOver && run !== 'Continued' && failedCheck && 'CheckFailed',
+  ];
+  return TARGET_STATES.filter(state => states.includes(state));
+}
+
+export type TargetFilter = { state?: string; owner?: string };
+/** Owners by the ref of their component. */
+export type Owners = Readonly<Record<string, string | undefined>>;
+
+export function filterTargets(
+  targets: readonly BatchTarget[],
+  { state, owner }: TargetFilter,
+  owners: Owners,
+): BatchTarget[] {
+  const getRank = (target: BatchTarget) =>
+    TARGET_STATES.indexOf(listStates(target)[0] ?? 'Unknown');
+  return targets
+    .filter(target => !owner || owners[target.entityRef] === owner)
+    .filter(target => !state || listStates(target).some(one => one === state))
+    .sort((a, b) => getRank(a) - getRank(b));
+}
+
+/** The owners who still have to approve or merge, those with the most first. */
+export function countWaitingOwners(
+  targets: readonly BatchTarget[],
+  owners: Owners,
+): Array<[owner: string, count: number]> {
+  const counts = new Map<string, number>();
+  for (const { entityRef, state, pullRequest } of targets) {
+    const owner = owners[entityRef];
+    if (owner && (state === 'Waiting' || pullRequest?.state === 'open'))
+      counts.set(owner, (counts.get(owner) ?? 0) + 1);
+  }
+  return [...counts].sort((a, b) => b[1] - a[1]);
 }

@@ -1,5 +1,8 @@
+import { RELATION_OWNED_BY } from '@backstage/catalog-model';
+import { catalogApiRef } from '@backstage/plugin-catalog-react';
 import { useApi } from '@backstage/core-plugin-api';
 import type {
+  AgentWorkloadsApi,
   Batch,
   BatchPage,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -8,34 +11,50 @@ import {
   type ServerQuery,
   useLiveQuery,
   useQueryClient,
-  useServerMutation,
   useServerQuery,
 } from '../shared/hooks/useServerQuery';
-import { type BatchAction, countAffected } from './targetStates';
+import { isUnderWay, type Owners } from './targetStates';
 
 export const useBatch = (id: string): ServerQuery<Batch> =>
   useLiveQuery(['batch', id], (api, options) => api.getBatch(id, options), {
-    isWaiting: ({ targets }) => countAffected(targets, 'stop') > 0,
+    isWaiting: ({ targets }) => targets.some(isUnderWay),
   });
 
-/** `stop` rejects on failure, because its dialog shows the error. */
-export function useBatchControl(id: string) {
+/** Returns a function that makes a request, and shows the batch from its response. */
+export function useBatchChange(
+  id: string,
+): (request: (api: AgentWorkloadsApi) => Promise<Batch>) => Promise<void> {
   const api = useApi(agentWorkloadsApiRef);
   const client = useQueryClient();
-  const control = async (action: BatchAction) => {
-    const batch = await api.controlBatch(id, action);
+  return async request => {
+    const batch = await request(api);
     // A poll that started earlier would bring the old states back.
     await client.cancelQueries({ queryKey: ['batch', id] });
     client.setQueryData(['batch', id], batch);
   };
-  return {
-    start: useServerMutation((_, action: BatchAction) => control(action)),
-    stop: () => control('stop'),
-  };
 }
 
-/** One page of the user's batches, newest first. */
+/** Who owns the targets now, according to the catalog. */
+export function useOwners({ targets }: Batch): ServerQuery<Owners> {
+  const catalog = useApi(catalogApiRef);
+  const entityRefs = targets.map(({ entityRef }) => entityRef);
+  return useServerQuery(['owners', entityRefs], async () => {
+    const { items } = await catalog.getEntitiesByRefs({
+      entityRefs,
+      fields: ['relations'],
+    });
+    return Object.fromEntries(
+      entityRefs.map((ref, at) => [
+        ref,
+        items[at]?.relations?.find(({ type }) => type === RELATION_OWNED_BY)
+          ?.targetRef,
+      ]),
+    );
+  });
+}
+
+/** One page of the batches that the user may see, newest first. */
 export const useBatches = (cursor?: string): ServerQuery<BatchPage> =>
   useServerQuery(['batches', cursor], (api, options) =>
-    api.listBatches({ cursor }, options),
+    api.listBatches({ cursor, all: true }, options),
   );

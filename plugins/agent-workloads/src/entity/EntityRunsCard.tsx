@@ -16,7 +16,8 @@ import { useText } from '../shared/hooks/useText';
 import { Readable } from '../shared/components/Readable';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useMayLaunch } from '../shared/hooks/useMayLaunch';
-import { launchQuery, placeOfEntity } from './entityPlace';
+import { isComponent, launchQuery, placeOfEntity } from './entityPlace';
+import { EntityPullRequests } from './EntityPullRequests';
 import { useChangeLink } from './useChangeLink';
 import { type EntityRuns, useEntityRuns } from './useEntityRuns';
 
@@ -31,6 +32,9 @@ export const EntityRunsCard = () => {
   return (
     <EntityInfoCard title={t('entity.title')} footerActions={<CardLinks />}>
       <Readable>
+        {isComponent(entity) && (
+          <EntityPullRequests entity={entity} limit={3} />
+        )}
         <Await
           query={query}
           failed={t('list.failed')}

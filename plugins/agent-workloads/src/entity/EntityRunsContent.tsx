@@ -11,7 +11,8 @@ import { useText } from '../shared/hooks/useText';
 import { WorkloadTable } from '../list/WorkloadTable';
 import { Readable } from '../shared/components/Readable';
 import { useLinks } from '../shared/hooks/useLinks';
-import { launchQuery, placeOfEntity } from './entityPlace';
+import { isComponent, launchQuery, placeOfEntity } from './entityPlace';
+import { EntityPullRequests } from './EntityPullRequests';
 import { useChangeLink } from './useChangeLink';
 import { useEntityRuns } from './useEntityRuns';
 
@@ -38,6 +39,7 @@ export const EntityRunsContent = () => {
   );
   return (
     <Readable>
+      {isComponent(entity) && <EntityPullRequests entity={entity} limit={10} />}
       <Section flush title={t('entity.title')} aside={launch}>
         <Await
           query={query}

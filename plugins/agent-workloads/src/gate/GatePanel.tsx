@@ -19,6 +19,9 @@ import { SelectionDetails } from './decision/SelectionDetails';
 import { matchRequestedChanges } from './decision/sendBack';
 import { useDecision } from './decision/useDecision';
 import { useMissing } from './decision/useMissing';
+import { Notice } from '../shared/components/Notice';
+import { listFailedChecks } from './evidence/boundEvidence';
+import { LineCommentProvider } from './evidence/LineCommentProvider';
 import { EvidenceSection } from './evidence/EvidenceSection';
 import { useDiffCheck } from './evidence/useDiffCheck';
 import { GateNotices } from './GateNotices';
@@ -127,6 +130,13 @@ export const GatePanel = (props: {
             incomplete={facts?.incomplete}
           />
         )}
+        {[
+          ...new Set(listFailedChecks(actions).map(({ message }) => message)),
+        ].map(message => (
+          <Notice key={message} severity="error" gutterBottom>
+            <strong>{message}</strong>
+          </Notice>
+        ))}
         <Section
           title={t(isOpen ? 'gate.title' : 'gate.titleClosed')}
           aside={
@@ -142,6 +152,9 @@ export const GatePanel = (props: {
           <GateSummary
             gate={gate}
             actions={facts || dossier.error ? shownActions : undefined}
+            usage={
+              gate.attempt === workload.attempt ? workload.usage : undefined
+            }
             feedback={workload.feedback}
             requested={
               requested?.unmatched && (
@@ -186,17 +199,19 @@ export const GatePanel = (props: {
             skeleton={80}
           >
             {files => (
-              <EvidenceSection
-                headingRef={evidence}
-                completeness={facts?.confidenceBasis && facts.confidence}
-                attempt={attempt}
-                artifacts={files}
-                actions={actions}
-                isRequest={isRequest(workload)}
-                allLink={artifactsLink}
-                onMissing={onMissing}
-                onDiffState={diffs.onState}
-              />
+              <LineCommentProvider decision={decision}>
+                <EvidenceSection
+                  headingRef={evidence}
+                  completeness={facts?.confidenceBasis && facts.confidence}
+                  attempt={attempt}
+                  artifacts={files}
+                  actions={actions}
+                  isRequest={isRequest(workload)}
+                  allLink={artifactsLink}
+                  onMissing={onMissing}
+                  onDiffState={diffs.onState}
+                />
+              </LineCommentProvider>
             )}
           </Await>
           <GateDetails

@@ -1,6 +1,9 @@
 import type { ReactNode } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
-import type { GateView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  GateView,
+  WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { BulletList } from '../shared/components/BulletList';
 import { Muted } from '../shared/components/Muted';
 import { QuotingText } from '../shared/components/RefText';
@@ -30,6 +33,7 @@ export const GateSummary = (props: {
   gate: GateView;
   /** Undefined while they load, because the reason depends on them. */
   actions?: readonly JudgedAction[];
+  usage?: WorkloadDetail['usage'];
   feedback?: string;
   /** Changes that were sent back with the feedback. */
   requested?: ReactNode;
@@ -38,7 +42,8 @@ export const GateSummary = (props: {
   const t = useText();
   const classes = useStyles();
   const isOpen = gate.state === 'Waiting';
-  const why = isOpen && actions ? explainGate(t, gate, actions) : undefined;
+  const why =
+    isOpen && actions ? explainGate(t, gate, actions, props.usage) : undefined;
   return (
     <div className={classes.root}>
       {!isOpen && (

@@ -1,5 +1,6 @@
 import {
   type GateView,
+  type WorkloadDetail,
   SPOT_CHECK_REASON_CODE,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Text } from '../shared/hooks/useText';
@@ -47,6 +48,7 @@ export function explainGate(
   t: Text,
   { terms, policy }: Pick<GateView, 'terms' | 'policy'>,
   actions: readonly JudgedAction[],
+  usage?: WorkloadDetail['usage'],
 ): { sentence: string; objections: string[] } {
   const ofActions = new Set(actions.map(({ reason }) => reason?.message));
   const reasons = (policy?.verdict === 'allow' ? [] : policy?.reasons ?? [])
@@ -70,10 +72,16 @@ export function explainGate(
       reasons.filter(({ code }) => code !== SPOT_CHECK_REASON_CODE),
     );
   if (terms.mode === 'Policy') return explain(t('gate.why.policy-only'));
+  // The policy goes by what the steps can reach, and not by what they did.
+  const hasNoModelRun = usage?.calls === 0 && !usage.isLowerBound;
   if (terms.mode === 'Manual')
     return explain(
       t('gate.reason.manual'),
-      reasons.filter(({ code }) => !ABOUT_AUTO_APPROVAL.test(code)),
+      reasons.filter(
+        ({ code }) =>
+          !ABOUT_AUTO_APPROVAL.test(code) &&
+          !(hasNoModelRun && code === 'model-reads-internet'),
+      ),
     );
   if (!policy) return explain(t('gate.reason.pending'));
 

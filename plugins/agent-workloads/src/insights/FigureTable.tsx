@@ -26,7 +26,9 @@ export function FigureTable<Row extends InsightFigures>(props: {
       width: '16%',
       render: props.renderName,
     },
-    ...FIGURES.map(
+    ...FIGURES.filter(
+      name => name !== 'merged' || rows.some(row => row.merged),
+    ).map(
       (name): Column<Row> => ({
         title: t(`insights.figure.${name}`),
         align: 'right',

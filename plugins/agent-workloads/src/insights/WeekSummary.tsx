@@ -66,11 +66,16 @@ const useStyles = makeStyles(theme => ({
 }));
 
 /** The totals of the week. Selecting one shows it day by day. */
-export const WeekSummary = ({ total, days }: Insights) => {
+export const WeekSummary = ({
+  total,
+  days,
+  unknownPullRequests: unknown,
+}: Insights) => {
   const t = useText();
   const classes = useStyles();
   const { format, formatDay } = useFigures();
   const [figure, setFigure] = useState<Figure>('runs');
+  const number = String(total.merged ?? 0);
   const max = Math.max(...days.map(day => day[figure] ?? 0)) || 1;
   return (
     <>
@@ -87,6 +92,13 @@ export const WeekSummary = ({ total, days }: Insights) => {
           </ButtonBase>
         ))}
       </div>
+      {Boolean(total.merged || unknown) && (
+        <Typography paragraph>
+          {unknown
+            ? t('insights.mergedAtLeast', { number, unknown: String(unknown) })
+            : t('insights.merged', { number })}
+        </Typography>
+      )}
       {total.longestWait && (
         <Typography paragraph style={{ overflowWrap: 'anywhere' }}>
           {t('insights.longestWait')}: <WaitLink wait={total.longestWait} /> ·{' '}

@@ -86,7 +86,7 @@ export const LaunchPanel = (props: {
   const owners = [...refs.filter(ref => ref !== me), me];
   const getStart = () => {
     if (schedule) return startOfSchedule(schedule, pipeline);
-    if (batch) return startOfBatch(batch, pipeline);
+    if (batch) return startOfBatch(batch, params, pipeline);
     return startOf(params, earlier && { ...pipeline, spec: earlier.spec });
   };
   const start = {

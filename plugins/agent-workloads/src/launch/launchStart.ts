@@ -9,6 +9,7 @@ import type {
   WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { EMPTY_FORM, type LaunchForm } from './launchForm';
+import { isSettled } from '../batches/targetStates';
 import { withTargets } from './targets';
 
 const DEFAULT_SECONDS = 30 * 60;
@@ -136,9 +137,10 @@ export function startOfSchedule(
   return { ...start, jobId: String(jobId) };
 }
 
-/** The form with the change and the components of an earlier batch. */
+/** The form with the change and the components of an earlier batch, without those that were merged or declined. */
 export function startOfBatch(
   { launch, targets }: Batch,
+  params: URLSearchParams,
   pipeline?: PipelineView,
 ): LaunchForm {
   const spec = {
@@ -146,7 +148,13 @@ export function startOfBatch(
     orchestration: { parameters: launch.parameters },
     timeouts: { suspendGate: pipeline?.gateSeconds, ...launch.timeouts },
   };
-  const refs = targets.map(({ entityRef }) => entityRef);
+  const rows = params.get('rows')?.split('.');
+  const refs = targets
+    .filter(
+      (target, at) =>
+        !isSettled(target) && (rows?.includes(String(at)) ?? true),
+    )
+    .map(({ entityRef }) => entityRef);
   return withTargets(pipeline, formOf({ ...pipeline, spec }), refs);
 }
 

@@ -10,7 +10,7 @@ export const ListRow = (props: {
   start?: ReactNode;
   end: ReactNode;
   rowRef?: Ref<HTMLLIElement>;
-  children: ReactNode;
+  children?: ReactNode;
 }) => (
   <li ref={props.rowRef} style={{ display: 'flex', alignItems: 'start' }}>
     {props.start}

@@ -4,6 +4,7 @@ import { RelativeTime } from '../shared/components/Times';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { ListRow } from './ListRow';
+import { type BatchCounts, BatchStates, findBatch } from './BatchStates';
 import { RowFacts } from './RowFacts';
 import { findNeededIds } from './rowIds';
 import { RunState, RunProblem } from './RunState';
@@ -14,29 +15,44 @@ export const getRunKey = ({ cluster, uid, attempt }: WorkloadSummary): string =>
 /** A list of runs for cards and narrow screens. */
 export const RunList = ({
   runs,
+  batches,
   inset,
 }: {
   runs: readonly WorkloadSummary[];
+  batches?: BatchCounts;
   inset?: boolean;
 }) => {
+  const t = useText();
   const links = useLinks();
   const getId = findNeededIds(runs);
   return (
-    <DividedList inset={inset} aria-label={useText()('list.table')}>
-      {runs.map(run => (
-        <ListRow
-          key={getRunKey(run)}
-          title={run.objective}
-          to={links.workload(run)}
-          end={<RunState run={run} links={links} />}
-        >
-          <RowFacts
-            target={run.target}
-            items={[getId(run), <RelativeTime at={run.createdAt} short />]}
-          />
-          <RunProblem run={run} />
-        </ListRow>
-      ))}
+    <DividedList inset={inset} aria-label={t('list.table')}>
+      {runs.map(run => {
+        const batch = findBatch(run, batches);
+        return batch ? (
+          <ListRow
+            key={batch.id}
+            title={run.objective}
+            to={links.batch(batch.id)}
+            end={<BatchStates run={run} batches={batches} />}
+          >
+            <RowFacts items={[t('batch.row', { count: batch.total })]} />
+          </ListRow>
+        ) : (
+          <ListRow
+            key={getRunKey(run)}
+            title={run.objective}
+            to={links.workload(run)}
+            end={<RunState run={run} links={links} />}
+          >
+            <RowFacts
+              target={run.target}
+              items={[getId(run), <RelativeTime at={run.createdAt} short />]}
+            />
+            <RunProblem run={run} />
+          </ListRow>
+        );
+      })}
     </DividedList>
   );
 };

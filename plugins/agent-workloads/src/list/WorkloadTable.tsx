@@ -1,5 +1,5 @@
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import Checkbox from '@material-ui/core/Checkbox';
+
 import TableSortLabel from '@material-ui/core/TableSortLabel';
 import { Clipped } from '../shared/components/Clipped';
 import { type Column, DataTable } from '../shared/components/DataTable';
@@ -12,16 +12,12 @@ import { useIsNarrow } from '../shared/hooks/useIsNarrow';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { type ListSort, sortedBy } from './listFilters';
+import { RowCheckbox, type Selection } from '../shared/components/RowCheckbox';
+import { type BatchCounts, BatchStates, findBatch } from './BatchStates';
 import { RowFacts } from './RowFacts';
 import { findNeededIds } from './rowIds';
 import { RunList, getRunKey } from './RunList';
 import { RunState, RunProblem } from './RunState';
-
-/** The chosen workloads, by uid. */
-type Selection = {
-  chosen: ReadonlySet<string>;
-  onChoose(uids: ReadonlySet<string>): void;
-};
 
 /** The server's sort key for each column. */
 const SORT_KEYS = {
@@ -37,15 +33,19 @@ export const WorkloadTable = (props: {
   workloads: readonly WorkloadSummary[];
   /** Without it, people can't choose workloads. */
   selection?: Selection;
+  /** With them, a workload of a batch stands for all of it. */
+  batches?: BatchCounts;
   sort?: ListSort;
   /** Without it, people can't change the order. */
   onSort?(sort: ListSort): void;
 }) => {
-  const { workloads, sort = '-created', onSort, selection } = props;
+  const { workloads, batches, sort = '-created', onSort, selection } = props;
   const t = useText();
   const links = useLinks();
-  if (useIsNarrow()) return <RunList runs={workloads} inset />;
+  if (useIsNarrow())
+    return <RunList runs={workloads} batches={batches} inset />;
 
+  const isSingle = (run: WorkloadSummary) => !findBatch(run, batches);
   const getId = findNeededIds(workloads);
   const heading = (name: keyof typeof SORT_KEYS) => {
     const key = SORT_KEYS[name];
@@ -70,32 +70,43 @@ export const WorkloadTable = (props: {
   const columns: Array<Column<WorkloadSummary>> = [
     {
       ...heading('workload'),
-      render: run => (
-        <>
-          <TitleLink title={run.objective} to={links.workload(run)} />
-          <RowFacts
-            target={run.target}
-            items={[
-              run.attempt > 1 &&
-                t('list.attempt', { attempt: String(run.attempt) }),
-              getId(run),
-            ]}
-          />
-        </>
-      ),
+      render: run => {
+        const batch = findBatch(run, batches);
+        return batch ? (
+          <>
+            <TitleLink title={run.objective} to={links.batch(batch.id)} />
+            <RowFacts items={[t('batch.row', { count: batch.total })]} />
+          </>
+        ) : (
+          <>
+            <TitleLink title={run.objective} to={links.workload(run)} />
+            <RowFacts
+              target={run.target}
+              items={[
+                run.attempt > 1 &&
+                  t('list.attempt', { attempt: String(run.attempt) }),
+                getId(run),
+              ]}
+            />
+          </>
+        );
+      },
     },
     {
       ...heading('state'),
       width: 312,
-      render: run => (
-        <div title={run.blocked ? undefined : run.message}>
-          <RunState run={run} links={links} />
-          <RunProblem run={run} />
-          {run.progress && run.state === 'Running' && !run.blocked && (
-            <ProgressBar progress={run.progress} of={run} />
-          )}
-        </div>
-      ),
+      render: run =>
+        !isSingle(run) ? (
+          <BatchStates run={run} batches={batches} />
+        ) : (
+          <div title={run.blocked ? undefined : run.message}>
+            <RunState run={run} links={links} />
+            <RunProblem run={run} />
+            {run.progress && run.state === 'Running' && !run.blocked && (
+              <ProgressBar progress={run.progress} of={run} />
+            )}
+          </div>
+        ),
     },
     {
       ...heading('pipeline'),
@@ -112,10 +123,10 @@ export const WorkloadTable = (props: {
     {
       ...heading('launched'),
       width: 152,
-      render: ({ createdAt, startedAt, finishedAt }) => (
+      render: ({ createdAt, startedAt, finishedAt, batch }) => (
         <>
           <RelativeTime at={createdAt} before={finishedAt} short />
-          {startedAt && finishedAt && (
+          {startedAt && finishedAt && !(batch && batches) && (
             <Muted as="div">
               {t('list.took', {
                 duration: <Elapsed from={startedAt} to={finishedAt} />,
@@ -133,16 +144,19 @@ export const WorkloadTable = (props: {
         <RowCheckbox
           {...selection}
           label={t('control.chooseAll')}
-          uids={workloads.map(({ uid }) => uid)}
+          ids={workloads.filter(isSingle).map(({ uid }) => uid)}
         />
       ),
-      render: ({ objective, name, uid }) => (
-        <RowCheckbox
-          {...selection}
-          label={t('control.choose', { name: `${objective} (${name})` })}
-          uids={[uid]}
-        />
-      ),
+      render: run =>
+        isSingle(run) && (
+          <RowCheckbox
+            {...selection}
+            label={t('control.choose', {
+              name: `${run.objective} (${run.name})`,
+            })}
+            ids={[run.uid]}
+          />
+        ),
     });
   return (
     <DataTable
@@ -150,25 +164,14 @@ export const WorkloadTable = (props: {
       columns={columns}
       rows={workloads}
       getKey={getRunKey}
-      getDeps={run => [t, links, getId(run), selection?.chosen]}
+      getDeps={run => [
+        t,
+        links,
+        getId(run),
+        selection?.chosen,
+        run.batch && batches,
+      ]}
       rowHeight={64}
     />
   );
 };
-
-function RowCheckbox(props: Selection & { label: string; uids: string[] }) {
-  const { chosen, uids } = props;
-  const others = [...chosen].filter(uid => !uids.includes(uid));
-  return (
-    <Checkbox
-      size="small"
-      color="primary"
-      style={{ padding: 4 }}
-      checked={uids.every(uid => chosen.has(uid))}
-      inputProps={{ 'aria-label': props.label }}
-      onChange={(_, checked) =>
-        props.onChoose(new Set(checked ? [...others, ...uids] : others))
-      }
-    />
-  );
-}

@@ -8,7 +8,7 @@ import type {
   RuleOffer,
   RuleRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { VisibleText } from '../files/diff/DiffLines';
+import { VisibleText } from '../files/diff/VisibleText';
 import { FormField } from '../form/FormField';
 import { formatProblem } from '../form/formatProblem';
 import { numberProblem, typedNumber } from '../form/typedNumber';

@@ -192,6 +192,17 @@ export const workloadMessages = {
     collapse: 'Collapse all',
     expand: 'Expand all',
     noLines: 'No lines changed.',
+    split: 'Split view',
+    unified: 'Unified view',
+    list: 'File list ({{viewed}} of {{total}} viewed)',
+    viewed: 'Viewed',
+    comment: 'Comment on this line',
+    commentHelp:
+      'Press Enter to add it to your comment. Send back gives it to the agent.',
+    commentHint: 'Select a line number to comment on that line.',
+    deleteComment: 'Delete',
+    command: 'Made by this command',
+    prompt: 'Made by an agent, from this prompt',
     status: {
       added: 'Added',
       deleted: 'Deleted',

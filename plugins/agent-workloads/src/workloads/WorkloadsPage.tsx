@@ -34,7 +34,11 @@ import {
 export const WorkloadsPage = () => {
   const t = useText();
   const [filters, setFilters] = useListFilters();
-  const query = useWorkloads(filters);
+  // A search finds single workloads, also those of a batch.
+  const query = useWorkloads(
+    filters,
+    filters.text ? {} : { groupBatches: true },
+  );
   const clusters = useClusters().data ?? [];
 
   const counts = useLastValue(query.data?.counts);
@@ -85,6 +89,7 @@ function PageOfWorkloads(props: {
       <BulkControls runs={page.items.filter(({ uid }) => chosen.has(uid))} />
       <WorkloadTable
         workloads={page.items}
+        batches={page.batches}
         selection={
           filters.archived ? undefined : { chosen, onChoose: setChosen }
         }

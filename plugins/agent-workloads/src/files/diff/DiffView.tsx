@@ -1,173 +1,169 @@
-import { memo, useId, useMemo, useState } from 'react';
+import { memo, useCallback, useId, useMemo, useState } from 'react';
 import Button from '@material-ui/core/Button';
 import Link from '@material-ui/core/Link';
-import { makeStyles } from '@material-ui/core/styles';
+import { ButtonRow } from '../../shared/components/ButtonRow';
+import { LazyDetails } from '../../shared/components/LazyDetails';
 import { StatusLabel } from '../../shared/components/StatusLabel';
+import { useIsNarrow } from '../../shared/hooks/useIsNarrow';
 import { useText } from '../../shared/hooks/useText';
-import { toneColor } from '../../shared/theme/toneColors';
-import { DiffLines, VisibleText } from './DiffLines';
-import { findFlags, FLAGS, getLines, type MarkedPaths } from './findFlags';
-import { type DiffFile, parseDiff } from './parseDiff';
+import { Counts, FileDiff, type ListedFile, Path } from './FileDiff';
+import { findFlags, FLAGS, type MarkedPaths } from './findFlags';
+import { parseDiff } from './parseDiff';
+import { useViewedFiles } from './useViewedFiles';
 
-const useStyles = makeStyles(theme => ({
-  root: {
-    display: 'grid',
-    gridTemplateColumns: 'minmax(0, 1fr)',
-    gap: theme.spacing(1),
-    overflowWrap: 'anywhere',
-  },
-  row: {
-    display: 'flex',
-    flexWrap: 'wrap',
-    alignItems: 'center',
-    gap: theme.spacing(0.25, 1),
-  },
-  // A flag can apply to hundreds of files.
-  flagged: { maxHeight: 108, overflowY: 'auto' },
-  file: { border: `1px solid ${theme.palette.divider}`, borderRadius: 4 },
-  header: {
-    position: 'sticky',
-    top: 0,
-    zIndex: 1,
-    padding: theme.spacing(0.75, 1),
-    background: theme.palette.background.default,
-    cursor: 'pointer',
-    '& > *': { marginRight: theme.spacing(1), verticalAlign: 'middle' },
-  },
-  path: { font: '600 0.8125rem/24px monospace', whiteSpace: 'pre-wrap' },
-  added: { color: toneColor(theme, 'ok') },
-  removed: { color: toneColor(theme, 'failed') },
-  empty: { margin: theme.spacing(1), color: theme.palette.text.secondary },
-}));
+const ROOT = {
+  display: 'grid',
+  gridTemplateColumns: 'minmax(0, 1fr)',
+  gap: 8,
+  overflowWrap: 'anywhere',
+} as const;
 
 /** A unified diff, file by file. `memo`, because the gate renders again with each letter of a comment. */
 export const DiffView = memo(
-  (props: { text: string; marked?: MarkedPaths }) => {
+  (props: { text: string; marked?: MarkedPaths; sha256?: string }) => {
     const { text, marked } = props;
     const t = useText();
-    const classes = useStyles();
     const id = useId();
-    const [isOpen, setOpen] = useState(true);
+    const isNarrow = useIsNarrow();
+    const [isSplit, setSplit] = useState(false);
+    const [viewed, setViewed] = useViewedFiles(props.sha256);
+    const [open, setOpen] = useState<{
+      all: boolean;
+      [index: number]: boolean;
+    }>({ all: true });
     const files = useMemo(
       () =>
         parseDiff(text).map((file, index) => ({
           ...file,
+          index,
           id: `${id}${index}`,
           flags: findFlags(file, marked),
           isGenerated: marked?.generated?.includes(file.newPath ?? ''),
         })),
       [text, marked, id],
     );
+    const onOpen = useCallback((file: ListedFile, isOpen: boolean) => {
+      setOpen(before => ({ ...before, [file.index]: isOpen }));
+      // Collapsing a long file from its sticky header would otherwise skip the files after it.
+      const element = document.getElementById(file.id);
+      if (element && element.getBoundingClientRect().top < 0)
+        element.scrollIntoView();
+    }, []);
+    const onViewed = useCallback(
+      (file: ListedFile, isViewed: boolean) => {
+        setViewed(before => ({ ...before, [file.index]: isViewed }));
+        onOpen(file, !isViewed);
+      },
+      [onOpen, setViewed],
+    );
+    const renderLink = (file: ListedFile) => (
+      <Link
+        key={file.id}
+        component="button"
+        align="left"
+        onClick={() => {
+          onOpen(file, true);
+          const element = document.getElementById(file.id);
+          element?.scrollIntoView();
+          element?.querySelector('button')?.focus({ preventScroll: true });
+        }}
+      >
+        <Path file={file} />
+      </Link>
+    );
+    const named = files.filter(file => file.newPath !== undefined);
     // A file that becomes a symlink appears twice.
-    const count = new Set(files.flatMap(file => file.newPath ?? [])).size;
+    const count = new Set(named.map(file => file.newPath)).size;
     return (
-      <div className={classes.root}>
-        {count > 1 && (
-          <div className={classes.row}>
-            <strong>
-              {t('workload.diff.files', { number: String(count) })}
-            </strong>
-            <Counts files={files} />
+      <div style={ROOT}>
+        <ButtonRow>
+          {count > 1 && (
+            <>
+              <strong>
+                {t('workload.diff.files', { number: String(count) })}
+              </strong>
+              <Counts files={files} />
+              <Button
+                size="small"
+                color="primary"
+                onClick={() => setOpen({ all: !open.all })}
+              >
+                {t(
+                  open.all ? 'workload.diff.collapse' : 'workload.diff.expand',
+                )}
+              </Button>
+            </>
+          )}
+          {count > 0 && !isNarrow && (
             <Button
               size="small"
               color="primary"
-              onClick={() => setOpen(!isOpen)}
+              onClick={() => setSplit(!isSplit)}
             >
-              {t(isOpen ? 'workload.diff.collapse' : 'workload.diff.expand')}
+              {t(isSplit ? 'workload.diff.unified' : 'workload.diff.split')}
             </Button>
-          </div>
+          )}
+        </ButtonRow>
+        {count > 1 && (
+          <LazyDetails
+            summary={t('workload.diff.list', {
+              viewed: String(named.filter(({ index }) => viewed[index]).length),
+              total: String(named.length),
+            })}
+          >
+            <div style={{ maxHeight: 300, overflowY: 'auto' }}>
+              {named.map(file => (
+                <ButtonRow key={file.id}>
+                  {renderLink(file)}
+                  {!file.isBinary && <Counts files={[file]} />}
+                  {viewed[file.index] && (
+                    <StatusLabel plain tone="ok">
+                      {t('workload.diff.viewed')}
+                    </StatusLabel>
+                  )}
+                </ButtonRow>
+              ))}
+            </div>
+          </LazyDetails>
         )}
         {FLAGS.map(flag => {
           const flagged = files.filter(({ flags }) => flags.includes(flag));
           return (
             count > 1 &&
             flagged.length > 0 && (
-              <div key={flag} className={`${classes.row} ${classes.flagged}`}>
+              // A flag can apply to hundreds of files.
+              <ButtonRow
+                key={flag}
+                style={{ maxHeight: 108, overflowY: 'auto' }}
+              >
                 <StatusLabel tone="blocked">
                   {t(`workload.diff.flag.${flag}`)}
                   {flagged.length > 1 && ` (${flagged.length})`}
                 </StatusLabel>
-                {flagged.map(file => (
-                  <Link
-                    key={file.id}
-                    component="button"
-                    align="left"
-                    onClick={() => showFile(file.id)}
-                  >
-                    <Path file={file} />
-                  </Link>
-                ))}
-              </div>
+                {flagged.map(renderLink)}
+              </ButtonRow>
             )
           );
         })}
-        {files.map(({ id: key, flags, ...file }) =>
-          file.newPath === undefined ? (
-            <DiffLines key={key} lines={file.lines} />
-          ) : (
-            <details
-              key={key}
-              id={key}
-              className={classes.file}
-              // The encoded content of a binary file tells people nothing.
-              open={isOpen && !file.isBinary && !file.isGenerated}
-            >
-              <summary className={classes.header}>
-                <Path file={file} />
-                {file.status && (
-                  <span>{t(`workload.diff.status.${file.status}`)}</span>
-                )}
-                {file.oldMode &&
-                  file.newMode &&
-                  file.oldMode !== file.newMode && (
-                    <span>{`${file.oldMode} → ${file.newMode}`}</span>
-                  )}
-                {file.isGenerated && (
-                  <span>{t('workload.diff.generated')}</span>
-                )}
-                {!file.isBinary && <Counts files={[file]} />}
-                {flags.map(flag => (
-                  <StatusLabel key={flag} tone="blocked">
-                    {t(`workload.diff.flag.${flag}`)}
-                  </StatusLabel>
-                ))}
-              </summary>
-              <DiffLines lines={file.lines} />
-              {file.lines.length === 0 && (
-                <p className={classes.empty}>{t('workload.diff.noLines')}</p>
-              )}
-            </details>
-          ),
-        )}
+        {files.map(file => (
+          <FileDiff
+            key={file.id}
+            file={file}
+            isSplit={isSplit && !isNarrow}
+            // The encoded content of a binary file tells people nothing.
+            isOpen={
+              open[file.index] ??
+              (open.all &&
+                !file.isBinary &&
+                !file.isGenerated &&
+                !viewed[file.index])
+            }
+            isViewed={count > 1 ? Boolean(viewed[file.index]) : undefined}
+            onOpen={onOpen}
+            onViewed={onViewed}
+          />
+        ))}
       </div>
     );
   },
 );
-
-function showFile(id: string): void {
-  const details = document.getElementById(id);
-  details?.setAttribute('open', '');
-  details?.scrollIntoView();
-  details?.querySelector('summary')?.focus({ preventScroll: true });
-}
-
-function Path({ file: { oldPath = '', newPath = '' } }: { file: DiffFile }) {
-  const text = oldPath === newPath ? newPath : `${oldPath} → ${newPath}`;
-  return (
-    <span dir="ltr" className={useStyles().path}>
-      <VisibleText text={text} />
-    </span>
-  );
-}
-
-function Counts({ files }: { files: readonly DiffFile[] }) {
-  const classes = useStyles();
-  const count = (kind: 'added' | 'removed') =>
-    files.reduce((sum, file) => sum + getLines(file, kind).length, 0);
-  return (
-    <span style={{ whiteSpace: 'nowrap' }}>
-      <span className={classes.added}>+{count('added')}</span>{' '}
-      <span className={classes.removed}>−{count('removed')}</span>
-    </span>
-  );
-}

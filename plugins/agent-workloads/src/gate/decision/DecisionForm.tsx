@@ -9,6 +9,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { BulletList } from '../../shared/components/BulletList';
 import { Notice } from '../../shared/components/Notice';
+import { listFailedChecks, readsFeedback } from '../evidence/boundEvidence';
 import { CommentField } from './CommentField';
 import { commentProblem, type Vote } from '../gates';
 import {
@@ -43,7 +44,10 @@ const useStyles = makeStyles(theme => ({
     marginTop: theme.spacing(1.5),
   },
   approve: { gridColumn: '1 / -1' },
-  reject: { color: toneColor(theme, 'failed') },
+  reject: {
+    color: toneColor(theme, 'failed'),
+    '&:last-child': { gridColumn: '1 / -1' },
+  },
 }));
 
 /** Approve, reject or send back, with a comment. */
@@ -113,10 +117,13 @@ export const DecisionForm = (props: {
   const approveText = () => {
     if (sending) return t('gate.decide.sending');
     if (!unseen) return t('gate.decide.loading');
+    if (listFailedChecks(selected).length > 0)
+      return t('gate.decide.approveAnyway');
     return actions.length > 1 && selected.length > 0
       ? t('gate.decide.approveActions', { count: selected.length })
       : t('gate.decide.approve');
   };
+  const canSendBack = readsFeedback(actions);
   const early = formatEarly(t, actions);
   const recipient = props.isRequest ? 'requester' : 'agent';
   return (
@@ -188,17 +195,23 @@ export const DecisionForm = (props: {
         >
           {t('gate.decide.reject')}
         </Button>
-        <Button
-          variant="outlined"
-          disabled={sending || tooLarge || isDraftPending || isStopped}
-          title={t(`gate.decide.sendBackTo.${recipient}`)}
-          onClick={() => send('sendBack')}
-        >
-          {t('gate.decide.sendBack')}
-        </Button>
+        {canSendBack && (
+          <Button
+            variant="outlined"
+            disabled={sending || tooLarge || isDraftPending || isStopped}
+            title={t(`gate.decide.sendBackTo.${recipient}`)}
+            onClick={() => send('sendBack')}
+          >
+            {t('gate.decide.sendBack')}
+          </Button>
+        )}
       </div>
-      {props.isDiffLarge && <p>{t('gate.decide.diff.notHandedBack')}</p>}
-      {changes && <p>{t(`gate.decide.changesTo.${recipient}`)}</p>}
+      {canSendBack && props.isDiffLarge && (
+        <p>{t('gate.decide.diff.notHandedBack')}</p>
+      )}
+      {canSendBack && changes && (
+        <p>{t(`gate.decide.changesTo.${recipient}`)}</p>
+      )}
       {early && (
         <p>
           {t('gate.early.notUndone')} {early}

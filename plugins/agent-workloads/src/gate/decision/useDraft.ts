@@ -1,4 +1,5 @@
 import { useMemo, useSyncExternalStore } from 'react';
+import { withLineComment } from '../../files/diff/lineComments';
 import type { Selection } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { keptText, watchTexts } from '../../shared/keptTexts';
 import { keepDraft, readDraft } from './keptDrafts';
@@ -45,6 +46,11 @@ export function useDraft(
       } satisfies OnSelect,
       onAnswer: (id: string, answer: string) =>
         change(draft => withAnswer(draft, id, answer)),
+      onLineComment: (prefix: string, line: string) =>
+        change(draft => ({
+          ...draft,
+          comment: withLineComment(draft.comment, prefix, line),
+        })),
       onComment: (comment: string) => change(draft => ({ ...draft, comment })),
     };
   }, [name, start]);

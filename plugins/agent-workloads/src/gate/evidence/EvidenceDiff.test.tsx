@@ -42,8 +42,8 @@ it('shows a diff without a click, even after many other files, and hides nothing
     artifacts: [...logs, aFile('change.diff')],
   });
   expect(await screen.findByText('2 files changed')).toBeVisible();
-  expect(screen.getByText('<U+202E><CR>')).toBeVisible();
-  expect(screen.getByText('<0xE9>')).toBeVisible();
+  expect(await screen.findByText('<U+202E><CR>')).toBeVisible();
+  expect(await screen.findByText('<0xE9>')).toBeVisible();
   await waitFor(async () => expect(await approve()).toBeEnabled());
   await expectNoA11yProblems(container);
 
@@ -99,4 +99,25 @@ it('allows no approval of a change whose files are not listed', async () => {
   expect(await screen.findByText(/couldn’t be listed/)).toBeVisible();
   expect(screen.queryByLabelText(/seen this evidence elsewhere/)).toBeNull();
   expect(await approve()).toBeDisabled();
+});
+
+it('sends comments on lines back, with their file and line', async () => {
+  mockFile();
+  const { api } = await renderPages(GATE, {
+    artifacts: [aFile('change.diff')],
+  });
+  const [removed, added] = await screen.findAllByTitle('Comment on this line');
+  await userEvent.click(removed as HTMLElement);
+  await userEvent.keyboard('Keep it{Enter}');
+  await userEvent.click(added as HTMLElement);
+  await userEvent.keyboard('Why?');
+  await userEvent.click(screen.getByRole('button', { name: 'Send back' }));
+  await waitFor(() =>
+    expect(api.sent('/decisions')).toMatchObject([
+      {
+        comment:
+          '.gitlab-ci.yml:1 (removed line): Keep it\n.gitlab-ci.yml:1: Why?',
+      },
+    ]),
+  );
 });

@@ -1,11 +1,14 @@
-import { useEffect } from 'react';
+import { useContext, useEffect } from 'react';
 import {
   type Artifact,
   artifactKey,
   artifactTitle,
 } from '../../files/artifacts';
 import { DiffView } from '../../files/diff/DiffView';
-import type { MarkedPaths } from '../../files/diff/findFlags';
+import { LineComments } from '../../files/diff/lineComments';
+import { VisibleText } from '../../files/diff/VisibleText';
+import { Muted } from '../../shared/components/Muted';
+import type { BoundEvidence } from './boundEvidence';
 import { StoredText } from '../../files/StoredText';
 import { useText } from '../../shared/hooks/useText';
 import { DownloadButton } from '../../files/DownloadButton';
@@ -13,27 +16,56 @@ import { StoredFile } from '../../files/StoredFile';
 import { useArtifactText } from '../../files/useStoredFile';
 import type { OnDiffState } from './useDiffCheck';
 
+/** A longer script would push the diff out of sight. */
+const MAX_OPEN_LENGTH = 1000;
+const CODE = {
+  display: 'block',
+  margin: '4px 0 8px 16px',
+  font: '0.8125rem/20px monospace',
+  whiteSpace: 'pre-wrap',
+  overflowWrap: 'anywhere',
+} as const;
+
 /** A diff of the evidence. It is always open, and reports whether it is shown whole. */
 export const EvidenceDiff = (props: {
   diff: Artifact;
-  marked?: MarkedPaths;
+  bound?: BoundEvidence;
   onState: OnDiffState;
 }) => {
-  const { diff, marked, onState } = props;
+  const { diff, bound, onState } = props;
   const t = useText();
   const { data, error } = useArtifactText(diff);
+  const canComment = useContext(LineComments) !== undefined;
+  const origin = bound?.command ?? bound?.prompt;
   const key = artifactKey(diff);
   const loaded = data === null ? 'tooLarge' : data && 'shown';
   const state = error || diff.problem ? 'failed' : loaded;
   useEffect(() => onState(key, state), [onState, key, state]);
   return (
     <div>
+      {origin && (
+        <details open={origin.length < MAX_OPEN_LENGTH}>
+          <summary>
+            {t(`workload.diff.${bound?.command ? 'command' : 'prompt'}`)}
+          </summary>
+          <code style={CODE}>
+            {origin.split(/\r?\n/).map((line, at) => (
+              <div key={at}>
+                <VisibleText text={line || ' '} />
+              </div>
+            ))}
+          </code>
+        </details>
+      )}
       <div style={{ overflowWrap: 'anywhere' }}>
         {artifactTitle(diff)} {data && <DownloadButton artifact={diff} />}
+        {canComment && <Muted>{t('workload.diff.commentHint')}</Muted>}
       </div>
-      {marked && !diff.problem ? (
+      {bound && !diff.problem ? (
         <StoredText artifact={diff} failed={t('workload.artifacts.viewFailed')}>
-          {text => <DiffView text={text} marked={marked} />}
+          {text => (
+            <DiffView text={text} marked={bound.paths} sha256={bound.sha256} />
+          )}
         </StoredText>
       ) : (
         <StoredFile artifact={diff} artifacts={[]} />

@@ -41,9 +41,12 @@ export const EvidenceFiles = (props: {
   artifacts: readonly Artifact[];
   /** Then plain text starts folded, because a long log would push the diff out of sight. */
   isAboveDiff: boolean;
+  /** The output of failed checks, which is open. */
+  failed: readonly string[];
 }) => {
   const { files, artifacts } = props;
   const classes = useStyles();
+  const hasFailed = ({ file = '' }: Artifact) => props.failed.includes(file);
   const [only] = files;
   const isFirstOpen = !(props.isAboveDiff && only?.view === 'text');
   if (only && files.length === 1 && isFirstOpen)
@@ -60,10 +63,13 @@ export const EvidenceFiles = (props: {
       {files.map((file, index) => (
         <Accordion
           square
-          key={artifactKey(file)}
+          // The proposal can load after the files.
+          key={`${artifactKey(file)} ${hasFailed(file)}`}
           className={classes.file}
           defaultExpanded={
-            (index === 0 && isFirstOpen) || file.problem !== undefined
+            (index === 0 && isFirstOpen) ||
+            hasFailed(file) ||
+            file.problem !== undefined
           }
           TransitionProps={{ unmountOnExit: true }}
         >

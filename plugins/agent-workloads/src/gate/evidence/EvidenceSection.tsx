@@ -24,6 +24,7 @@ import type { ServerQuery } from '../../shared/hooks/useServerQuery';
 import { useText } from '../../shared/hooks/useText';
 import { factsFrom } from '../gates';
 import { formatPercent } from '../proposal/sharedFacts';
+import { listFailedChecks } from './boundEvidence';
 import { EvidenceDiff } from './EvidenceDiff';
 import { EvidenceFiles } from './EvidenceFiles';
 import type { OnDiffState } from './useDiffCheck';
@@ -105,6 +106,9 @@ export const EvidenceSection = (props: {
       {hasFacts && <Definitions items={facts} />}
       <EvidenceFiles
         files={files.slice(0, SHOWN_FILES)}
+        failed={listFailedChecks(props.actions).flatMap(
+          ({ file }) => file ?? [],
+        )}
         isAboveDiff={diffs.length > 0}
         artifacts={artifacts}
       />
@@ -142,9 +146,9 @@ export const EvidenceSection = (props: {
         <EvidenceDiff
           key={artifactKey(diff)}
           diff={diff}
-          marked={
+          bound={
             props.actions.find(action => action.evidence?.file === diff.file)
-              ?.evidence?.paths
+              ?.evidence
           }
           onState={props.onDiffState}
         />

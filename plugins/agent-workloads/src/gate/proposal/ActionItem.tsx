@@ -10,6 +10,7 @@ import type { Tone } from '../../shared/theme/tone';
 import type { OnSelect } from '../decision/useDraft';
 import { ActionCheckbox, CHECKBOX_WIDTH } from './ActionCheckbox';
 import { getAmount, getRepeatedNames } from './amounts';
+import { listDetailParameters } from '../evidence/boundEvidence';
 import { EarlyState } from './EarlyState';
 import { ObjectionNote } from './ObjectionNote';
 import { ParameterList } from './ParameterList';
@@ -123,10 +124,11 @@ export const ActionItem = memo((props: Props) => {
   const shown = shownPart(action);
   // After a change, the list shows the old value beside the new one.
   const repeated = earlier || shown.isPart ? [] : getRepeatedNames(action);
+  const hidden = [...(amount ? repeated : []), ...listDetailParameters(action)];
   const pairs = pairsOf(
     shown.of(action.parameters),
     shown.of(edited ?? action.parameters),
-  ).filter(pair => isChanged(pair) || !repeated.includes(pair.name) || !amount);
+  ).filter(pair => isChanged(pair) || !hidden.includes(pair.name));
   const percent = confidence === undefined ? '' : formatPercent(confidence);
   const showsConfidence =
     percent &&

@@ -1,3 +1,4 @@
+import { Fragment } from 'react';
 import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
 import type {
@@ -20,6 +21,9 @@ import { TermsList } from '../decision/TermsList';
 import type { JudgedAction } from '../proposal/proposal';
 import { formatPercent } from '../proposal/sharedFacts';
 import { getLaunchParameters } from '../request';
+import { listDetailParameters } from '../evidence/boundEvidence';
+import { ParameterList } from '../proposal/ParameterList';
+import { pairsOf } from '../proposal/parameters';
 import { formatStopped, withGateReasons } from './formatStopped';
 
 const useStyles = makeStyles(theme => ({
@@ -81,6 +85,20 @@ function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
           {t('gate.evidence.more')}
         </Link>
       </Muted>
+      {actions.map(action => {
+        const names = listDetailParameters(action);
+        const pairs = pairsOf(action.parameters, action.parameters).filter(
+          ({ name }) => names.includes(name),
+        );
+        return (
+          pairs.length > 0 && (
+            <Fragment key={action.id}>
+              <h3>{action.title}</h3>
+              <ParameterList pairs={pairs} schema={action.schema} />
+            </Fragment>
+          )
+        );
+      })}
       {parameters.length > 0 && (
         <>
           <h3>{t('gate.launchParameters')}</h3>

@@ -1,0 +1,43 @@
+import { type Entity, stringifyEntityRef } from '@backstage/catalog-model';
+import { PullRequestStatus } from '../batches/PullRequestStatus';
+import { ListRow } from '../list/ListRow';
+import { DividedList } from '../shared/components/DividedList';
+import { Failure } from '../shared/components/Failure';
+import { Section } from '../shared/components/Section';
+import { toHeadline } from '../shared/format/headline';
+import { useLiveQuery } from '../shared/hooks/useServerQuery';
+import { useShowMore } from '../shared/hooks/useShowMore';
+import { useText } from '../shared/hooks/useText';
+
+/** The pull requests that runs opened for an entity. Nothing if there are none. */
+export const EntityPullRequests = (props: {
+  entity: Entity;
+  limit: number;
+}) => {
+  const t = useText();
+  const ref = stringifyEntityRef(props.entity);
+  const { data, error } = useLiveQuery(
+    ['pull requests', ref],
+    (api, options) => api.listPullRequests(ref, options),
+    { isAffectedBy: () => false },
+  );
+  const { shown, moreButton } = useShowMore(data?.items ?? [], props.limit);
+  if (error)
+    return <Failure title={t('batch.pullRequestsFailed')} error={error} />;
+  if (shown.length === 0) return null;
+  return (
+    <Section flush title={t('batch.pullRequests')}>
+      <DividedList inset>
+        {shown.map(pull => (
+          <ListRow
+            key={pull.url}
+            title={toHeadline(pull.objective)}
+            to={pull.url}
+            end={<PullRequestStatus {...pull} />}
+          />
+        ))}
+      </DividedList>
+      {moreButton}
+    </Section>
+  );
+};

@@ -1,0 +1,51 @@
+import Button from '@material-ui/core/Button';
+import TextField from '@material-ui/core/TextField';
+import Typography from '@material-ui/core/Typography';
+import { ButtonRow } from '../../shared/components/ButtonRow';
+import { useText } from '../../shared/hooks/useText';
+
+const focus = (input: HTMLInputElement | null) => input?.focus();
+
+/** A comment below a line of a diff. Leaving the field saves it, so that Send back can't miss it. */
+export const LineComment = (props: {
+  text: string;
+  isEditing: boolean;
+  onEdit(): void;
+  onSave(text: string): void;
+}) => {
+  const { text, onSave } = props;
+  const t = useText();
+  return (
+    <ButtonRow style={{ padding: 8 }}>
+      {props.isEditing ? (
+        <TextField
+          fullWidth
+          inputRef={focus}
+          defaultValue={text}
+          helperText={t('workload.diff.commentHelp')}
+          onBlur={event => onSave(event.target.value)}
+          inputProps={{
+            'aria-label': t('workload.diff.comment'),
+            onKeyDown({ key, currentTarget, nativeEvent }) {
+              if (nativeEvent.isComposing) return;
+              if (key === 'Escape') currentTarget.value = text;
+              if (key === 'Enter' || key === 'Escape') currentTarget.blur();
+            },
+          }}
+        />
+      ) : (
+        <>
+          <Typography variant="body2" dir="auto" style={{ flex: '1 1 160px' }}>
+            {text}
+          </Typography>
+          <Button size="small" onClick={props.onEdit}>
+            {t('gate.proposal.edit')}
+          </Button>
+          <Button size="small" onClick={() => onSave('')}>
+            {t('workload.diff.deleteComment')}
+          </Button>
+        </>
+      )}
+    </ButtonRow>
+  );
+};
