@@ -48,6 +48,7 @@ nav:
   - Reference:
       - reference/gates.md
       - reference/life-of-a-workload.md
+      - reference/pull-requests.md
       - reference/agent-contract.md
       - reference/approvals-api.md
       - reference/approval-clients.md
