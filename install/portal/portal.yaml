@@ -4,8 +4,7 @@ metadata:
   name: agent-workloads-portal
   labels: { app.kubernetes.io/name: agent-workloads-portal }
 spec:
-  # No replicas here: the first pod must make the tables alone, or Backstage's migrations lock each other out. Then scale it.
-  # For the same reason, an update starts one new pod at a time.
+  # No replicas here, so that applying it keeps the number that you have scaled to.
   strategy:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
   selector:

@@ -2,14 +2,14 @@
 #   kubectl -n agent-workloads-system create configmap agent-workloads-portal --from-file=install/portal/app-config.yaml --from-file=install/portal/people.yaml
 #   helm -n agent-workloads-system install portal backstage --repo https://backstage.github.io/charts --values install/portal/values.yaml
 backstage:
-  # Set 2 after the first start: the first pod must make the tables alone.
+  # Set 2 for high availability. With your own image, do so after the first start.
   replicas: 1
   strategy:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
   image:
     registry: registry.example.com
     repository: agents/portal
-    tag: 0.1.0
+    tag: 0.3.0
     pullPolicy: IfNotPresent
   pdb: { create: true, minAvailable: 1 }
   extraAppConfig:

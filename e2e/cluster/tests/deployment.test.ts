@@ -139,6 +139,8 @@ beforeAll(async () => {
   await done(['apply', '--namespace', namespace, '-f', '-'], gatePipeline());
   await openCompany();
   await done(['apply', '-f', '-'], ...(await manifests()));
+  // Both wait for the Secret, and then start together.
+  await done([...IN_PORTAL, 'scale', `deployment/${NAME}`, '--replicas=2']);
   const { body } = await admin.get(
     `/api/v1/namespaces/${PORTAL.namespace}/services/${NAME}`,
   );
@@ -186,14 +188,13 @@ const untilReady = (replicas: number) =>
       );
       return body.status.readyReplicas === replicas;
     },
-    120_000,
+    120_000 * replicas,
   );
 
-it('starts, gets a second replica, serves the pages and finds its cluster healthy', async () => {
-  await untilReady(1);
-  const deployment = `deployment/${NAME}`;
-  await done([...IN_PORTAL, 'scale', deployment, '--replicas=2']);
+it('starts two replicas on an empty database, serves the pages and finds its cluster healthy', async () => {
   await untilReady(2);
+  const pod = { status: { containerStatuses: [{ restartCount: 0 }] } };
+  expect((await admin.get(PODS)).body.items).toMatchObject([pod, pod]);
 
   expect(await (await fetch(url)).text()).toContain('<title>Agent Workloads');
   await until(

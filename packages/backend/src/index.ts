@@ -7,6 +7,7 @@ import { localDefinitionModule } from './catalog/localDefinitionModule';
 import { docsModule } from './docs/docsModule';
 import { examplePermissionModule } from './permissions/examplePermissionModule';
 import { serveMetrics } from './serveMetrics';
+import { startupLock } from './startupLock';
 
 serveMetrics();
 const backend = createBackend();
@@ -20,6 +21,7 @@ backend.add(
   }),
 );
 
+backend.add(startupLock);
 backend.add(import('@backstage/plugin-app-backend'));
 
 backend.add(import('@backstage/plugin-auth-backend'));

@@ -2,7 +2,7 @@ import { resolvePackagePath } from '@backstage/backend-plugin-api';
 import { TestDatabases } from '@backstage/backend-test-utils';
 import { migrate } from './migrate';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
+const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
 
 async function lockedDatabase() {
   const db = await databases.init('SQLITE_3');
@@ -19,6 +19,13 @@ it('waits while another replica brings the tables up to date', async () => {
   await migrate(db, { pause });
   expect(pause).toHaveBeenCalledTimes(1);
 });
+
+if (databases.supports('POSTGRES_18'))
+  it('lets replicas start together on an empty database', async () => {
+    const db = await databases.init('POSTGRES_18');
+    await Promise.all([migrate(db), migrate(db), migrate(db)]);
+    expect(await db('knex_migrations_lock').pluck('is_locked')).toEqual([0]);
+  });
 
 it('adds the column for targets, and removes it in a rollback', async () => {
   const db = await databases.init('SQLITE_3');

@@ -22,7 +22,7 @@ export async function migrate(
   const deadline = Date.now() + lockTimeoutMs;
   for (;;) {
     try {
-      await db.migrate.latest({ directory });
+      await migrateAlone(db, directory);
       return;
     } catch (error) {
       const isLocked =
@@ -31,6 +31,16 @@ export async function migrate(
       await pause();
     }
   }
+}
+
+/** Knex's own lock is a table, so on an empty database two replicas would both create it. */
+async function migrateAlone(db: Knex, directory: string): Promise<unknown> {
+  if (db.client.dialect !== 'postgresql')
+    return db.migrate.latest({ directory });
+  return db.transaction(async tx => {
+    await tx.raw("select pg_advisory_xact_lock(hashtext('agent-workloads'))");
+    await tx.migrate.latest({ directory });
+  });
 }
 
 /**
