@@ -15,6 +15,7 @@ import { BACKSTAGE_SERVICES } from './core/wiring/backstageServices';
 import { migrate } from './core/storage/history/migrate';
 import { openEdges } from './core/wiring/edges';
 import { createBackend } from './createBackend';
+import { findSignInProblem } from './core/config/findSignInProblem';
 import { loadConfig } from './core/config/loadConfig';
 import { loadSigner } from './features/attestation/Signer';
 
@@ -67,6 +68,11 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           return;
         }
         const { config, policy, signer } = prepared;
+        const signInProblem = findSignInProblem(
+          rootConfig,
+          config.approvals.requiredClaim,
+        );
+        if (signInProblem) logger.warn(signInProblem);
         for (const key of config.unknownKeys)
           logger.warn(
             `Ignoring unknown config key ${CONFIG_ROOT_KEY}.${key}. Correct the name, or remove it`,

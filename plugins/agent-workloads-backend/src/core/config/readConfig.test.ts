@@ -121,6 +121,8 @@ it('signs nothing if the variable for the signing key is not set', () => {
 
 it.each<[JsonObject, boolean]>([
   [{}, false],
+  [{ staticClients: [] }, false],
+  [{ staticClients: [{ clientId: 'bot' }] }, true],
   [{ clientIdMetadataDocuments: { enabled: true } }, true],
   [{ experimentalClientIdMetadataDocuments: { enabled: true } }, true],
   [{ experimentalDynamicClientRegistration: { enabled: true } }, true],

@@ -208,6 +208,7 @@ function getMaxGateSeconds({
 
 /** Reads the same keys as Backstage's auth backend, where the stable key replaces the experimental one. */
 function isOAuthEnabled(root: Config): boolean {
+  if (root.getOptionalConfigArray('auth.staticClients')?.length) return true;
   const metadataDocuments = root.has('auth.clientIdMetadataDocuments')
     ? 'clientIdMetadataDocuments'
     : 'experimentalClientIdMetadataDocuments';

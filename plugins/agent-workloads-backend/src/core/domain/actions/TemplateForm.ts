@@ -14,6 +14,7 @@ import {
   expandBranches,
   type Schema,
 } from './formFields';
+import { resolvePages } from './resolvePages';
 import { findUnknownValues } from './unknownValues';
 
 /** Each round can open a branch with more defaults. Real forms need two or three. */
@@ -43,7 +44,10 @@ export class TemplateForm {
   /** Enters the values, and selects Next on every page. Throws if the library can't resolve the schema. */
   submit(given: Schema): FormResult {
     const result: FormResult = { values: given, errors: [] };
-    for (const page of listVisiblePages(this.#pages, given)) {
+    const pages = listVisiblePages(this.#pages, given);
+    for (const page of pages) {
+      // A default of an earlier page can show or hide this one.
+      if (!resolvePages(pages, result.values).pages.includes(page)) continue;
       const utils = this.#getSchemaUtils(page);
       const values = fillDefaults(utils, page, result.values, given);
       const { errors } = utils
@@ -55,6 +59,7 @@ export class TemplateForm {
         else result.schemaError = error.stack;
       }
     }
+    result.values = resolvePages(pages, result.values).values;
     // Approvers read the values in this order.
     const names = [
       ...getFieldDefinitions(

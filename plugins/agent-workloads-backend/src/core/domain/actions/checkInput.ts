@@ -9,6 +9,7 @@ import {
   listPropertyNames,
   type UnknownValue,
 } from './unknownValues';
+import { resolvePages } from './resolvePages';
 import { TemplateForm } from './TemplateForm';
 import {
   findActionDescriptor,
@@ -82,6 +83,7 @@ function checkTemplateInput(
         value,
       )}. The value is passed on, but the template may ignore it`,
   );
+  warnings.push(...listDroppedValues(given, values));
   if (schemaError) {
     const warning = `the template's form is not a valid JSON Schema, so its conditional defaults may be missing: ${schemaError}`;
     return { values, warnings: [truncate(warning, 300), ...warnings] };
@@ -99,6 +101,23 @@ function checkTemplateInput(
         `with these values the form does not show ${path}, so it was not validated, and the template may ignore it`,
     );
   return { values, warnings: [...warnings, ...hidden] };
+}
+
+function listDroppedValues(
+  given: unknown,
+  kept: unknown,
+  path: string = '',
+): string[] {
+  if (given !== undefined && kept === undefined)
+    return [
+      `with these values the form skips the page with ${truncate(
+        path.slice(1),
+        128,
+      )}, so the template doesn't get it`,
+    ];
+  return Object.entries(isRecord(given) ? given : {}).flatMap(([name, value]) =>
+    listDroppedValues(value, Object(kept)[name], `${path}.${name}`),
+  );
 }
 
 function describeUnknownValue({ path, fields }: UnknownValue): string {
@@ -135,6 +154,10 @@ function findEditedInputProblem(
     );
   const checked = checkInput(descriptor, parameters);
   if ('problem' in checked) return checked.problem;
+  const dropped =
+    checked.values &&
+    summarize(listDroppedValues(parameters.values, checked.values));
+  if (dropped) return `${dropped}. Remove it from your edit`;
   const missing = summarize(
     listMissingDefaults(parameters.values, checked.values, ''),
   );
@@ -179,7 +202,7 @@ function findSchemaProblem(
     }));
   const errors = [
     ...getErrors(parameters, input, 'parameters'),
-    ...form.flatMap(page =>
+    ...resolvePages(form, Object(parameters.values)).pages.flatMap(page =>
       getErrors(parameters.values ?? {}, page, 'parameters.values'),
     ),
   ];
