@@ -27,7 +27,7 @@ patches:
           spec:
             containers:
               - name: browserless
-                image: ghcr.io/browserless/chromium:v2.42.0
+                image: ghcr.io/browserless/chromium:v2.57.3
                 workingDir: null
                 args: null
                 env:

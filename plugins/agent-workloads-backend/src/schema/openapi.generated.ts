@@ -4078,6 +4078,10 @@ export const spec = {
           "sections"
         ],
         "properties": {
+          "version": {
+            "type": "string",
+            "description": "Of the backend plugin."
+          },
           "sections": {
             "type": "array",
             "items": {

@@ -882,7 +882,9 @@ components:
     SetupReport:
       type: object
       required: [sections]
-      properties: { sections: { type: array, items: { $ref: '#/components/schemas/SetupSection' } } }
+      properties:
+        version: { type: string, description: Of the backend plugin. }
+        sections: { type: array, items: { $ref: '#/components/schemas/SetupSection' } }
     SetupSection:
       type: object
       required: [name, lines]

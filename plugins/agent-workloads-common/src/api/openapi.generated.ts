@@ -1211,6 +1211,8 @@ export interface components {
         /** @enum {string} */
         GateState: "Waiting" | "Approved" | "Rejected" | "TimedOut" | "Bypassed" | "Cancelled";
         SetupReport: {
+            /** @description Of the backend plugin. */
+            version?: string;
             sections: components["schemas"]["SetupSection"][];
         };
         SetupSection: {

@@ -127,7 +127,7 @@ export const ENVIRONMENT_IMAGES: Required<EnvironmentValues['images']> = {
   pgbouncer: 'docker.io/edoburu/pgbouncer:v1.26.1-p0',
   minio: 'docker.io/minio/minio:RELEASE.2025-09-07T16-13-09Z',
   versitygw: 'ghcr.io/versity/versitygw:v1.8.0',
-  browserless: 'ghcr.io/browserless/chromium:v2.42.0',
+  browserless: 'ghcr.io/browserless/chromium:v2.57.3',
   litellm: 'ghcr.io/berriai/litellm:v1.106.12',
   opa: 'docker.io/openpolicyagent/opa:1.22.2-static',
 };

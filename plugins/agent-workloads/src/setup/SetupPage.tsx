@@ -5,6 +5,7 @@ import { Await } from '../shared/components/Await';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { CommandSnippet } from '../shared/components/CommandSnippet';
 import { DividedList } from '../shared/components/DividedList';
+import { Muted } from '../shared/components/Muted';
 import { RefText } from '../shared/components/RefText';
 import { RunSkeleton } from '../shared/components/RunSkeleton';
 import { Section } from '../shared/components/Section';
@@ -28,6 +29,9 @@ export const SetupPage = () => {
         <Button variant="outlined" disabled={isChecking} onClick={again}>
           {t(isChecking ? 'setup.checking' : 'setup.again')}
         </Button>
+        {query.data?.version && (
+          <Muted>{t('setup.version', { version: query.data.version })}</Muted>
+        )}
       </ButtonRow>
       <Await
         query={query}

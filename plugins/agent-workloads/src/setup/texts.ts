@@ -2,6 +2,7 @@ export const setupMessages = {
   title: 'Setup',
   failed: 'Couldn’t check the setup',
   portal: 'Backstage',
+  version: 'Version {{version}}',
   again: 'Check again',
   checking: 'Checking…',
   fine: 'All checks passed',

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { resolvePackagePath } from '@backstage/backend-plugin-api';
 import type { CoreServices, ExtensionRegistry } from '../../core';
 import { createSetupCheck } from './createSetupCheck';
 
@@ -10,9 +12,20 @@ export function initSetup(
   extensions.addRoutes((router, { read }) => {
     router.get(
       '/setup',
-      read(async (_req, { credentials }) =>
-        checkSetup(await services.namespacePermissions.getVisible(credentials)),
-      ),
+      read(async (_req, { credentials }) => ({
+        version: readVersion(),
+        ...(await checkSetup(
+          await services.namespacePermissions.getVisible(credentials),
+        )),
+      })),
     );
   });
+}
+
+function readVersion(): string {
+  const file = resolvePackagePath(
+    '@agent-workloads/backstage-plugin-agent-workloads-backend',
+    'package.json',
+  );
+  return JSON.parse(readFileSync(file, 'utf8')).version;
 }
