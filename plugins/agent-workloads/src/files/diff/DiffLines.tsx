@@ -34,7 +34,7 @@ export const DiffLines = memo(({ lines, path, isSplit }: HunkProps) => {
     (max, line) => Math.max(max, line.oldNumber ?? 0, line.newNumber ?? 0),
     0,
   );
-  const style = { '--gutter': last ? `${String(last).length + 2.5}ch` : '1px' };
+  const style = { '--gutter': last ? `${String(last).length + 1.5}ch` : '1px' };
   return (
     // The key makes the blocks that are out of view plain again.
     <div key={String(isSplit)} style={{ direction: 'ltr', ...style }}>

@@ -16,7 +16,14 @@ export const LineComment = (props: {
   const { text, onSave } = props;
   const t = useText();
   return (
-    <ButtonRow style={{ padding: 8 }}>
+    <ButtonRow
+      style={{
+        margin: 6,
+        padding: 8,
+        border: '1px solid gray',
+        borderRadius: 4,
+      }}
+    >
       {props.isEditing ? (
         <TextField
           fullWidth

@@ -12,6 +12,7 @@ export const useHunkStyles = makeStyles(theme => {
       background: alpha(toneColor(theme, tone), 0.22),
       color: theme.palette.text.primary,
     },
+    '& .edit span': { color: 'inherit' },
     // One dash for each tab stop, so that a change between tabs and spaces shows.
     '& .tabs': {
       background: `linear-gradient(90deg, transparent 0.5ch, ${theme.palette.text.secondary} 0 3.5ch, transparent 0) 0 50% / 4ch 1px repeat-x`,
