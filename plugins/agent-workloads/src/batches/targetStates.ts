@@ -35,9 +35,11 @@ export const isUnderWay = ({ state }: BatchTarget): boolean =>
 const hasEnded = ({ pullRequest }: BatchTarget): boolean =>
   pullRequest?.state === 'merged' || pullRequest?.state === 'closed';
 
-/** True if it was merged, or its owner has declined it. */
+/** True if it was merged or declined, or a newer batch has taken it over. */
 export const isSettled = (target: BatchTarget): boolean =>
-  hasEnded(target) || target.state === 'Rejected';
+  hasEnded(target) ||
+  target.state === 'Rejected' ||
+  Boolean(target.continuedIn);
 
 export function getRunState(target: BatchTarget): TargetState {
   const { state } = target;

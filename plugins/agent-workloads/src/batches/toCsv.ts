@@ -15,6 +15,7 @@ export function toCsv(targets: readonly BatchTarget[], owners: Owners): string {
     ended_at: pullRequest?.endedAt,
     checked_at: pullRequest?.checkedAt,
     problem: pullRequest?.problem,
+    continued_in_batch: target.continuedIn,
   }));
   const escaped = rows.map(row =>
     Object.fromEntries(
