@@ -10,6 +10,8 @@ nav:
       - tutorial/first-run.md
       - tutorial/your-agent.md
       - tutorial/watch-prices.md
+      - how-to/add-approvals.md
+      - how-to/add-agents.md
       - how-to/quick-start.md
   - Request approvals:
       - how-to/ask-for-approval.md

@@ -23,7 +23,7 @@ It needs docker, podman or buildah, and the npm registry.
   --push REGISTRY    name them REGISTRY/…, e.g. registry.example.com/agents, and push them. Log in first.
   --node IMAGE       start from this image with Node 24; default: the one that the Dockerfiles name
   --change-node IMAGE  the same for change-steps, which needs a Debian image
-  --prepare          only make the files that the Dockerfiles copy`;
+  --prepare          only make the files that the Dockerfiles copy, and with --tag the SBOMs`;
 
 const OPTIONS = {
   tag: { type: 'string' },
@@ -45,7 +45,7 @@ function readOptions(args) {
     return fail(error.message);
   }
   const { tag, push, prepare, help } = values;
-  if (help || prepare) return values;
+  if (help || (prepare && tag === undefined)) return values;
   if (!/^\w[\w.-]{0,127}$/.test(tag ?? ''))
     fail(
       tag === undefined
@@ -77,13 +77,16 @@ async function main() {
   const { logsDir } = settings;
   const tools = await prepareCluster(settings, signal);
   await preparePortal({ tools, logsDir, signal });
-  if (prepare) return;
+  if (prepare && !tag) return;
   const made = [];
   for (const name of Object.keys(IMAGES)) {
     const ref = `${push ?? 'agent-workloads'}/${name}:${tag}`;
     const node = options[name === 'change-steps' ? 'change-node' : 'node'];
-    await buildImage(name, ref, { builder, node, push, logsDir, signal });
-    made.push(ref, await writeSbom(name, tag, { tools, logsDir, signal }));
+    if (!prepare) {
+      await buildImage(name, ref, { builder, node, push, logsDir, signal });
+      made.push(ref);
+    }
+    made.push(await writeSbom(name, tag, { tools, logsDir, signal }));
   }
   console.log(made.join('\n'));
 }

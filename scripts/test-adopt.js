@@ -1,8 +1,13 @@
 'use strict';
 /**
- * `npm run test:adopt [-- --from SOURCE] [--create-app VERSION] [--keep]`: makes a new Backstage outside the checkout, adds
- * the plugins with the commands of the guide, and lets two people launch and approve a run. It takes about 10 minutes, so
- * `npm test` leaves it out. SOURCE is vendor, git or registry. Each release of Backstage has its own version of create-app.
+ * `npm run test:adopt`: makes a new Backstage outside the checkout, and follows docs/how-to/add-approvals.md on the real
+ * cluster. It takes about 10 minutes, so `npm test` leaves it out.
+ *
+ *   --packed              use the packed files, instead of a local registry
+ *   --from SOURCE         follow add-to-backstage.md on the embedded cluster instead. SOURCE is vendor, git or registry
+ *   --create-app VERSION  each release of Backstage has its own
+ *   --latest              raise the app's Backstage packages to their latest versions first
+ *   --keep                keep the app
  */
 const { execFileSync } = require('node:child_process');
 const fs = require('node:fs');
@@ -10,6 +15,7 @@ const { tmpdir } = require('node:os');
 const { delimiter, join } = require('node:path');
 const { parseArgs } = require('node:util');
 const { withPortal } = require('./lib/adoptedPortal');
+const { versionsFor, withResolutions } = require('./lib/adoption');
 const { run } = require('./lib/commands');
 const { SOURCES } = require('./lib/packageSources');
 const { until } = require('./lib/product');
@@ -18,6 +24,7 @@ const { inRoot, readSettings, root } = require('./lib/settings');
 const { onStopSignals } = require('./lib/signals');
 const { Supervisor } = require('./lib/Supervisor');
 const { runInTerminal } = require('./lib/terminal');
+const cluster = require('./lib/testCluster');
 const { install } = require('./lib/toolchain');
 
 const PORTS = { cluster: 23100, source: 23116, backend: 23117, pages: 23118 };
@@ -55,7 +62,83 @@ function withYarn(env, folder) {
   return { ...env, PATH: [bin, env.PATH].join(delimiter) };
 }
 
-async function test(source, createApp, temporary, signal) {
+/** Packages are installed only after this file loads. */
+const requireTypeScript = file =>
+  require('tsx/cjs/api').require(inRoot(file), __filename);
+
+/** Follows add-approvals.md in an installed app, on a cluster that has nothing but Argo. */
+async function addApprovals({ folder, env, command, isPacked, ...context }) {
+  const { tools, settings, signal } = context;
+  const read = name => fs.readFileSync(join(folder, name), 'utf8');
+  const { resolutions } = require(inRoot('package.json'));
+  // A new app doesn't start without these, whatever plugins it has.
+  const pins = {
+    'better-sqlite3': resolutions['better-sqlite3'],
+    ...versionsFor(JSON.parse(read('packages/backend/package.json'))),
+  };
+  fs.writeFileSync(
+    join(folder, 'package.json'),
+    withResolutions(read('package.json'), pins),
+  );
+  await step('installing the Backstage', () =>
+    command(['yarn', 'install'], folder),
+  );
+  await command(['git', 'add', '--all'], folder);
+  const lockfile = read('yarn.lock');
+  const picture = inRoot('.agent-workloads/adopted-gate.png');
+  const dir = cluster.clusterDir();
+  cluster.claimCluster();
+  if (cluster.isRunning())
+    throw new Error(
+      'This needs a new cluster. Run `npm run cluster:down` first.',
+    );
+  await cluster.fetchTools(context);
+  await cluster.clusterDown({ tools, wipe: true });
+  try {
+    await cluster.clusterUp({ ...context, last: 'argo.sh' });
+    env.KUBECONFIG = cluster.kubeconfigOf(dir);
+    env.PATH = [join(dir, 'bin'), env.PATH].join(delimiter);
+    await command(['npx', 'tsx', 'scripts/release/main.ts', 'files']);
+    fs.cpSync(inRoot('dist/release'), folder, { recursive: true });
+    await requireTypeScript('e2e/adopt/followGuide.ts').followGuide(
+      fs.readFileSync(inRoot('docs/how-to/add-approvals.md'), 'utf8'),
+      {
+        folder,
+        shell: script =>
+          step(script.split('\n')[0], () =>
+            command(['bash', '-ec', script], folder),
+          ),
+        whileRunning: (script, work) =>
+          withPortal(
+            {
+              folder,
+              ports: PORTS,
+              person: 'guest',
+              script,
+              env,
+              settings,
+              signal,
+            },
+            urls => step('using it', () => work(urls)),
+          ),
+      },
+      { isPacked, picture, chrome: join(dir, 'chromium/chrome.sh') },
+    );
+  } finally {
+    await cluster.clusterDown({ tools, wipe: true });
+  }
+  const copies = requireTypeScript(
+    'e2e/adopt/backstageVersions.ts',
+  ).findSecondCopies(lockfile, read('yarn.lock'));
+  console.log(
+    `Second copies of Backstage's packages: ${copies.join(', ') || 'none'}`,
+  );
+  return { lines: changedLines(folder), picture };
+}
+
+async function test(options, temporary, signal) {
+  const { 'create-app': createApp, packed: isPacked } = options;
+  const source = options.from ?? (isPacked ? 'vendor' : 'registry');
   const folder = join(temporary, 'my-backstage');
   const settings = readSettings({
     AGENT_WORKLOADS_DATA_DIR: join(temporary, 'cluster'),
@@ -99,6 +182,21 @@ async function test(source, createApp, temporary, signal) {
       fs.readFileSync(join(folder, 'backstage.json'), 'utf8'),
     );
     console.log(`This is Backstage ${version}.`);
+    if (options.latest)
+      await step('raising its packages', () =>
+        requireTypeScript('e2e/adopt/backstageVersions.ts').raiseBackstage(
+          folder,
+        ),
+      );
+    const configureSource = async () => {
+      for (const [key, value] of config)
+        await command(['yarn', 'config', 'set', '--json', key, value], folder);
+    };
+    if (!options.from) {
+      await configureSource();
+      const context = { tools, settings, signal };
+      return await addApprovals({ ...context, folder, env, command, isPacked });
+    }
     await step('starting the cluster', async () => {
       const [npm, ...args] = guided('npm run dev-cluster');
       supervisor.start('dev-cluster', npm, args, env);
@@ -112,16 +210,14 @@ async function test(source, createApp, temporary, signal) {
       const add = guided(
         'node scripts/add-to-backstage.js ../my-backstage --example',
       );
-      const options = source === 'vendor' ? [] : ['--from', from];
+      const flags = source === 'vendor' ? [] : ['--from', from];
       // The guide has the clone beside the Backstage.
       const cwd = join(temporary, 'clone');
       fs.mkdirSync(cwd);
       fs.symlinkSync(inRoot('scripts'), join(cwd, 'scripts'));
-      const line = [...add, ...options].join(' ');
+      const line = [...add, ...flags].join(' ');
       await runInTerminal(line, { question: '(y/N)', answer: 'y', cwd, env });
-      for (const [key, value] of config) {
-        await command(['yarn', 'config', 'set', '--json', key, value], folder);
-      }
+      await configureSource();
     });
     const lines = changedLines(folder);
     await step('yarn install', () => command(guided('yarn install'), folder));
@@ -130,9 +226,7 @@ async function test(source, createApp, temporary, signal) {
     );
     const as = (person, work) =>
       withPortal({ folder, ports: PORTS, person, env, settings, signal }, work);
-    // Packages are installed only after this file loads.
-    const { require: requireTypeScript } = require('tsx/cjs/api');
-    const people = requireTypeScript(inRoot('e2e/firstRun.ts'), __filename);
+    const people = requireTypeScript('e2e/firstRun.ts');
     await as('rita', ({ backend }) =>
       step('Rita launches', () => people.launch(backend, endpoints.shop)),
     );
@@ -152,12 +246,14 @@ async function test(source, createApp, temporary, signal) {
 async function main() {
   const { values } = parseArgs({
     options: {
-      from: { type: 'string', default: 'vendor' },
+      from: { type: 'string' },
+      packed: { type: 'boolean', default: false },
+      latest: { type: 'boolean', default: false },
       'create-app': { type: 'string', default: '0.9.2' },
       keep: { type: 'boolean', default: false },
     },
   });
-  if (!SOURCES[values.from]) {
+  if (values.from && !SOURCES[values.from]) {
     throw new Error(`--from is one of ${Object.keys(SOURCES).join(', ')}.`);
   }
   const since = Date.now();
@@ -166,12 +262,7 @@ async function main() {
   onStopSignals(stop, () => process.exit(130));
   const temporary = fs.mkdtempSync(join(tmpdir(), 'agent-workloads-adopter-'));
   try {
-    const { lines, picture } = await test(
-      values.from,
-      values['create-app'],
-      temporary,
-      abort.signal,
-    );
+    const { lines, picture } = await test(values, temporary, abort.signal);
     console.log(`\n${durations()}\n\nThe gate: ${picture}`);
     console.log(`Changed in the Backstage: ${lines}`);
     console.log(`All of it took ${seconds(since)}.`);

@@ -195,6 +195,14 @@ stamp_of() { # stamp_of NAME: names, sizes and times of what the image is made o
 [ $# -gt 0 ] || read -ra DEFAULT <<<"$IMAGES_ALL"
 [ $# -gt 0 ] || set -- "${DEFAULT[@]}"
 for image in "$@"; do
+  # The rehearsal of a release replaces the steps' images with those from its registry.
+  if [ -n "${AGENT_WORKLOADS_RELEASE_IMAGES:-}" ] && [[ $image = *-steps ]]; then
+    ref=${AGENT_WORKLOADS_RELEASE_IMAGES/NAME/$image}
+    ctr -a "$CONTAINERD_SOCK" -n k8s.io images pull --plain-http "$ref" >/dev/null
+    ctr -a "$CONTAINERD_SOCK" -n k8s.io images tag --force "$ref" "docker.io/agent-workloads/$image:dev"
+    echo "$ref" >"$DATA/imported/$image"
+    continue
+  fi
   stamp=$(stamp_of "$image")
   if [ ! -f "$IMG/$image.tar" ] || [ "$(cat "$IMG/$image.stamp" 2>/dev/null)" != "$stamp" ]; then
     make "$image"

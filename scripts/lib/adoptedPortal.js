@@ -16,8 +16,8 @@ async function withPortal(options, work) {
   });
   supervisor.start(
     `portal-${person}`,
-    'yarn',
-    ['start'],
+    'bash',
+    ['-c', options.script ?? 'yarn start'],
     {
       ...env,
       PERSON: person,

@@ -6,12 +6,6 @@ const { join } = require('node:path');
 const { until, answers } = require('./product');
 const { inRoot } = require('./settings');
 
-const tarballs = () =>
-  fs
-    .readdirSync(inRoot('tarballs'))
-    .filter(name => name.endsWith('.tgz'))
-    .map(name => inRoot('tarballs', name));
-
 /** A bare repository with the release branch, behind Git's own server, because yarn refuses `file:` addresses. */
 async function git({ folder, port, supervisor, command, env }) {
   const repository = join(folder, 'git/packages.git');
@@ -52,9 +46,14 @@ async function registry({ folder, port, supervisor, command, env, signal }) {
   });
   // npm publishes only with a token. This registry accepts every one.
   const token = `--//127.0.0.1:${port}/:_authToken=test`;
-  for (const file of tarballs()) {
-    await command(['npm', 'publish', file, `--registry=${address}`, token]);
-  }
+  await command([
+    'npx',
+    'tsx',
+    'scripts/release/main.ts',
+    'publish',
+    `--registry=${address}`,
+    token,
+  ]);
   return {
     from: 'registry',
     config: [

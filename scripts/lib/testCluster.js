@@ -94,11 +94,12 @@ const fetchTools = ({ tools, signal }) =>
     runScript('debian.sh', ['tools'], { tools, signal, say }),
   );
 
-/** Starts the missing parts of the cluster. */
-async function clusterUp({ tools, signal }) {
+/** Starts the missing parts of the cluster, up to the script `last`. */
+async function clusterUp({ tools, signal, last }) {
   fs.mkdirSync(clusterDir(), { recursive: true });
   for (const [label, script] of UP) {
     await step(label, say => runScript(script, [], { tools, signal, say }));
+    if (script === last) break;
   }
   const argo = fs.readFileSync(join(clusterDir(), 'bin/.argo.version'), 'utf8');
   console.log(`The cluster runs Argo Workflows ${argo.trim()}`);

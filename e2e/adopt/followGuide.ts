@@ -1,0 +1,91 @@
+import assert from 'node:assert/strict';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { chromium, expect } from '@playwright/test';
+import { Person } from '../Person';
+
+type Urls = { pages: string; backend: string };
+
+/** A new Backstage app, and a terminal in its folder. */
+export interface Adopter {
+  folder: string;
+  shell(script: string): Promise<string>;
+  /** Runs a command that starts Backstage, for as long as the work takes. */
+  whileRunning<T>(script: string, work: (urls: Urls) => Promise<T>): Promise<T>;
+}
+
+/** Does what the code blocks of add-approvals.md say, in their order, and approves the request in a browser. */
+export async function followGuide(
+  guide: string,
+  { folder, shell, whileRunning }: Adopter,
+  options: { isPacked: boolean; chrome: string; picture: string },
+): Promise<void> {
+  const blocks = [...guide.matchAll(/```\w+\n([^]*?)```/g)].map(
+    ([, text]) => text,
+  );
+  const packed = blocks.pop() ?? '';
+  const next = () =>
+    blocks.shift() ?? assert.fail('The guide has too few steps');
+  const edit = (name: string, place: string, replacement: string) => {
+    const file = join(folder, name);
+    writeFileSync(file, readFileSync(file, 'utf8').replace(place, replacement));
+  };
+
+  await shell(next());
+  await shell(next());
+  const published = next();
+  if (!options.isPacked)
+    edit(
+      '.yarnrc.yml',
+      'npmPreapprovedPackages:',
+      "$&\n  - '@agent-workloads/*'",
+    );
+  await shell(options.isPacked ? packed : published);
+  edit('packages/backend/src/index.ts', 'backend.start()', `${next()}$&`);
+  appendFileSync(join(folder, 'app-config.yaml'), next());
+  appendFileSync(join(folder, 'app-config.local.yaml'), next());
+
+  const { id, url } = await whileRunning(next(), async ({ backend }) => {
+    const { client } = await Person.signIn(backend, '', 'guest');
+    // A person is slower than the catalog and the caches.
+    await expect
+      .poll(
+        async () =>
+          (
+            await client.getSetup()
+          ).sections
+            .flatMap(({ lines }) => lines)
+            .filter(({ healthy }) => healthy)
+            .map(({ what }) => what)
+            .join(),
+        { timeout: 120_000 },
+      )
+      .toMatch(
+        /approvers can approve.*permissions are in place.*ready for approval requests/,
+      );
+    const response = await shell(
+      next().replaceAll('http://localhost:7007', backend),
+    );
+    expect(response).toContain('/gate');
+    return JSON.parse(response);
+  });
+
+  await whileRunning(next(), async ({ backend }) => {
+    const browser = await chromium.launch({ executablePath: options.chrome });
+    const page = await browser.newPage();
+    try {
+      page.setDefaultTimeout(120_000);
+      await page.goto(url);
+      await page.getByRole('button', { name: 'Enter' }).click();
+      await page.getByRole('button', { name: 'Approve', exact: true }).click();
+      const { client } = await Person.signIn(backend, '', 'guest');
+      await expect
+        .poll(() => client.getApproval(id), { timeout: 120_000 })
+        .toMatchObject({ mayProceed: true, isEnded: true });
+    } finally {
+      await page.screenshot({ path: options.picture });
+      await browser.close();
+    }
+  });
+  assert.deepEqual(blocks, [], 'The guide has more steps');
+}

@@ -1,0 +1,14 @@
+# ../approvals without what only agents need: the provisioner, and the roles for pods, buckets and kubectl users.
+# A release has it as approvals.yaml. Guide: docs/how-to/add-approvals.md.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources:
+  - ../approvals
+  - token.yaml
+patches:
+  - target:
+      name: agent-workloads-(provisioner.*|portal-object-store|portal-cluster-templates|workflow|viewer|launcher)
+    patch: |
+      $patch: delete
+      kind: Any
+      metadata: { name: any }
