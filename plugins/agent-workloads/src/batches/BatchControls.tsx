@@ -3,18 +3,13 @@ import Button from '@material-ui/core/Button';
 import type { Batch } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { Failure } from '../shared/components/Failure';
-import { useServerMutation } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
-import { useBatchChange } from './useBatch';
+import { useBatchControl } from './useBatch';
 
 /** The actions on the whole batch that would affect at least one target. */
 export const BatchControls = ({ batch: { id, targets } }: { batch: Batch }) => {
   const t = useText();
-  const change = useBatchChange(id);
-  const launch = useServerMutation((_, refs: string[]) =>
-    change(api => api.runBatchTargets(id, refs)),
-  );
-  const remind = useServerMutation(api => api.remindBatchApprovers(id));
+  const { launch, remind, stop } = useBatchControl(id);
   const [isConfirming, setConfirming] = useState(false);
   const rest = targets
     .filter(({ state, canRun }) => state === 'NotLaunched' && canRun)
@@ -66,7 +61,7 @@ export const BatchControls = ({ batch: { id, targets } }: { batch: Batch }) => {
           title={t('batch.stopTitle', { count: stoppable })}
           action={t('batch.stop')}
           onConfirm={async () => {
-            await change(api => api.controlBatch(id, 'stop'));
+            await stop();
             setConfirming(false);
           }}
           onClose={() => setConfirming(false)}

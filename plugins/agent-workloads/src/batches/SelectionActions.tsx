@@ -9,7 +9,7 @@ import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { isSettled } from './targetStates';
-import { useBatchChange } from './useBatch';
+import { useBatchControl } from './useBatch';
 
 /** What the user can do with the targets that they have checked, or else with those that the filters show. */
 export const SelectionActions = (props: {
@@ -20,7 +20,7 @@ export const SelectionActions = (props: {
   const { batch, targets } = props;
   const { id, launch } = batch;
   const t = useText();
-  const change = useBatchChange(id);
+  const { run } = useBatchControl(id);
   // The list can change while the dialog is open.
   const [confirming, setConfirming] = useState<string[]>();
   const runnable = targets.filter(
@@ -62,7 +62,7 @@ export const SelectionActions = (props: {
           action={t('batch.runAgain')}
           onClose={() => setConfirming(undefined)}
           onConfirm={async () => {
-            await change(api => api.runBatchTargets(id, confirming));
+            await run(confirming);
             setConfirming(undefined);
             props.onStarted();
           }}

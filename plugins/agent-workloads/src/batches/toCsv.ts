@@ -29,5 +29,6 @@ export function toCsv(targets: readonly BatchTarget[], owners: Owners): string {
 }
 
 /** A spreadsheet that expects semicolons ignores the quotes, so a cell can also start inside a text. */
-const escapeFormulas = (text: string): string =>
-  text.replace(/(^|[;\t\r\n])(?=[ "]*[-=+@])/g, "$1'");
+function escapeFormulas(text: string): string {
+  return text.replace(/(^|[;\t\r\n])(?=[ "]*[-=+@])/g, "$1'");
+}

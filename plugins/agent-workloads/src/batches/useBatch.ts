@@ -2,7 +2,6 @@ import { RELATION_OWNED_BY } from '@backstage/catalog-model';
 import { catalogApiRef } from '@backstage/plugin-catalog-react';
 import { useApi } from '@backstage/core-plugin-api';
 import type {
-  AgentWorkloadsApi,
   Batch,
   BatchPage,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -11,6 +10,7 @@ import {
   type ServerQuery,
   useLiveQuery,
   useQueryClient,
+  useServerMutation,
   useServerQuery,
 } from '../shared/hooks/useServerQuery';
 import { isUnderWay, type Owners } from './targetStates';
@@ -20,17 +20,21 @@ export const useBatch = (id: string): ServerQuery<Batch> =>
     isWaiting: ({ targets }) => targets.some(isUnderWay),
   });
 
-/** Returns a function that makes a request, and shows the batch from its response. */
-export function useBatchChange(
-  id: string,
-): (request: (api: AgentWorkloadsApi) => Promise<Batch>) => Promise<void> {
+/** `run` and `stop` reject on failure, because their dialogs show the error. */
+export function useBatchControl(id: string) {
   const api = useApi(agentWorkloadsApiRef);
   const client = useQueryClient();
-  return async request => {
-    const batch = await request(api);
+  const show = async (batch: Batch) => {
     // A poll that started earlier would bring the old states back.
     await client.cancelQueries({ queryKey: ['batch', id] });
     client.setQueryData(['batch', id], batch);
+  };
+  const run = (refs: string[]) => api.runBatchTargets(id, refs).then(show);
+  return {
+    run,
+    stop: () => api.controlBatch(id, 'stop').then(show),
+    launch: useServerMutation((_, refs: string[]) => run(refs)),
+    remind: useServerMutation(() => api.remindBatchApprovers(id)),
   };
 }
 

@@ -5,9 +5,9 @@ import { DividedList } from '../shared/components/DividedList';
 import { Failure } from '../shared/components/Failure';
 import { Section } from '../shared/components/Section';
 import { toHeadline } from '../shared/format/headline';
-import { useLiveQuery } from '../shared/hooks/useServerQuery';
 import { useShowMore } from '../shared/hooks/useShowMore';
 import { useText } from '../shared/hooks/useText';
+import { usePullRequests } from './useEntityRuns';
 
 /** The pull requests that runs opened for an entity. Nothing if there are none. */
 export const EntityPullRequests = (props: {
@@ -15,12 +15,7 @@ export const EntityPullRequests = (props: {
   limit: number;
 }) => {
   const t = useText();
-  const ref = stringifyEntityRef(props.entity);
-  const { data, error } = useLiveQuery(
-    ['pull requests', ref],
-    (api, options) => api.listPullRequests(ref, options),
-    { isAffectedBy: () => false },
-  );
+  const { data, error } = usePullRequests(stringifyEntityRef(props.entity));
   const { shown, moreButton } = useShowMore(data?.items ?? [], props.limit);
   if (error)
     return <Failure title={t('batch.pullRequestsFailed')} error={error} />;

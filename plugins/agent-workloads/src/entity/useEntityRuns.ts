@@ -23,6 +23,15 @@ export function useEntityRuns(entity: Entity, limit: number) {
   );
 }
 
+/** The pull requests of an entity. No signal announces their changes. */
+export function usePullRequests(ref: string) {
+  return useLiveQuery(
+    ['pull requests', ref],
+    (api, options) => api.listPullRequests(ref, options),
+    { isAffectedBy: () => false },
+  );
+}
+
 async function findRuns(
   api: AgentWorkloadsApi,
   entity: Entity,

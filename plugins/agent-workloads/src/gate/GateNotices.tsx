@@ -9,8 +9,8 @@ import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-
 import { LeftOverPolicyNotice } from './rules/LeftOverPolicyNotice';
+
 const MAX_NAMED = 5;
 const NO_ANSWER = 'engine-unavailable';
 const LEFT_OVER = 'policy-left-over';

@@ -137,8 +137,9 @@ function getInterval(ageMs: number): number {
   return ageMs < 24 * 60 * MINUTE_MS ? 5 * MINUTE_MS : MAX_INTERVAL_MS;
 }
 
-const addMs = (time: string, ms: number): string =>
-  new Date(Date.parse(time) + ms).toISOString();
+function addMs(time: string, ms: number): string {
+  return new Date(Date.parse(time) + ms).toISOString();
+}
 
 export function toPullRequestView(pull: TrackedPullRequest): PullRequest {
   const { url, number, openedAt, checkedAt, observed } = pull;

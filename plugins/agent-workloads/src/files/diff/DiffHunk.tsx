@@ -16,7 +16,8 @@ import {
 import { useText } from '../../shared/hooks/useText';
 import { highlightHunk } from './highlightHunk';
 import { LineComment } from './LineComment';
-import { getCommentPrefix, LineComments } from './lineComments';
+import { LineComments } from './LineCommentContext';
+import { getCommentPrefix } from './lineComments';
 import type { DiffLine } from './parseDiff';
 import { useHunkStyles } from './useHunkStyles';
 import { markInvisible, useMarkStyles } from './VisibleText';

@@ -1,11 +1,4 @@
-import { createContext } from 'react';
 import type { DiffLine } from './parseDiff';
-
-/** Comments on lines are lines of the decision's comment, such as "src/app.ts:12: Keep this". So any agent can read them. */
-export const LineComments = createContext<
-  | { lines: readonly string[]; onSave(prefix: string, text: string): void }
-  | undefined
->(undefined);
 
 /** How a comment on this line starts. Undefined if the line has no number. */
 export function getCommentPrefix(

@@ -5,7 +5,7 @@ import {
   artifactTitle,
 } from '../../files/artifacts';
 import { DiffView } from '../../files/diff/DiffView';
-import { LineComments } from '../../files/diff/lineComments';
+import { LineComments } from '../../files/diff/LineCommentContext';
 import { VisibleText } from '../../files/diff/VisibleText';
 import { Muted } from '../../shared/components/Muted';
 import type { BoundEvidence } from './boundEvidence';

@@ -1,5 +1,6 @@
 import { type ReactNode, useMemo } from 'react';
-import { LineComments, listLineComments } from '../../files/diff/lineComments';
+import { LineComments } from '../../files/diff/LineCommentContext';
+import { listLineComments } from '../../files/diff/lineComments';
 import type { Decision } from '../decision/useDecision';
 import { readsFeedback } from './boundEvidence';
 
