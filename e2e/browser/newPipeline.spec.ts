@@ -26,9 +26,17 @@ test('an environment without a pipeline runs a team’s agent, and is changed an
   await openTemplate(petra, 'pipeline-environment');
   await petra.getByRole('textbox', { name: /^Title/ }).fill(namespace);
   await pick(petra, /^Owner/, 'Market Research');
-  await petra.getByRole('radio', { name: 'None' }).click();
   await next(petra);
   await petra.getByRole('textbox', { name: /^Namespace/ }).fill(namespace);
+  await expect(petra.getByText(/This name is available/)).toBeVisible();
+  await next(petra);
+  // The services of Visual analysis, which is selected so far, must not stay.
+  await expect(petra.getByText('Model for reports')).toBeVisible();
+  const back = petra.getByRole('button', { name: 'Back', exact: true });
+  await back.click();
+  await back.click();
+  await petra.getByRole('radio', { name: 'None' }).click();
+  await next(petra);
   await expect(petra.getByText(/This name is available/)).toBeVisible();
   await next(petra);
   await expect(petra.getByRole('radio', { name: 'No model' })).toBeChecked();
@@ -64,7 +72,7 @@ test('an environment without a pipeline runs a team’s agent, and is changed an
   await choose(rita, /^Type/, 'Choice');
   await field(/^Choices/).fill('Noor\nSam');
   await next(rita);
-  await createFrom(rita, `You can launch ${name} now.`);
+  await createFrom(rita, `${name} is ready for those who may launch`);
   await expect(rita.getByText('kind: WorkflowTemplate')).toBeVisible();
 
   await rita.getByRole('link', { name: 'Launch a workload' }).click();
@@ -127,7 +135,7 @@ test('a pipeline is changed with the form that made it', async ({ rita }) => {
   await field(/^Secret/).fill('crm-login');
   await next(rita);
   await expect(rita.getByText('This is new.')).toBeVisible();
-  await createFrom(rita, `You can launch ${name} now.`);
+  await createFrom(rita, `${name} is ready for those who may launch`);
   await expect(
     rita.getByText('The Secret crm-login does not exist.').first(),
   ).toBeVisible();
@@ -140,5 +148,5 @@ test('a pipeline is changed with the form that made it', async ({ rita }) => {
   await expect(
     rita.getByRole('listitem').filter({ hasText: 'Command: first → second' }),
   ).toBeVisible();
-  await createFrom(rita, `You can launch ${name} now.`);
+  await createFrom(rita, `${name} is ready for those who may launch`);
 });

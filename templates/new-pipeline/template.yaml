@@ -341,7 +341,7 @@ spec:
         default: true
         if: ${{ parameters.delivery == 'apply' and steps.apply.output.managers == '' }}
         content: |
-          You can launch **${{ parameters.name }}** now. To change it, select **Change the pipeline**.
+          **${{ parameters.name }}** is ready for those who may launch in this environment. To change it, select **Change the pipeline**.
           {% for problem in steps.apply.output.problems %}
           - ${{ problem.message }}
           {%- endfor %}

@@ -2,6 +2,7 @@ import Paper from '@material-ui/core/Paper';
 import Tab from '@material-ui/core/Tab';
 import Tabs from '@material-ui/core/Tabs';
 import { DecidedGates } from './DecidedGates';
+import { useIsNarrow } from '../shared/hooks/useIsNarrow';
 import { useText } from '../shared/hooks/useText';
 import { useListFilters } from '../list/useListFilters';
 import { changed, type View, VIEWS } from '../list/listFilters';
@@ -11,6 +12,7 @@ import { WaitingGates } from './WaitingGates';
 export const ApprovalsPage = () => {
   const t = useText();
   const [filters, setFilters] = useListFilters();
+  const isNarrow = useIsNarrow();
   const { view = 'mine' } = filters;
 
   return (
@@ -21,7 +23,7 @@ export const ApprovalsPage = () => {
           setFilters(changed(filters, { view: chosen }))
         }
         indicatorColor="primary"
-        variant="scrollable"
+        variant={isNarrow ? 'fullWidth' : 'standard'}
         aria-label={t('approvals.title')}
       >
         {VIEWS.map(each => (

@@ -4,6 +4,8 @@ import { type FieldProps, isChange, placeOf } from './fieldProps';
 import type { FormPart } from './listChanges';
 
 const INSTALLING = ['install', 'versitygw'];
+/** The default that each field last had. The form keeps a value when its page is left and another pipeline is chosen. */
+const lastDefaults = new Map<string, unknown>();
 
 /** Selects where a service comes from, without the choices that would fail in the cluster. The field is named after the service. */
 export const ServicePicker = (props: FieldProps<string>) => {
@@ -22,10 +24,16 @@ export const ServicePicker = (props: FieldProps<string>) => {
   };
   const { enum: all = [], enumNames } = schema as FormPart;
   const choices = all.map(String).filter(isOffered);
-  const selected = choices.find(each => each === formData) ?? choices[0];
+  const key = `${place.namespace}/${name}`;
+  const isLeftOver =
+    !isChange(place) &&
+    (lastDefaults.get(key) ?? schema.default) !== schema.default;
+  const wanted = isLeftOver ? schema.default : formData;
+  const selected = choices.find(each => each === wanted) ?? choices[0];
   // After every render: if two fields change at the same time, one change gets lost in the form.
   useEffect(() => {
     if (selected !== formData) onChange(selected);
+    else lastDefaults.set(key, schema.default);
   });
   const offered = {
     ...schema,

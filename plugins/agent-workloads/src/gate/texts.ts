@@ -57,6 +57,7 @@ export const gateMessages = {
   proposal: {
     title_one: '{{count}} proposed action',
     title_other: '{{count}} proposed actions',
+    none: 'No actions are proposed.',
     search: 'Search actions',
     found: '{{found}} of {{all}} actions',
     order: 'Sort by',

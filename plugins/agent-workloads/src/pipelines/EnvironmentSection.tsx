@@ -107,7 +107,11 @@ export const EnvironmentSection = (group: PipelineGroup) => {
             </EntityLink>
             {getTemplateLink && environment.mayAddPipeline && (
               <Link
-                to={getTemplateLink('new-pipeline', { cluster, namespace })}
+                to={getTemplateLink('new-pipeline', {
+                  cluster,
+                  namespace,
+                  owner: environment.owner,
+                })}
               >
                 {t('entity.addPipeline')}
               </Link>

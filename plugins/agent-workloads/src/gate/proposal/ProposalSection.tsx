@@ -247,6 +247,9 @@ export const ProposalSection = (props: {
           {t('gate.proposal.unclear')}
         </Notice>
       )}
+      {actions.length === 0 && props.dossier.isReadable && !summary && (
+        <p className={classes.text}>{t('gate.proposal.none')}</p>
+      )}
       {list(shown)}
       {folds.map(fold => (
         <LazyDetails
