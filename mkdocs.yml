@@ -70,6 +70,7 @@ nav:
       - reference/troubleshooting.md
       - reference/security.md
       - reference/performance.md
+      - reference/what-was-tested.md
       - reference/compatibility.md
       - reference/release-notes.md
       - reference/glossary.md
