@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import {
   coreServices,
   createServiceFactory,
@@ -40,12 +41,15 @@ export const startupLock = createServiceFactory({
       );
     client.on('error', warn);
     lifecycle.addStartupHook(() => client.end());
-    await client
-      .connect()
-      .then(() =>
-        client.query("select pg_advisory_lock(hashtext('backstage-startup'))"),
-      )
-      .catch(warn);
+    await acquireLock(client).catch(warn);
     return {};
   },
 });
+
+/** It polls, because a waiting query would block the other replica's CREATE INDEX CONCURRENTLY for ever. */
+async function acquireLock(client: Client): Promise<void> {
+  await client.connect();
+  const query =
+    "select pg_try_advisory_lock(hashtext('backstage-startup')) as locked";
+  while (!(await client.query(query)).rows[0].locked) await sleep(1000);
+}
