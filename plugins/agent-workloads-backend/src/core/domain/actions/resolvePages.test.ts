@@ -1,7 +1,6 @@
-import { checkInput } from './checkInput';
-import { resolvePages } from './resolvePages';
+import type { Schema } from './formFields';
 
-jest.mock('./resolvePages');
+const SCAFFOLDER = '@backstage/plugin-scaffolder-common/alpha';
 
 const FORM = [
   { properties: { cloud: { type: 'string', default: 'aws' } } },
@@ -11,26 +10,32 @@ const FORM = [
     properties: { account: { type: 'string' }, region: { default: 'eu' } },
   },
 ];
-const check = (values: object) =>
-  checkInput({ input: {}, form: FORM } as never, { values });
+
+function loadWith(scaffolder: object) {
+  let loaded: typeof import('./checkInput');
+  jest.doMock(SCAFFOLDER, () => scaffolder);
+  jest.isolateModules(() => {
+    loaded = require('./checkInput');
+  });
+  jest.dontMock(SCAFFOLDER);
+  return (values: object) =>
+    loaded.checkInput({ input: {}, form: FORM } as never, { values });
+}
 
 it('ignores `when` as long as the installed scaffolder does', () => {
-  jest
-    .mocked(resolvePages)
-    .mockImplementation(jest.requireActual('./resolvePages').resolvePages);
+  const check = loadWith({});
   expect(check({ cloud: 'gcp' })).toEqual({
     problem: expect.stringContaining('account'),
   });
 });
 
 it('neither requires nor passes on the fields of a page that the scaffolder skips', () => {
-  jest
-    .mocked(resolvePages)
-    .mockImplementation((all, values) =>
+  const check = loadWith({
+    resolveParameterSteps: (values: Schema) =>
       values.cloud === 'aws'
-        ? { pages: all, values }
-        : { pages: all.slice(0, 1), values: { cloud: values.cloud } },
-    );
+        ? { visible: [true, true], values }
+        : { visible: [true, false], values: { cloud: values.cloud } },
+  });
   expect(check({ account: '1' })).toMatchObject({ values: { region: 'eu' } });
   expect(check({ cloud: 'gcp' })).toEqual({
     values: { cloud: 'gcp' },
