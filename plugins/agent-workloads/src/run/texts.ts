@@ -197,8 +197,7 @@ export const workloadMessages = {
     list: 'File list ({{viewed}} of {{total}} viewed)',
     viewed: 'Viewed',
     comment: 'Comment on this line',
-    commentHelp:
-      'Press Enter to add it to your comment. Send back gives it to the agent.',
+    commentHelp: 'Send back gives this to the agent, as part of your comment.',
     commentHint: 'Select a line number to comment on that line.',
     deleteComment: 'Delete',
     command: 'Made by this command',

@@ -6,6 +6,7 @@ import {
 import {
   type LiveWorkload,
   type WorkloadSnapshot,
+  computeSpecDigest,
   verifyLaunchRequester,
   type CoreServices,
 } from '../../core';
@@ -70,13 +71,18 @@ export class BatchReader {
     return isMember ? live : undefined;
   }
 
-  /** True if the batch launched the workload, and its spec hasn't changed since. */
-  isAsLaunched(
-    batch: BatchRecord,
-    { launchedBy = batch.createdBy, launchingBy }: TargetRecord,
-    live: LiveWorkload,
-  ): boolean {
-    return [launchedBy, launchingBy].some(by => this.#isLaunchedBy(live, by));
+  /** True if the target's workload no longer has the spec that the batch launched it with. */
+  wasChanged(batch: BatchRecord, target: TargetRecord): boolean {
+    const { launchedBy = batch.createdBy, launchingBy } = target;
+    const live = this.findLive(batch, target);
+    if (!live) return false;
+    const isSealed = [launchedBy, launchingBy].some(by =>
+      this.#isLaunchedBy(live, by),
+    );
+    return (
+      !isSealed ||
+      computeSpecDigest(live.spec) !== computeSpecDigest(live.stored.spec)
+    );
   }
 
   #isLaunchedBy(live: LiveWorkload, by: string | undefined): boolean {

@@ -176,11 +176,7 @@ async function rerunTarget(
 ): Promise<TargetChange> {
   const live = context.reader.findLive(batch, target);
   // Otherwise the caller would become the requester of a spec that they never saw.
-  if (
-    !live ||
-    !context.reader.isAsLaunched(batch, target, live) ||
-    computeSpecDigest(live.spec) !== computeSpecDigest(live.stored.spec)
-  )
+  if (!live || context.reader.wasChanged(batch, target))
     throw new ConflictError(
       "Can't retry, because somebody changed the workload. Review it, and run it again from its page",
     );

@@ -80,17 +80,23 @@ export async function getBatch(
               caller.readable,
             )
           : NO_RESULT;
+      const pullRequest =
+        tracked && mayReadResults(tracked) ? tracked.pullRequest : undefined;
+      const shownError = (isCreator || may.run || may.stop) && error;
       return {
         ...target,
         failedCheck: check.failedCheck,
         message:
-          [target.message, check.message].filter(Boolean).join('. ') ||
-          undefined,
-        ...(tracked &&
-          mayReadResults(tracked) && { pullRequest: tracked.pullRequest }),
-        ...((isCreator || may.run || may.stop) && error && { message: error }),
+          [...new Set([target.message, check.message, shownError])]
+            .filter(Boolean)
+            .join('. ') || undefined,
+        url: target.url ?? pullRequest?.url,
+        pullRequest,
         continuedIn: status.target.continuedIn,
-        canRun: may.run && !findRunRefusal(status),
+        canRun:
+          may.run &&
+          !findRunRefusal(status) &&
+          !context.reader.wasChanged(batch, status.target),
         canStop: may.stop && isUnfinished(state),
         canRemind: may.remind && state === 'Waiting',
       };

@@ -273,7 +273,11 @@ describe('results', () => {
     await portal.act(id, 'retry');
     await portal.act(id, 'retry');
     expect((await portal.get(id)).targets.slice(1, 3)).toMatchObject([
-      { state: 'Failed', message: expect.stringMatching(/somebody changed/) },
+      {
+        state: 'Failed',
+        canRun: false,
+        message: expect.stringMatching(/token has expired.*somebody changed/),
+      },
       { state: 'Running' },
     ]);
     expect(portal.store.workflows.list()).toHaveLength(6);

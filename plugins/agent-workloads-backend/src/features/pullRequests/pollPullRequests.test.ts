@@ -147,6 +147,13 @@ it("says if it can't read the checks", async () => {
   });
 });
 
+it('says that the repository is archived', async () => {
+  git.replies.set('/pulls', {
+    body: { ...OPEN, base: { repo: { archived: true } } },
+  });
+  expect((await (await track()).wait(1))?.problem).toContain('archived');
+});
+
 const RESET = String(Date.parse('2026-11-23T12:30:00Z') / 1000);
 it.each<[number, Record<string, string>]>([
   [429, { 'retry-after': '1800' }],

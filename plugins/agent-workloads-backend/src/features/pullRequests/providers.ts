@@ -26,6 +26,9 @@ const pullSchema = z.object({
   draft: z.boolean().nullish(),
   mergeable: z.boolean().nullish(),
   mergeable_state: z.string().nullish(),
+  base: z
+    .object({ repo: z.object({ archived: z.boolean().optional() }).nullish() })
+    .optional(),
   // It becomes part of a path. Gitea leaves it empty if the branch is gone.
   head: z.object({ sha: z.string().regex(/^[0-9a-f]{0,64}$/) }),
 });
@@ -34,6 +37,7 @@ const readPull = (pull: z.infer<typeof pullSchema>): Observation => ({
   state: pull.merged ? 'merged' : pull.state,
   endedAt: pull.merged_at ?? pull.closed_at,
   head: pull.head.sha,
+  isArchived: pull.base?.repo?.archived,
 });
 
 const commitStatus = (head: string): Endpoint<boolean> => ({

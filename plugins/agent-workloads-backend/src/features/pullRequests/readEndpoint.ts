@@ -82,7 +82,7 @@ function readPause(headers: Headers, now: Date): number | undefined {
 
 function getAdvice(status: number): string {
   if (status < 400)
-    return '. The repository may have moved, and redirects are not followed';
+    return '. The repository may have moved, and redirects are not followed. Open the pull request to see its state';
   if (status === 404)
     return ". It was deleted, or Backstage's credentials can't read it";
   return status === 401 || status === 403

@@ -10,6 +10,7 @@ export interface Observation {
   state: 'open' | 'merged' | 'closed';
   endedAt?: string;
   head: string;
+  isArchived?: boolean;
   /** Undefined while the server doesn't know. `maybe` counts once it has been said twice. */
   hasConflicts?: boolean | 'maybe';
   /** Undefined if that takes more requests. */
@@ -147,6 +148,11 @@ export function toPullRequestView(pull: TrackedPullRequest): PullRequest {
   const view = { url, number, state, openedAt, checkedAt };
   if (hasEnded(state))
     return { ...view, endedAt: observed?.value.endedAt ?? checkedAt };
+  if (observed?.value.isArchived && !pull.problem)
+    return {
+      ...view,
+      problem: "The repository is archived, so it can't be merged",
+    };
   const unread = pull.repository
     ? "It hasn't been checked yet"
     : 'It was opened before pull requests were tracked';

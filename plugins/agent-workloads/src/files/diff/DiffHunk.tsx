@@ -73,11 +73,8 @@ export const DiffHunk = ({ lines, path = '', isSplit }: HunkProps) => {
       <LineComment
         text={saved?.slice(prefix.length) ?? ''}
         isEditing={editing === line}
-        onEdit={() => setEditing(line)}
-        onSave={text => {
-          comments.onSave(prefix, text);
-          setEditing(undefined);
-        }}
+        onEdit={isEditing => setEditing(isEditing ? line : undefined)}
+        onSave={text => comments.onSave(prefix, text)}
       />
     );
     return [[getChangeKey(change), widget]];

@@ -8,6 +8,11 @@ import type { HunkProps } from './DiffHunk';
 
 const ALL_INVISIBLE = new RegExp(INVISIBLE, 'gu');
 const LINE_PX = 20;
+/** "No newline at end of file" is about the line before it. */
+const SIDES: Record<string, object | undefined> = {
+  removed: { marginRight: '50%' },
+  added: { marginLeft: '50%' },
+};
 
 // Until the highlighter has loaded, and if it never does, the whole diff shows as text.
 const DiffHunk = lazy(() =>
@@ -63,7 +68,15 @@ function Block({ lines, ...rest }: HunkProps) {
         <Suspense fallback={plain}>
           {parts.map((part, at) =>
             part[0]?.kind === 'note' ? (
-              <div key={at} className={classes.note}>
+              <div
+                key={at}
+                className={classes.note}
+                style={
+                  rest.isSplit && part[0].text.startsWith('\\')
+                    ? SIDES[parts[at - 1]?.at(-1)?.kind ?? '']
+                    : undefined
+                }
+              >
                 <PlainLines lines={part} />
               </div>
             ) : (

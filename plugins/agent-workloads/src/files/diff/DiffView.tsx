@@ -107,8 +107,15 @@ export const DiffView = memo(
         {count > 1 && (
           <LazyDetails
             summary={t('workload.diff.list', {
-              viewed: String(named.filter(({ index }) => viewed[index]).length),
-              total: String(named.length),
+              viewed: String(
+                count -
+                  new Set(
+                    named.flatMap(file =>
+                      viewed[file.index] ? [] : file.newPath,
+                    ),
+                  ).size,
+              ),
+              total: String(count),
             })}
           >
             <div style={{ maxHeight: 300, overflowY: 'auto' }}>

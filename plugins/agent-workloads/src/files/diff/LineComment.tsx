@@ -6,11 +6,11 @@ import { useText } from '../../shared/hooks/useText';
 
 const focus = (input: HTMLInputElement | null) => input?.focus();
 
-/** A comment below a line of a diff. Leaving the field saves it, so that Send back can't miss it. */
+/** A comment below a line of a diff. It is saved while it is typed: closing it on blur would move what the user is clicking. */
 export const LineComment = (props: {
   text: string;
   isEditing: boolean;
-  onEdit(): void;
+  onEdit(isEditing: boolean): void;
   onSave(text: string): void;
 }) => {
   const { text, onSave } = props;
@@ -30,13 +30,15 @@ export const LineComment = (props: {
           inputRef={focus}
           defaultValue={text}
           helperText={t('workload.diff.commentHelp')}
-          onBlur={event => onSave(event.target.value)}
+          onChange={event => onSave(event.target.value)}
           inputProps={{
             'aria-label': t('workload.diff.comment'),
-            onKeyDown({ key, currentTarget, nativeEvent }) {
-              if (nativeEvent.isComposing) return;
-              if (key === 'Escape') currentTarget.value = text;
-              if (key === 'Enter' || key === 'Escape') currentTarget.blur();
+            onKeyDown({ key, nativeEvent }) {
+              if (
+                (key === 'Enter' || key === 'Escape') &&
+                !nativeEvent.isComposing
+              )
+                props.onEdit(false);
             },
           }}
         />
@@ -45,7 +47,7 @@ export const LineComment = (props: {
           <Typography variant="body2" dir="auto" style={{ flex: '1 1 160px' }}>
             {text}
           </Typography>
-          <Button size="small" onClick={props.onEdit}>
+          <Button size="small" onClick={() => props.onEdit(true)}>
             {t('gate.proposal.edit')}
           </Button>
           <Button size="small" onClick={() => onSave('')}>

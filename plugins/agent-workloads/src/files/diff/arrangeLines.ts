@@ -9,9 +9,12 @@ export function pairLines(lines: readonly DiffLine[]): DiffLine[] {
   return splitLines(
     lines,
     (line, last) => isChange(line) !== isChange(last),
-  ).flatMap(run => {
+  ).flatMap((run, index, runs) => {
     const removed = run.filter(({ kind }) => kind === 'removed');
     const others = run.filter(({ kind }) => kind !== 'removed');
+    // "No newline at end of file" must stay below its line.
+    const hasNote = runs[index + 1]?.[0]?.text.startsWith('\\');
+    if (hasNote && removed.length > others.length) return run;
     return run.flatMap((_, at) => [removed[at] ?? [], others[at] ?? []].flat());
   });
 }
