@@ -39,7 +39,11 @@ export function getRunState(
   const isCurrent = attempt === run.attempt;
   const message = isCurrent ? status.message : undefined;
   if (isCurrent && run.state !== 'Pending') {
-    const state = STATES[standing] ?? 'Running';
+    // A gate that is decided, also by the policy, stays suspended for a moment.
+    const isDecided =
+      standing === 'Suspended' &&
+      run.openGates.every(({ trusted }) => trusted?.resolution);
+    const state = isDecided ? 'Running' : STATES[standing] ?? 'Running';
     return isUnfinished(state) && run.stopping && attempt <= stoppedAttempt
       ? { state: 'Stopped', attempt, message: 'The run is being stopped' }
       : { state, attempt, message };
