@@ -4,7 +4,7 @@ import {
   type AgentWorkload,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { stringifyError } from '@backstage/errors';
+import { ServiceUnavailableError, stringifyError } from '@backstage/errors';
 import type { NotificationService } from '@backstage/plugin-notifications-node';
 import {
   buildDossier,
@@ -79,6 +79,7 @@ export interface NotifierOptions {
 
 /** Pages throughout Backstage wait on its notifications backend, so few are sent at a time. */
 const CONCURRENCY = 2;
+const RESYNC_RETRY_MS = 1_000;
 const RECONCILE_TIMEOUT_MS = 60_000;
 /** Older events are not notified, e.g. after an upgrade of Backstage. */
 const MAX_EVENT_AGE_MS = 24 * 60 * 60_000;
@@ -98,6 +99,7 @@ export class Notifier {
   #controller: Controller | undefined;
   #unsubscribe = () => {};
   #failing = false;
+  #cancelResync = () => {};
 
   constructor(store: ClusterStore, options: NotifierOptions) {
     this.#store = store;
@@ -132,14 +134,16 @@ export class Notifier {
 
   async stop(): Promise<void> {
     this.#unsubscribe();
+    this.#cancelResync();
     await this.#controller?.stop();
   }
 
   /** Workloads may have been deleted while there was no leader. */
   async #resync(controller: Controller): Promise<void> {
     const { log, clock } = this.#options;
-    const { clusterUid } = this.#store;
     try {
+      // This throws if the Lease was won before the cluster's identity was read.
+      const { clusterUid } = this.#store;
       for (const ref of await log.listOpenWorkloads(clusterUid))
         controller.enqueue(toQueueKey(ref));
       // Keeps them twice as long as needed, to allow for clock skew.
@@ -148,7 +152,13 @@ export class Notifier {
         subtractMs(clock.now(), 2 * MAX_EVENT_AGE_MS),
       );
     } catch (error) {
-      this.#logFailureOnce(error);
+      if (!(error instanceof ServiceUnavailableError))
+        this.#logFailureOnce(error);
+      else
+        this.#cancelResync = clock.schedule(
+          () => void this.#resync(controller),
+          RESYNC_RETRY_MS,
+        );
     }
   }
 
