@@ -1,4 +1,4 @@
-import { render } from '@testing-library/react';
+import { render, screen } from '@testing-library/react';
 import { renderInTestApp } from '@backstage/test-utils';
 import { array, assert, constantFrom, nat, oneof, property } from 'fast-check';
 import { Markdown } from './Markdown';
@@ -52,12 +52,9 @@ it('colours a diff like a file with a diff, and no other code', async () => {
   const text =
     '```diff\n-old\n+new\n```\n\n```bash\nrm x # deletes backups\n```';
   const { container } = await renderInTestApp(<Markdown text={text} />);
-  const coloured = [
-    ...container.querySelectorAll('[class*=added], [class*=removed]'),
-  ];
-  expect(coloured.map(({ textContent }) => textContent)).toEqual([
-    '-old',
-    '+new',
-  ]);
+  const removed = await screen.findByText('old');
+  expect(removed.closest('td')).toHaveClass('diff-code-delete');
+  expect(screen.getByText('new').closest('td')).toHaveClass('diff-code-insert');
+  expect(screen.getAllByRole('table')).toHaveLength(1);
   expect(container).toHaveTextContent('rm x # deletes backups');
 });

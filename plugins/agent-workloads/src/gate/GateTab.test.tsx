@@ -170,7 +170,10 @@ describe('GateTab', () => {
       await within(evidence).findAllByText(/kind of file can’t be previewed/),
     ).toHaveLength(1);
     expect(
-      await within(evidence).findByText('Refunds within 30 days'),
+      await within(evidence).findByText(
+        (_, element) => element?.textContent === 'Refunds within 30 days',
+        { selector: 'td' },
+      ),
     ).toBeInTheDocument();
   });
 
