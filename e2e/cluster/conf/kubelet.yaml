@@ -27,3 +27,5 @@ imageGCHighThresholdPercent: 100
 evictionHard: { memory.available: 256Mi, nodefs.available: 1Gi, imagefs.available: 1Gi }
 enforceNodeAllocatable: [pods]
 registerNode: true
+# Where iptables is installed, the kubelet would leave its chains behind.
+makeIPTablesUtilChains: false
