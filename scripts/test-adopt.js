@@ -68,7 +68,7 @@ const requireTypeScript = file =>
 
 /** Follows add-approvals.md in an installed app, on a cluster that has nothing but Argo. */
 async function addApprovals({ folder, env, command, isPacked, ...context }) {
-  const { tools, settings, signal } = context;
+  const { tools, settings, signal, isLatest } = context;
   const read = name => fs.readFileSync(join(folder, name), 'utf8');
   const { resolutions } = require(inRoot('package.json'));
   // A new app doesn't start without these, whatever plugins it has.
@@ -130,9 +130,11 @@ async function addApprovals({ folder, env, command, isPacked, ...context }) {
   const copies = requireTypeScript(
     'e2e/adopt/backstageVersions.ts',
   ).findSecondCopies(lockfile, read('yarn.lock'));
-  console.log(
-    `Second copies of Backstage's packages: ${copies.join(', ') || 'none'}`,
-  );
+  const message = `Second copies of Backstage's packages: ${
+    copies.join(', ') || 'none'
+  }`;
+  if (isLatest && copies.length > 0) throw new Error(message);
+  console.log(message);
   return { lines: changedLines(folder), picture };
 }
 
@@ -150,6 +152,8 @@ async function test(options, temporary, signal) {
     AGENT_WORKLOADS_DATA_DIR: settings.dataDir,
     AGENT_WORKLOADS_PORT_BASE: String(PORTS.cluster),
     BACKSTAGE_APP_NAME: 'my-backstage',
+    // Otherwise `yarn add` asks a search service for @types packages, and crashes without the internet.
+    YARN_TS_ENABLE_AUTO_TYPES: 'false',
   };
   const supervisor = new Supervisor(settings, error => {
     console.error(error.message);
@@ -194,7 +198,7 @@ async function test(options, temporary, signal) {
     };
     if (!options.from) {
       await configureSource();
-      const context = { tools, settings, signal };
+      const context = { tools, settings, signal, isLatest: options.latest };
       return await addApprovals({ ...context, folder, env, command, isPacked });
     }
     await step('starting the cluster', async () => {
