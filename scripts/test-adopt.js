@@ -7,6 +7,7 @@
  *   --from SOURCE         follow add-to-backstage.md on the embedded cluster instead. SOURCE is vendor, git or registry
  *   --create-app VERSION  each release of Backstage has its own
  *   --latest              raise the app's Backstage packages to their latest versions first
+ *   --locked              start from this repository's lockfile. A new app gets newer libraries than an existing one has
  *   --keep                keep the app
  */
 const { execFileSync } = require('node:child_process');
@@ -192,6 +193,13 @@ async function test(options, temporary, signal) {
           folder,
         ),
       );
+    if (options.locked) {
+      fs.copyFileSync(inRoot('yarn.lock'), join(folder, 'yarn.lock'));
+      // This drops the entries for the plugins' own ranges, which an existing app doesn't have.
+      await step('locking its packages', () =>
+        command(['yarn', 'install', '--mode=update-lockfile'], folder),
+      );
+    }
     const configureSource = async () => {
       for (const [key, value] of config)
         await command(['yarn', 'config', 'set', '--json', key, value], folder);
@@ -253,6 +261,7 @@ async function main() {
       from: { type: 'string' },
       packed: { type: 'boolean', default: false },
       latest: { type: 'boolean', default: false },
+      locked: { type: 'boolean', default: false },
       'create-app': { type: 'string', default: '0.9.2' },
       keep: { type: 'boolean', default: false },
     },

@@ -82,6 +82,9 @@ export async function followGuide(
       await expect
         .poll(() => client.getApproval(id), { timeout: 120_000 })
         .toMatchObject({ mayProceed: true, isEnded: true });
+      await page
+        .getByText('Waiting', { exact: true })
+        .waitFor({ state: 'hidden' });
     } finally {
       await page.screenshot({ path: options.picture });
       await browser.close();
