@@ -713,8 +713,8 @@ paths:
       operationId: runSchedule
       description: >-
         Launches the workload of a schedule now, with the caller as its requester. It is a run of the schedule, so there is at most one in a
-        minute: another one gets a 409, which says when the next one can start. The same user and Idempotency-Key is the same run: repeating
-        it returns that run.
+        minute: with the concurrency policy Allow, another call returns that run while it is active. Otherwise it gets a 409. The same user
+        and Idempotency-Key is the same run: repeating it returns that run.
       parameters:
         - { name: Idempotency-Key, in: header, schema: { type: string, minLength: 8, maxLength: 128 } }
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ScheduleRunRequest' } } } }
