@@ -14,7 +14,7 @@ import { RITA } from '../../dev/examples';
 import { type Changes, RecordedPortal } from '../../dev/RecordedPortal';
 import { agentWorkloadsApiRef } from '../api';
 import { AgentWorkloadsRouter } from '../AgentWorkloadsRouter';
-import { rootRouteRef } from '../routes';
+import { rootRouteRef, templateRouteRef } from '../routes';
 import { FakeSignals } from './FakeSignals';
 
 const identityOf = (user: string) => ({
@@ -92,6 +92,7 @@ export async function renderPages(
       routeEntries: [`/agent-workloads${path}`],
       mountedRoutes: {
         '/agent-workloads': rootRouteRef,
+        '/create/templates/:namespace/:templateName': templateRouteRef,
         '/catalog/:namespace/:kind/:name': entityRouteRef,
       },
     },

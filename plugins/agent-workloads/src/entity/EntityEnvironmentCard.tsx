@@ -21,20 +21,20 @@ export const EntityEnvironmentCard = () => {
     placeOfEntity(useEntity().entity) ?? {};
   const place = { cluster, namespace };
   const query = useEnvironment(place);
-  const getTemplateLink = useTemplateLink();
-  const renderTemplateLink = (name: string, label: string) =>
-    getTemplateLink && <Link to={getTemplateLink(name, place)}>{label}</Link>;
+  const addLink = useTemplateLink('new-pipeline', place);
+  const removeLink = useTemplateLink('remove-environment', place);
   return (
     <EntityInfoCard
       title={t('entity.environment')}
       footerActions={
         query.data && (
           <ButtonRow gap={16}>
-            {renderTemplateLink('new-pipeline', t('entity.addPipeline'))}
+            {addLink && <Link to={addLink}>{t('entity.addPipeline')}</Link>}
             <ChangeEnvironmentLink {...place} />
             {/* Only users who may change or remove it get its content. */}
-            {query.data.content &&
-              renderTemplateLink('remove-environment', t('entity.remove'))}
+            {query.data.content && removeLink && (
+              <Link to={removeLink}>{t('entity.remove')}</Link>
+            )}
           </ButtonRow>
         )
       }

@@ -11,6 +11,7 @@ import { EntityLink } from '../shared/components/EntityLink';
 import { Muted } from '../shared/components/Muted';
 import { Section } from '../shared/components/Section';
 import { StatusLabel } from '../shared/components/StatusLabel';
+import { useIsInCatalog } from '../shared/hooks/useIsInCatalog';
 import { useLinks, pipelineKey } from '../shared/hooks/useLinks';
 import { useShowMore } from '../shared/hooks/useShowMore';
 import { useTemplateLink } from '../shared/hooks/useTemplateLink';
@@ -23,7 +24,17 @@ export const EnvironmentSection = (group: PipelineGroup) => {
   const { cluster, namespace, environment, title } = group;
   const t = useText();
   const links = useLinks();
-  const getTemplateLink = useTemplateLink();
+  const addLink = useTemplateLink('new-pipeline', {
+    cluster,
+    namespace,
+    owner: environment?.owner,
+  });
+  const entityRef = `resource:default/${inventoryEntityName(
+    cluster,
+    namespace,
+  )}`;
+  const hasEntity = useIsInCatalog(entityRef);
+  const where = t('launch.pipeline.where', { cluster, namespace });
   const { shown, moreButton } = useShowMore(group.pipelines, 20);
   const mayLaunch = environment?.mayLaunch ?? true;
   const renderLink = (pipeline: PipelineView, label: string, to: string) => (
@@ -97,24 +108,13 @@ export const EnvironmentSection = (group: PipelineGroup) => {
       aside={
         environment ? (
           <ButtonRow gap={16}>
-            <EntityLink
-              entityRef={`resource:default/${inventoryEntityName(
-                cluster,
-                namespace,
-              )}`}
-            >
-              {t('launch.pipeline.where', { cluster, namespace })}
-            </EntityLink>
-            {getTemplateLink && environment.mayAddPipeline && (
-              <Link
-                to={getTemplateLink('new-pipeline', {
-                  cluster,
-                  namespace,
-                  owner: environment.owner,
-                })}
-              >
-                {t('entity.addPipeline')}
-              </Link>
+            {hasEntity ? (
+              <EntityLink entityRef={entityRef}>{where}</EntityLink>
+            ) : (
+              <span>{where}</span>
+            )}
+            {addLink && environment.mayAddPipeline && (
+              <Link to={addLink}>{t('entity.addPipeline')}</Link>
             )}
           </ButtonRow>
         ) : (

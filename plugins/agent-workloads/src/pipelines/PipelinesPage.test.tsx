@@ -51,3 +51,23 @@ it('preselects the only pipeline that the user can launch', async () => {
   await renderPages('/launch', INVENTORY);
   expect(await screen.findByDisplayValue('refunds · Team a')).toBeVisible();
 });
+
+it('links only to templates and environments that the catalog has', async () => {
+  const entities = [
+    ['Template', 'new-pipeline'],
+    ['Resource', 'embedded.a'],
+  ].map(([kind, name]) => ({ apiVersion: 'v1', kind, metadata: { name } }));
+  const environments = [
+    { ...anEnvironment('a'), mayAddPipeline: true },
+    anEnvironment('b'),
+  ];
+  await renderPages('/pipelines', { environments, pipelines: [], entities });
+  expect(
+    await screen.findByRole('link', { name: 'Add a pipeline' }),
+  ).toBeVisible();
+  expect(await screen.findByRole('link', { name: /embedded/ })).toHaveAttribute(
+    'href',
+    '/catalog/default/resource/embedded.a',
+  );
+  expect(screen.queryByText('New environment')).toBeNull();
+});

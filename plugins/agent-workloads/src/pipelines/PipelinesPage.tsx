@@ -18,7 +18,7 @@ import { groupPipelines } from './groupPipelines';
 export const PipelinesPage = () => {
   const t = useText();
   const [search = '', setSearch] = useSearchParam('q');
-  const getTemplateLink = useTemplateLink();
+  const newEnvironmentLink = useTemplateLink('pipeline-environment');
   const environments = useEnvironments();
   const pipelines = usePipelines();
   const groups = groupPipelines(
@@ -36,9 +36,9 @@ export const PipelinesPage = () => {
           value={search}
           onChange={text => setSearch(text || undefined)}
         />
-        {getTemplateLink && (
+        {newEnvironmentLink && (
           <ButtonLink
-            to={getTemplateLink('pipeline-environment')}
+            to={newEnvironmentLink}
             variant="outlined"
             color="primary"
           >

@@ -51,7 +51,7 @@ export async function checkCrds(options: {
   if (argo.status !== 200)
     problems.push({
       what: 'Argo Workflows is not installed.',
-      cure: ['See "Argo Workflows" in docs/how-to/own-cluster.md'],
+      cure: ['See "Install Argo Workflows" in docs/how-to/own-cluster.md'],
     });
   const cure = [`${kubectl} apply --server-side -k install`];
   if (workloads.status !== 200) {

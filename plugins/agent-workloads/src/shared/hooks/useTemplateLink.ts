@@ -1,18 +1,17 @@
 import { useRouteRef } from '@backstage/core-plugin-api';
 import { templateRouteRef } from '../../routes';
+import { useIsInCatalog } from './useIsInCatalog';
 
-/** Returns the URL of one of our software templates, with values for its form. Undefined in an app without the scaffolder. */
-export function useTemplateLink():
-  | ((name: string, values?: object) => string)
-  | undefined {
+/** The URL of one of our software templates, with values for its form. Undefined in an app without the scaffolder or that template. */
+export function useTemplateLink(
+  templateName: string,
+  values?: object,
+): string | undefined {
   const route = useRouteRef(templateRouteRef);
-  return (
-    route &&
-    ((templateName, values) => {
-      const path = route({ namespace: 'default', templateName });
-      return values
-        ? `${path}?${new URLSearchParams({ formData: JSON.stringify(values) })}`
-        : path;
-    })
-  );
+  const exists = useIsInCatalog(`template:default/${templateName}`);
+  if (!route || !exists) return undefined;
+  const path = route({ namespace: 'default', templateName });
+  return values
+    ? `${path}?${new URLSearchParams({ formData: JSON.stringify(values) })}`
+    : path;
 }
