@@ -28,7 +28,8 @@ rules:
     verbs: [get, list, watch, create, update, patch, delete]
   - apiGroups: [argoproj.io]
     resources: [workflowtemplates]
-    verbs: [list, watch]
+    # get: the form that changes a pipeline
+    verbs: [get, list, watch]
   - apiGroups: ['']
     resources: [configmaps]
     resourceNames: [agent-workloads-environment]

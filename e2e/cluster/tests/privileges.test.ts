@@ -54,6 +54,7 @@ const IN_AN_ENVIRONMENT = [
   'get agent-workloads.io/agentworkloads',
   'get agent-workloads.io/agentworkloadschedules',
   'get argoproj.io/workflows',
+  'get argoproj.io/workflowtemplates',
   'list /configmaps',
   'list /configmaps agent-workloads-environment',
   'list /events',

@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { report } from './support/faults/report';
 import { KubeApi } from './support/KubeApi';
-import { USERS } from './support/portalApi';
+import { PortalApi, USERS } from './support/portalApi';
 import { PortalProcess } from './support/portalProcess';
+import { CLUSTER } from './support/portalSettings';
 import {
   provisioningPortal,
   removeEnvironment,
@@ -107,6 +108,14 @@ describe('an environment whose quota is too small for its services', () => {
     const task = await scaffoldEnvironment(portal.url, namespace);
     expect(task.status, task.log.join('\n')).toBe('completed');
   }, 300_000);
+
+  it('opens its pipeline for a change, with the shipped roles', async () => {
+    const petra = await PortalApi.signIn(portal.url, USERS.petra);
+    const form = await petra.get(
+      `/pipelines/${CLUSTER}/${namespace}/visual-analysis-template/form`,
+    );
+    expect(form).toMatchObject({ status: 200 });
+  });
 
   it('is removed, with everything that was made', async () => {
     const task = await removeEnvironment(portal.url, namespace);

@@ -203,6 +203,13 @@ export const PORTAL_RIGHTS = {
       "name": ""
     },
     {
+      "verb": "get",
+      "group": "argoproj.io",
+      "resource": "workflowtemplates",
+      "subresource": "",
+      "name": ""
+    },
+    {
       "verb": "list",
       "group": "argoproj.io",
       "resource": "workflowtemplates",
