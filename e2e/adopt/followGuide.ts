@@ -44,25 +44,19 @@ export async function followGuide(
   edit('packages/backend/src/index.ts', 'backend.start()', `${next()}$&`);
   appendFileSync(join(folder, 'app-config.yaml'), next());
   appendFileSync(join(folder, 'app-config.local.yaml'), next());
+  edit('app-config.yaml', 'pluginSources:', '$&\n      - agent-workloads');
 
   const { id, url } = await whileRunning(next(), async ({ backend }) => {
     const { client } = await Person.signIn(backend, '', 'guest');
     // A person is slower than the catalog and the caches.
-    await expect
-      .poll(
-        async () =>
-          (
-            await client.getSetup()
-          ).sections
-            .flatMap(({ lines }) => lines)
-            .filter(({ healthy }) => healthy)
-            .map(({ what }) => what)
-            .join(),
-        { timeout: 120_000 },
-      )
-      .toMatch(
-        /approvers can approve.*permissions are in place.*ready for approval requests/,
+    await expect(async () => {
+      const { sections } = await client.getSetup();
+      const checks = sections.flatMap(({ lines }) => lines);
+      expect(checks.filter(({ healthy }) => healthy === false)).toEqual([]);
+      expect(checks.map(({ what }) => what).join()).toContain(
+        'ready for approval requests',
       );
+    }).toPass({ timeout: 120_000 });
     const response = await shell(
       next().replaceAll('http://localhost:7007', backend),
     );

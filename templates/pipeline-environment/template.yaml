@@ -262,7 +262,7 @@ spec:
                     s3Region: { title: Region, type: string, default: us-east-1, pattern: '^[-a-z0-9]+$', errorMessage: { pattern: 'Enter lowercase letters, digits and hyphens, e.g. eu-central-1.' } }
                     s3Secret:
                       title: S3 credentials
-                      description: &secretHelp 'Enter existing if you create the Secret yourself. Enter config:NAME to use a value from agentWorkloads.provisioning.secrets in app-config.yaml.'
+                      description: 'Enter existing if you create the Secret agent-workloads-s3 yourself, with the keys accesskey and secretkey. Enter config:NAME to use agentWorkloads.provisioning.secrets.NAME.'
                       type: string
                       default: existing
                       pattern: &secretPattern '^(existing|config:[a-z0-9]([-a-z0-9]*[a-z0-9])?)$'
@@ -285,7 +285,7 @@ spec:
                       description: &namespacesHelp Only if the service runs in this cluster. The network policies then allow access to it.
                       type: array
                       maxItems: 10
-                      items: &namespaceItem { type: string, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$', errorMessage: { pattern: 'Enter the name of a namespace, e.g. shared-services.' } }
+                      items: &namespaceItem { title: Namespace, type: string, pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$', errorMessage: { pattern: 'Enter the name of a namespace, e.g. shared-services.' } }
                 - properties:
                     s3: { enum: [versitygw, install] }
                     s3Size: { title: S3 volume size, type: string, default: 10Gi, pattern: '^[0-9]+(M|Mi|G|Gi|T|Ti)$', errorMessage: *sizeProblem }
@@ -301,7 +301,7 @@ spec:
                     postgresDsn: { title: 'Database DSN (without user and password)', type: string, pattern: '^postgres(ql)?://[^@\s]+$', errorMessage: { pattern: 'Enter the DSN without user and password, e.g. postgresql://db.example:5432/checkpoints.' } }
                     postgresSecret:
                       title: Database credentials
-                      description: *secretHelp
+                      description: 'Enter existing if you create the Secret agent-workloads-postgres yourself, with the keys username and password. Enter config:NAME to use agentWorkloads.provisioning.secrets.NAME.'
                       type: string
                       default: existing
                       pattern: *secretPattern
@@ -326,7 +326,7 @@ spec:
                     browserlessUrl: { title: Browser URL (CDP), type: string, pattern: '^(wss?|https?)://\S+$', errorMessage: { pattern: 'Enter a URL that starts with ws://, wss://, http:// or https://.' } }
                     browserlessSecret:
                       title: Browser token
-                      description: *secretHelp
+                      description: 'Enter existing if you create the Secret agent-workloads-browserless yourself, with the key token. Enter config:NAME to use agentWorkloads.provisioning.secrets.NAME.'
                       type: string
                       default: existing
                       pattern: *secretPattern
@@ -351,7 +351,7 @@ spec:
                     modelName: { title: Model name, description: Visual analysis needs a vision model., type: string, default: agent-vision, maxLength: 100 }
                     litellmSecret:
                       title: Endpoint API key
-                      description: *secretHelp
+                      description: 'Enter existing if you create the Secret agent-workloads-litellm yourself, with the key api_key. Enter config:NAME to use agentWorkloads.provisioning.secrets.NAME.'
                       type: string
                       default: existing
                       pattern: *secretPattern
@@ -369,7 +369,7 @@ spec:
                     upstreamUrl: { title: Model URL, description: 'Defaults to the URL of the provider.', type: string, pattern: '^(https?://\S+)?$', errorMessage: *urlProblem }
                     upstreamSecret:
                       title: Model API key
-                      description: *secretHelp
+                      description: 'Enter existing if you create the Secret agent-workloads-litellm-upstream yourself, with the key api_key. Enter config:NAME to use agentWorkloads.provisioning.secrets.NAME.'
                       type: string
                       default: existing
                       pattern: *secretPattern
@@ -481,14 +481,14 @@ spec:
                       maximum: 2048
                     gitReadSecret:
                       title: Source of the read-only Git token
-                      description: *secretHelp
+                      description: 'Enter existing if you create the Secret agent-workloads-git-read yourself, with the key token. Enter config:NAME to use agentWorkloads.provisioning.secrets.NAME.'
                       type: string
                       default: existing
                       pattern: *secretPattern
                       errorMessage: *secretProblem
                     gitWriteSecret:
                       title: Source of the Git token for pull requests
-                      description: *secretHelp
+                      description: 'Enter existing if you create the Secret agent-workloads-git-write yourself, with the key token (private-key for a GitHub App). Enter config:NAME to use agentWorkloads.provisioning.secrets.NAME.'
                       type: string
                       default: existing
                       pattern: *secretPattern

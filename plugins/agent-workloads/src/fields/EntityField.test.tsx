@@ -55,3 +55,10 @@ it.each([
   const onChange = await renderField(groups, owner);
   expect(onChange).not.toHaveBeenCalled();
 });
+
+it('warns about a value that the catalog does not have', async () => {
+  await renderField([], B);
+  expect(
+    await screen.findByText(`${B} wasn’t found in the catalog.`),
+  ).toBeVisible();
+});

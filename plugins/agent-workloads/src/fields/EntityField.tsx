@@ -3,7 +3,10 @@ import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-
 import { PeoplePicker } from '../shared/components/PeoplePicker';
 import type { PeopleFilter } from '../shared/format/people';
 import { Readable } from '../shared/components/Readable';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import { useMissingEntities } from '../shared/hooks/useMissingEntities';
 import { useOwnGroup } from '../shared/hooks/usePeople';
+import { useText } from '../shared/hooks/useText';
 import { frameOf } from './fieldProps';
 
 type Options = {
@@ -18,6 +21,10 @@ export const EntityField = (
 ) => {
   const { schema, uiSchema, formData = [], onChange } = props;
   const { catalogFilter = {}, ownGroup = false } = uiSchema['ui:options'] ?? {};
+  const t = useText();
+  const value = [formData].flat();
+  // A template's default can name a group that this catalog doesn't have. Only full refs can be looked up.
+  const missing = useMissingEntities(value.filter(ref => /:.+\//.test(ref)));
   const group = useOwnGroup();
   const isDone = useRef(!ownGroup || props.formData !== undefined);
   useEffect(() => {
@@ -32,12 +39,19 @@ export const EntityField = (
         {...frame}
         help={helperText}
         isWrong={error}
-        value={[formData].flat()}
+        value={value}
         filter={[catalogFilter]}
         onChange={refs =>
           onChange(schema.type === 'array' ? refs : refs.at(-1))
         }
       />
+      {missing?.map(ref => (
+        <div key={ref}>
+          <StatusLabel plain sentence tone="waiting">
+            {t('fields.notInCatalog', { ref })}
+          </StatusLabel>
+        </div>
+      ))}
     </Readable>
   );
 };

@@ -3,6 +3,7 @@ import { useClusters } from '../shared/hooks/useClusters';
 import { type FieldProps, isChange, placeOf } from './fieldProps';
 import type { FormPart } from './listChanges';
 
+const RETRY_MS = 100;
 const INSTALLING = ['install', 'versitygw'];
 /** The default that each field last had. The form keeps a value when its page is left and another pipeline is chosen. */
 const lastDefaults = new Map<string, unknown>();
@@ -30,10 +31,15 @@ export const ServicePicker = (props: FieldProps<string>) => {
     (lastDefaults.get(key) ?? schema.default) !== schema.default;
   const wanted = isLeftOver ? schema.default : formData;
   const selected = choices.find(each => each === wanted) ?? choices[0];
-  // After every render: if two fields change at the same time, one change gets lost in the form.
   useEffect(() => {
-    if (selected !== formData) onChange(selected);
-    else lastDefaults.set(key, schema.default);
+    if (selected === formData) {
+      lastDefaults.set(key, schema.default);
+      return undefined;
+    }
+    onChange(selected);
+    // If two fields change at the same time, the form loses one change, and may not render that field again.
+    const retry = setInterval(() => onChange(selected), RETRY_MS);
+    return () => clearInterval(retry);
   });
   const offered = {
     ...schema,

@@ -50,6 +50,7 @@ it.each([
 
 it.each([
   ['Köln & Co.', ['team-*'], 'team-koln-co'],
+  ['Team one', ['team-*'], 'team-one'],
   ['Größe', ['team-*'], 'team-grosse'],
   ['Prices', ['lab', 'team-*'], 'team-prices'],
   ['A long title with many words', ['team-*'], 'team-a-long-title'],

@@ -56,7 +56,8 @@ export function suggestNamespace(
     .match(/[a-z0-9]+/g);
   const glob = globs.find(each => each.endsWith('*'));
   if (!words || !glob) return undefined;
-  const name = glob.slice(0, -1) + words.join('-');
+  const [prefix, slug] = [glob.slice(0, -1), words.join('-')];
+  const name = slug.startsWith(prefix) ? slug : prefix + slug;
   return name.slice(0, maxLength).replace(/-+$/, '');
 }
 

@@ -1,6 +1,7 @@
 /* Texts of the fields for software templates. */
 export const fieldMessages = {
   gaps: 'This list may be incomplete',
+  notInCatalog: '{{ref}} wasn’t found in the catalog.',
   cluster: {
     title: 'Cluster',
     failed: 'Couldn’t load clusters',

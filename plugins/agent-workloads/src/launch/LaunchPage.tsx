@@ -68,7 +68,7 @@ export const LaunchPage = () => {
                 })}
               </Notice>
             )}
-            {items.length > 0 ? (
+            {items.some(each => !each.forPrograms || params.has('pipeline')) ? (
               <LaunchPanel
                 key={formParams(params).toString()}
                 pipelines={items}

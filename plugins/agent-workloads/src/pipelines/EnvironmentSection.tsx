@@ -11,7 +11,7 @@ import { EntityLink } from '../shared/components/EntityLink';
 import { Muted } from '../shared/components/Muted';
 import { Section } from '../shared/components/Section';
 import { StatusLabel } from '../shared/components/StatusLabel';
-import { useIsInCatalog } from '../shared/hooks/useIsInCatalog';
+import { useIsInCatalog } from '../shared/hooks/useMissingEntities';
 import { useLinks, pipelineKey } from '../shared/hooks/useLinks';
 import { useShowMore } from '../shared/hooks/useShowMore';
 import { useTemplateLink } from '../shared/hooks/useTemplateLink';

@@ -71,3 +71,9 @@ it('links only to templates and environments that the catalog has', async () => 
   );
   expect(screen.queryByText('New environment')).toBeNull();
 });
+
+it('says that nothing can be launched where only approval requests are installed', async () => {
+  const pipelines = [{ ...aPipeline('a', 'approvals'), forPrograms: true }];
+  await renderPages('/launch', { ...INVENTORY, pipelines });
+  expect(await screen.findByText('No pipelines available')).toBeVisible();
+});

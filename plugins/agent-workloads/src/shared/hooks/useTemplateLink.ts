@@ -1,6 +1,6 @@
 import { useRouteRef } from '@backstage/core-plugin-api';
 import { templateRouteRef } from '../../routes';
-import { useIsInCatalog } from './useIsInCatalog';
+import { useIsInCatalog } from './useMissingEntities';
 
 /** The URL of one of our software templates, with values for its form. Undefined in an app without the scaffolder or that template. */
 export function useTemplateLink(
