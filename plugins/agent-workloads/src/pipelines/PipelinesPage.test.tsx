@@ -54,9 +54,9 @@ it('preselects the only pipeline that the user can launch', async () => {
 
 it('links only to templates and environments that the catalog has', async () => {
   const entities = [
-    ['Template', 'new-pipeline'],
-    ['Resource', 'embedded.a'],
-  ].map(([kind, name]) => ({ apiVersion: 'v1', kind, metadata: { name } }));
+    { apiVersion: 'v1', kind: 'Template', metadata: { name: 'new-pipeline' } },
+    { apiVersion: 'v1', kind: 'Resource', metadata: { name: 'embedded.a' } },
+  ];
   const environments = [
     { ...anEnvironment('a'), mayAddPipeline: true },
     anEnvironment('b'),

@@ -110,7 +110,7 @@ export const clusterSchema = z
   .refine(
     ({ kubeconfig, inCluster, url }) =>
       countDefined(kubeconfig, inCluster, url) === 1,
-    'must have exactly one of kubeconfig, inCluster: true, and url',
+    'must have exactly one of kubeconfig, inCluster: true, and url. A key is left out if its environment variable is not set',
   )
   .refine(({ url, serviceAccountToken }) => !url || serviceAccountToken, {
     path: ['serviceAccountToken'],

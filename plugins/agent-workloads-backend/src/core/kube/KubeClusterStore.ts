@@ -482,7 +482,7 @@ export class KubeClusterStore {
     } catch (error) {
       const problem = `The cluster does not answer: ${describeFetchError(
         error,
-      )}. The backend will retry. An administrator can check agentWorkloads.clusters`;
+      )}. The backend will retry. An administrator can check its URL, credentials and CA (caData) in agentWorkloads.clusters`;
       // Retries happen every few seconds, so log only when the problem changes.
       if (problem !== this.#problem)
         logger.warn('Failed to connect to cluster', { cluster: name, problem });

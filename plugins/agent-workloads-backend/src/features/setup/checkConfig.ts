@@ -2,7 +2,11 @@ import {
   PLUGIN_ID,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { PLUGIN_SOURCES_KEY, type ApprovalsConfig } from '../../core';
+import {
+  PLUGIN_SOURCES_KEY,
+  type ApprovalsConfig,
+  type Person,
+} from '../../core';
 
 const REQUIRED_PLUGIN_SOURCES = [
   [PLUGIN_ID, 'MCP clients can’t request approvals'],
@@ -45,6 +49,18 @@ export function checkOAuthClaim({
       healthy: false,
       reason:
         'OAuth sign-in is on, so an approver’s MCP client can decide at gates with its token. Add a claim in your sign-in resolver, and set agentWorkloads.approvals.requiredClaim to its name. See docs/how-to/connect-an-ai-tool.md',
+    },
+  ];
+}
+
+/** Only a token shows whether a sign-in resolver that is written in code adds the claim. */
+export function checkSignInClaim(person: Person | undefined): SetupLine[] {
+  if (!person?.missingClaim) return [];
+  return [
+    {
+      what: 'Your token has the claim that decisions need',
+      healthy: false,
+      reason: `It lacks "${person.missingClaim}", which agentWorkloads.approvals.requiredClaim requires. If signing in again doesn’t help, add the claim in your sign-in resolver. See docs/how-to/connect-an-ai-tool.md`,
     },
   ];
 }

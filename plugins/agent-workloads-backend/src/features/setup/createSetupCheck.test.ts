@@ -50,7 +50,11 @@ function aSetup(namespaces = ['demo'], objects?: InMemoryObjects) {
 it('names what does not work', async () => {
   const { setup, list } = aSetup();
   list.mockRejectedValue(new ServiceUnavailableError('S3 does not answer'));
-  const { sections } = await setup(ALL);
+  const { sections } = await setup(ALL, {
+    userEntityRef: 'user:default/ada',
+    ownershipEntityRefs: [],
+    missingClaim: 'interactive',
+  });
   const bad = sections.map(({ name, lines }) => [
     name,
     lines.filter(line => !line.healthy).map(({ reason }) => reason),
@@ -59,6 +63,7 @@ it('names what does not work', async () => {
     [
       '',
       [
+        expect.stringContaining('It lacks "interactive"'),
         expect.stringContaining('group:default/gone is not in the catalog'),
         expect.stringContaining('agentWorkloads.approvals.requiredClaim'),
         expect.stringContaining('This key is unknown'),

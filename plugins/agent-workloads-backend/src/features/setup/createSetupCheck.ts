@@ -13,6 +13,7 @@ import {
   type ClusterObjects,
   type ClusterStore,
   type CoreServices,
+  type Person,
 } from '../../core';
 import {
   checkEnvironment,
@@ -24,7 +25,11 @@ import {
 import { checkChangePipeline } from './checkChangePipeline';
 import { checkCluster } from './checkCluster';
 import { checkPipelinePolicies } from './checkPipelinePolicies';
-import { checkActionSources, checkOAuthClaim } from './checkConfig';
+import {
+  checkActionSources,
+  checkOAuthClaim,
+  checkSignInClaim,
+} from './checkConfig';
 
 /** Many permission policies deny what they don't know. */
 const NO_PERMISSION: SetupLine = {
@@ -41,7 +46,7 @@ const S3_TIMEOUT_MS = 5_000;
 /** Callers who do not see all namespaces of a cluster learn only whether it works. */
 export function createSetupCheck(
   services: CoreServices,
-): (visible: AllowedNamespaces) => Promise<SetupReport> {
+): (visible: AllowedNamespaces, person?: Person) => Promise<SetupReport> {
   /** A check sends dozens of requests to a cluster, so concurrent callers share one. */
   const running = new Map<string, Promise<SetupLine[]>>();
   function deduplicate(key: string, check: () => Promise<SetupLine[]>) {
@@ -50,7 +55,7 @@ export function createSetupCheck(
     running.set(key, lines);
     return lines;
   }
-  return async visible => {
+  return async (visible, person) => {
     const sections = services.connections.map(
       async (cluster): Promise<SetupSection> => {
         const { store } = cluster;
@@ -80,6 +85,7 @@ export function createSetupCheck(
           name: '',
           lines: [
             ...(visible.isDenied ? [NO_PERMISSION] : []),
+            ...checkSignInClaim(person),
             ...(await backendChecks),
           ],
         },

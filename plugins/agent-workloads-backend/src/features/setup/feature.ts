@@ -16,6 +16,7 @@ export function initSetup(
         version: readVersion(),
         ...(await checkSetup(
           await services.namespacePermissions.getVisible(credentials),
+          await services.callers.resolvePerson(credentials),
         )),
       })),
     );

@@ -73,7 +73,7 @@ export class CallerResolver {
     { person, fresh }: { person?: Person; fresh?: boolean } = {},
   ): Promise<CallerWith<Name>> {
     const [caller, allowed] = await Promise.all([
-      person ?? this.#resolvePerson(credentials, fresh),
+      person ?? this.resolvePerson(credentials, fresh),
       this.#options.permissions.authorize(credentials, permissions),
     ]);
     return { person: caller, ...allowed };
@@ -85,12 +85,13 @@ export class CallerResolver {
     message: string,
   ): Promise<Person> {
     return assertPerson(
-      { person: await this.#resolvePerson(credentials) },
+      { person: await this.resolvePerson(credentials) },
       message,
     );
   }
 
-  async #resolvePerson(
+  /** Undefined for services. */
+  async resolvePerson(
     credentials: BackstageCredentials,
     fresh = false,
   ): Promise<Person | undefined> {
