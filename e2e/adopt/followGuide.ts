@@ -52,7 +52,10 @@ export async function followGuide(
     await expect(async () => {
       const { sections } = await client.getSetup();
       const checks = sections.flatMap(({ lines }) => lines);
-      expect(checks.filter(({ healthy }) => healthy === false)).toEqual([]);
+      // What pods need is checked only with a provisioner.
+      expect(checks.filter(each => !each.healthy && !each.unchecked)).toEqual(
+        [],
+      );
       expect(checks.map(({ what }) => what).join()).toContain(
         'ready for approval requests',
       );
