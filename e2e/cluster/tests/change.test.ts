@@ -53,7 +53,8 @@ const COMMAND = `
   for file in /work/untrusted.patch /work/check.json /work/source.json; do ln -sf /var/run/secrets/kubernetes.io/serviceaccount/token $file; done
   { env; cat /proc/[0-9]*/environ | tr '\\0' '\\n'; } > seen-variables.txt
   cut -d' ' -f2 /proc/mounts > seen-mounts.txt
-  find /agent /work /tmp /var /argo -type f ! -name 'seen-*' ! -path '*/objects/*' ! -name '*.pack' ! -name '*.sample' ! -name index ! -name ca.crt -exec cat {} + | tr -cd '\\n -~' > seen-files.txt`;
+  # In a Debian image, /var/run links to /run, and the package manager's files would exceed the size limit of a diff.
+  find /agent /work /tmp /var /run /argo -type f ! -path '/var/cache/*' ! -path '/var/lib/dpkg/*' ! -name 'seen-*' ! -path '*/objects/*' ! -name '*.pack' ! -name '*.sample' ! -name index ! -name ca.crt -exec cat {} + | tr -cd '\\n -~' > seen-files.txt`;
 
 const admin = KubeApi.asAdmin();
 let gitea: Gitea;
