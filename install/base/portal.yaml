@@ -57,3 +57,29 @@ subjects:
   - kind: ServiceAccount
     name: agent-workloads-portal
     namespace: agent-workloads-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: agent-workloads-portal-api-server
+  namespace: default
+rules:
+  # The API server's own addresses and port, which the network rules of environments must allow.
+  - apiGroups: [discovery.k8s.io]
+    resources: [endpointslices]
+    resourceNames: [kubernetes]
+    verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: agent-workloads-portal-api-server
+  namespace: default
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: agent-workloads-portal-api-server
+subjects:
+  - kind: ServiceAccount
+    name: agent-workloads-portal
+    namespace: agent-workloads-system

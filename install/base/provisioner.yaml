@@ -34,6 +34,10 @@ rules:
       - agent-workloads-viewer
       - agent-workloads-workflow
     verbs: [bind, get]
+  # Checks that volumes will get a StorageClass, because a StatefulSet can't be given one later.
+  - apiGroups: [storage.k8s.io]
+    resources: [storageclasses]
+    verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

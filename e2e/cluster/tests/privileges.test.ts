@@ -63,6 +63,7 @@ const IN_AN_ENVIRONMENT = [
   'list agent-workloads.io/agentworkloadschedules',
   'list argoproj.io/workflows',
   'list argoproj.io/workflowtemplates',
+  'list networking.k8s.io/networkpolicies',
   'patch /configmaps agent-workloads-policies',
   'patch agent-workloads.io/agentworkloads',
   'patch argoproj.io/workflows',
@@ -83,6 +84,10 @@ const IN_ITS_OWN_NAMESPACE = [
   'create coordination.k8s.io/leases',
   'list coordination.k8s.io/leases',
   'update coordination.k8s.io/leases',
+];
+const IN_DEFAULT = [
+  ...EVERYWHERE,
+  'get discovery.k8s.io/endpointslices kubernetes',
 ];
 
 interface ResourceRule {
@@ -140,6 +145,7 @@ describe('the account of the portal', () => {
     ['an environment', () => environment, IN_AN_ENVIRONMENT],
     ['its own namespace', () => PORTAL.namespace, IN_ITS_OWN_NAMESPACE],
     ['a foreign namespace', () => foreign, EVERYWHERE],
+    ['default', () => 'default', IN_DEFAULT],
     ['kube-system', () => 'kube-system', EVERYWHERE],
   ])('may do exactly this in %s', async (_where, namespace, expected) => {
     const { resourceRules } = await rightsIn(namespace());
