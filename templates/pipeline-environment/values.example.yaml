@@ -24,6 +24,9 @@ installBrowserless: false
 browserlessUrl: ws://browserless.shared-services.svc:3000
 installLitellm: false
 litellmUrl: http://litellm.shared-services.svc:4000
+networkRules: strict
+apiServerCidrs: [10.0.0.0/28] # kubectl get endpointslice kubernetes -n default
+apiServerPorts: [443]
 serviceNamespaces: [shared-services]
 proxyUrl: '' # e.g. http://proxy.corp.example:3128
 noProxy: '' # e.g. .corp.example, 10.0.0.0/8

@@ -73,6 +73,10 @@ data:
   allowed_hosts: ${{ values.allowedHosts | dump }}
   s3_endpoint: ${{ values.s3Endpoint | dump }}
   s3_region: ${{ values.s3Region | dump }}
+{%- if values.s3Identity %}
+  # Where pods exchange their service account's token for S3 credentials.
+  s3_credentials_url: ${{ values.s3Identity.credentialsUrl | dump }}
+{%- endif %}
 {%- if values.proxyUrl %}
   # The company's proxy, and what steps reach without it. They read both from proxy.yaml.
   proxy_url: ${{ values.proxyUrl | dump }}

@@ -10,3 +10,16 @@ metadata:
     pod-security.kubernetes.io/enforce-version: latest
     pod-security.kubernetes.io/warn: restricted
     pod-security.kubernetes.io/warn-version: latest
+{%- if values.networkRules == "strict" %}
+    agent-workloads.io/network-rules: strict
+{%- endif %}
+{%- if values.requireTrial %}
+    # Steps count as isolated only after a trial run. The label is here because a namespace's editors can't change it.
+    agent-workloads.io/require-trial: 'true'
+{%- endif %}
+{%- for key, value in values.labels %}
+    ${{ key | dump }}: ${{ value | dump }}
+{%- endfor %}
+{%- if values.annotations | length %}
+  annotations: ${{ values.annotations | dump }}
+{%- endif %}

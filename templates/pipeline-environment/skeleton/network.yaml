@@ -1,29 +1,38 @@
-# Nothing connects to anything here, but for the paths below and those of each service's own file. A step of any pipeline reaches
-# the name service, the API server and S3. With the label agent-workloads.io/reaches-model: 'true' it also reaches the model, and with
+# All traffic is denied, except for the rules below and those in each service's file. Every step reaches DNS, the API server and S3.
+# With the label agent-workloads.io/reaches-model: 'true' it also reaches the model, and with
 # agent-workloads.io/reaches-internet: 'true' public addresses.
-{%- macro private() %}[10.0.0.0/8, 100.64.0.0/10, 127.0.0.0/8, 169.254.0.0/16, 172.16.0.0/12, 192.168.0.0/16]{% endmacro %}
-{#- Where a service that is brought may be: a public address, or where the values say. Ports of pods differ from those of their Services. #}
-{%- macro brought(port) %}
-    - to:
+{%- macro publicPeers() %}
         - ipBlock:
             cidr: 0.0.0.0/0
-            except: ${{ private() }}
+{#- Clusters also take pod addresses from the last three ranges. 168.63.129.16 is Azure's host agent. #}
+            except: [10.0.0.0/8, 100.64.0.0/10, 127.0.0.0/8, 169.254.0.0/16, 172.16.0.0/12, 192.168.0.0/16{% if values.networkRules == "strict" %}, 168.63.129.16/32, 192.0.0.0/24, 198.18.0.0/15, 240.0.0.0/4{% endif %}]
         - ipBlock:
             cidr: ::/0
             except: ['fc00::/7', 'fe80::/10', '::1/128']
-{%- for cidr in values.serviceCidrs %}
+{%- endmacro %}
+{%- macro peers(cidrs, namespaces) %}
+{%- for cidr in cidrs %}
         - ipBlock:
             cidr: ${{ cidr }}
 {%- endfor %}
-      ports:
-        - port: ${{ port }}
-{%- if values.serviceNamespaces.length %}
-    - to:
-{%- for namespace in values.serviceNamespaces %}
+{%- for namespace in namespaces %}
         - namespaceSelector:
             matchLabels:
-              kubernetes.io/metadata.name: ${{ namespace }}
+              kubernetes.io/metadata.name: ${{ namespace | dump }}
 {%- endfor %}
+{%- endmacro %}
+{#- A rule without peers would allow every address, so it is left out. #}
+{%- macro brought(service) %}
+{%- if service.isPublic or service.cidrs.length %}
+    - to:
+{%- if service.isPublic %}${{ publicPeers() }}{% endif %}
+${{- peers(service.cidrs, []) }}
+      ports:
+        - port: ${{ service.port }}
+{%- endif %}
+{%- if service.namespaces.length %}
+    - to:
+${{- peers([], service.namespaces) }}
 {%- endif %}
 {%- endmacro %}
 {%- macro installed(name, port) %}
@@ -36,24 +45,14 @@
 {%- endmacro %}
 {#- Only its port: a step that reaches the proxy must not reach other services beside it. -#}
 {%- macro companyProxy() %}
+{%- set proxy = values.egress.proxy %}
+{%- if proxy.isPublic or proxy.cidrs.length or proxy.namespaces.length %}
     - to:
-        - ipBlock:
-            cidr: 0.0.0.0/0
-            except: ${{ private() }}
-        - ipBlock:
-            cidr: ::/0
-            except: ['fc00::/7', 'fe80::/10', '::1/128']
-{%- for cidr in values.serviceCidrs %}
-        - ipBlock:
-            cidr: ${{ cidr }}
-{%- endfor %}
-{%- for namespace in values.serviceNamespaces %}
-        - namespaceSelector:
-            matchLabels:
-              kubernetes.io/metadata.name: ${{ namespace }}
-{%- endfor %}
+{%- if proxy.isPublic %}${{ publicPeers() }}{% endif %}
+${{- peers(proxy.cidrs, proxy.namespaces) }}
       ports:
-        - port: ${{ values.proxy.port }}
+        - port: ${{ proxy.port }}
+{%- endif %}
 {%- endmacro %}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -61,11 +60,16 @@ metadata:
   name: default-deny
   labels:
     app.kubernetes.io/part-of: agent-workloads
+{%- if values.networkRules == "strict" %}
+  annotations:
+    # Lets the form show which value each peer came from.
+    agent-workloads.io/network-values: '${{ { serviceNamespaces: values.serviceNamespaces, serviceCidrs: values.serviceCidrs, apiServerCidrs: values.apiServerCidrs, apiServerPorts: values.apiServerPorts, dnsPeers: values.dnsPeers, s3Cidrs: values.s3Cidrs, postgresCidrs: values.postgresCidrs, browserlessCidrs: values.browserlessCidrs, litellmCidrs: values.litellmCidrs } | dump }}'
+{%- endif %}
 spec:
   podSelector: {}
   policyTypes: [Ingress, Egress]
 ---
-# Names. In the cluster's own name service, or in the cache that some clusters have on each node.
+# DNS, at the resolvers in the value dnsPeers.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -76,23 +80,23 @@ spec:
   podSelector: {}
   policyTypes: [Egress]
   egress:
+{%- for resolver in values.egress.dns %}
     - to:
-        - namespaceSelector:
-            matchLabels:
-              kubernetes.io/metadata.name: kube-system
+{%- if resolver.namespace %}${{ peers([], [resolver.namespace]) }}{% endif %}
+{%- if resolver.podLabels %}
           podSelector:
-            matchLabels:
-              k8s-app: kube-dns
-        - ipBlock:
-            cidr: 169.254.20.10/32
+            matchLabels: ${{ resolver.podLabels | dump }}
+{%- endif %}
+${{- peers(resolver.cidrs or [], []) }}
       ports:
-        - port: 53
+        - port: ${{ resolver.port }}
           protocol: UDP
-        - port: 53
+        - port: ${{ resolver.port }}
           protocol: TCP
+{%- endfor %}
 ---
-# Argo's executor, in every pod of a run, reports to the API server. That is no pod that could be selected, so its addresses
-# count; the value apiServerCidrs narrows them. Steps have no token to speak with it.
+# Argo's executor, in every pod of a run, reports to the API server. Policies see the server's endpoints, not its Service:
+# the values apiServerCidrs and apiServerPorts name them. Steps have no token for it.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -106,14 +110,14 @@ spec:
         operator: Exists
   policyTypes: [Egress]
   egress:
-    - {% if values.apiServerCidrs.length %}to:
-{%- for cidr in values.apiServerCidrs %}
-        - ipBlock:
-            cidr: ${{ cidr }}
+    - ports:
+{%- for port in values.egress.apiServer.ports %}
+        - port: ${{ port }}
 {%- endfor %}
-      {% endif %}ports:
-        - port: 443
-        - port: 6443
+{%- if values.egress.apiServer.cidrs.length %}
+      to:
+${{- peers(values.egress.apiServer.cidrs, []) }}
+{%- endif %}
 ---
 # Every pod of a run keeps its log and artifacts in S3.
 apiVersion: networking.k8s.io/v1
@@ -132,8 +136,9 @@ spec:
 {%- if values.installS3 %}
 ${{- installed(values.s3Server, 9000) }}
 {%- else %}
-${{- brought(values.ports.s3) }}
+${{- brought(values.egress.s3) }}
 {%- endif %}
+{%- if values.egress.s3Credentials %}${{ brought(values.egress.s3Credentials) }}{% endif %}
 ---
 # The Job makes bucket and tables.
 apiVersion: networking.k8s.io/v1
@@ -151,8 +156,9 @@ spec:
 {%- if values.installS3 %}
 ${{- installed(values.s3Server, 9000) }}
 {%- else %}
-${{- brought(values.ports.s3) }}
+${{- brought(values.egress.s3) }}
 {%- endif %}
+{%- if values.egress.s3Credentials %}${{ brought(values.egress.s3Credentials) }}{% endif %}
 {%- if values.pipeline == "change-component" %}
 ---
 # A Git server with a private address. Public ones are in steps-to-internet.
@@ -172,21 +178,13 @@ spec:
 {%- if values.serviceCidrs.length or values.serviceNamespaces.length %}
   egress:
     - to:
-{%- for cidr in values.serviceCidrs %}
-        - ipBlock:
-            cidr: ${{ cidr }}
-{%- endfor %}
-{%- for namespace in values.serviceNamespaces %}
-        - namespaceSelector:
-            matchLabels:
-              kubernetes.io/metadata.name: ${{ namespace }}
-{%- endfor %}
+${{- peers(values.serviceCidrs, values.serviceNamespaces) }}
 {%- endif %}
 {%- elif values.postgresDsn %}
 {%- if values.installPostgres %}
 ${{- installed("pgbouncer", 6432) }}
 {%- else %}
-${{- brought(values.ports.postgres) }}
+${{- brought(values.egress.postgres) }}
 {%- endif %}
 ---
 # Checkpoints of the crawl.
@@ -205,7 +203,7 @@ spec:
 {%- if values.installPostgres %}
 ${{- installed("pgbouncer", 6432) }}
 {%- else %}
-${{- brought(values.ports.postgres) }}
+${{- brought(values.egress.postgres) }}
 {%- endif %}
 {%- endif %}
 ---
@@ -228,22 +226,9 @@ spec:
   policyTypes: [Egress]
   egress:
     - to:
-        - ipBlock:
-            cidr: 0.0.0.0/0
-            except: ${{ private() }}
-        - ipBlock:
-            cidr: ::/0
-            except: ['fc00::/7', 'fe80::/10', '::1/128']
+${{- publicPeers() }}
 {%- if values.allowedHosts %}
-{%- for cidr in values.serviceCidrs %}
-        - ipBlock:
-            cidr: ${{ cidr }}
-{%- endfor %}
-{%- for namespace in values.serviceNamespaces %}
-        - namespaceSelector:
-            matchLabels:
-              kubernetes.io/metadata.name: ${{ namespace }}
-{%- endfor %}
+${{- peers(values.serviceCidrs, values.serviceNamespaces) }}
 {%- endif %}
 {%- if values.proxy %}
 ${{- companyProxy() }}
@@ -271,19 +256,11 @@ spec:
         - podSelector:
             matchLabels:
               app.kubernetes.io/name: browserless
-{%- elif values.serviceNamespaces.length or values.serviceCidrs.length %}
+{%- elif values.serviceNamespaces.length or values.egress.browserless.cidrs.length %}
   policyTypes: [Ingress, Egress]
   ingress:
     - from:
-{%- for cidr in values.serviceCidrs %}
-        - ipBlock:
-            cidr: ${{ cidr }}
-{%- endfor %}
-{%- for namespace in values.serviceNamespaces %}
-        - namespaceSelector:
-            matchLabels:
-              kubernetes.io/metadata.name: ${{ namespace }}
-{%- endfor %}
+${{- peers(values.egress.browserless.cidrs, values.serviceNamespaces) }}
 {%- else %}
   policyTypes: [Egress]
 {%- endif %}
@@ -291,7 +268,7 @@ spec:
 {%- if values.installBrowserless %}
 ${{- installed("browserless", 3000) }}
 {%- else %}
-${{- brought(values.ports.browserless) }}
+${{- brought(values.egress.browserless) }}
 {%- endif %}
 {%- endif %}
 {%- if values.litellmUrl %}
@@ -311,7 +288,7 @@ spec:
 {%- if values.installLitellm %}
 ${{- installed("litellm", 4000) }}
 {%- else %}
-${{- brought(values.ports.litellm) }}
+${{- brought(values.egress.litellm) }}
 {%- endif %}
 {%- if values.proxy.isForModel %}
 ${{- companyProxy() }}

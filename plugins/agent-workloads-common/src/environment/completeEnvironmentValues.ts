@@ -10,9 +10,14 @@ import {
   type ChangeEnvironmentValues,
 } from './changeValues';
 import { inventoryEntityName, shortDigest } from './digest';
+import { portOf } from './endpoints';
+import { NETWORK_FIELDS, type NetworkValues } from './networkValues';
 import { hostOf, isInNoProxy, noProxyOf } from './noProxy';
+import { planEgress } from './planEgress';
+import { PLATFORM_FIELDS, type PlatformValues } from './platformValues';
 import {
   checkedText,
+  DNS_LABEL,
   flag,
   hosts,
   limit,
@@ -41,7 +46,10 @@ export type EnvironmentService =
  * folder explains each value.
  * @public
  */
-export interface EnvironmentValues extends Partial<ChangeEnvironmentValues> {
+export interface EnvironmentValues
+  extends Partial<ChangeEnvironmentValues>,
+    Partial<NetworkValues>,
+    Partial<PlatformValues> {
   cluster: string;
   namespace: string;
   title: string;
@@ -82,6 +90,8 @@ export interface EnvironmentValues extends Partial<ChangeEnvironmentValues> {
   litellmUrl: string;
   /** Ports of the services, for network policies. */
   ports: Record<'s3' | 'postgres' | 'browserless' | 'litellm', number>;
+  /** The destinations that the skeleton's network policies allow. Its shape is private to the skeleton. */
+  egress?: object;
   litellmModels: Array<{ name: string; model: string; apiBase: string }>;
   secrets: {
     s3: string;
@@ -132,23 +142,12 @@ export const ENVIRONMENT_IMAGES: Required<EnvironmentValues['images']> = {
   opa: 'docker.io/openpolicyagent/opa:1.22.2-static',
 };
 
-const LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 const ENTITY_REF =
   /^[a-z]+:[a-zA-Z0-9]([-a-zA-Z0-9_.]*[a-zA-Z0-9])?\/[a-zA-Z0-9]([-a-zA-Z0-9_.]*[a-zA-Z0-9])?$/;
 const SECRET =
   /^(generate|existing|config:[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)$/;
 const QUANTITY = /^[0-9]+(\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$/;
-const CIDR =
-  /^([0-9]{1,3}(\.[0-9]{1,3}){3}\/[0-9]{1,2}|[0-9a-f:]+\/[0-9]{1,3})$/;
 const HTTP = ['http:', 'https:'];
-const DEFAULT_PORTS = new Map([
-  ['http:', 80],
-  ['ws:', 80],
-  ['https:', 443],
-  ['wss:', 443],
-  ['postgresql:', 5432],
-  ['postgres:', 5432],
-]);
 
 const secret = text(SECRET, '');
 /** A Git server issues its tokens, so the backend can't generate them. */
@@ -182,8 +181,8 @@ const SERVICES = {
 };
 
 const FIELDS = {
-  cluster: text(LABEL),
-  namespace: text(LABEL),
+  cluster: text(DNS_LABEL),
+  namespace: text(DNS_LABEL),
   title: text(),
   description: text(/^/, ''),
   owner: text(ENTITY_REF),
@@ -226,10 +225,9 @@ const FIELDS = {
     gitRead: gitSecret,
     gitWrite: gitSecret,
   }),
-  serviceNamespaces: list(LABEL),
-  serviceCidrs: list(CIDR),
-  apiServerCidrs: list(CIDR),
-  portalNamespace: text(LABEL, 'agent-workloads-system'),
+  ...NETWORK_FIELDS,
+  ...PLATFORM_FIELDS,
+  portalNamespace: text(DNS_LABEL, 'agent-workloads-system'),
   quota: object({
     cpu: size('16'),
     memory: size('24Gi'),
@@ -304,12 +302,6 @@ function withOwnAddresses(given: unknown): unknown {
   };
 }
 
-function portOf(address: string): number {
-  if (!address) return 0;
-  const { port, protocol } = new URL(address);
-  return Number(port) || (DEFAULT_PORTS.get(protocol) ?? 0);
-}
-
 /**
  * Adds defaults to the values of a pipeline environment and validates the rest. The values become parts of YAML, names
  * and addresses, so the checks are strict.
@@ -327,12 +319,22 @@ export function completeEnvironmentValues(
         ({ path, message }) => `${fieldOf(path) || 'The values'}: ${message}`,
       ),
     };
-  const values = parsed.data;
+  const { data } = parsed;
+  const testIsolation = data.testIsolation && data.networkRules === 'strict';
+  const values = {
+    ...data,
+    // The service account's token would reach the sandbox in which a change is made.
+    s3Identity: isChange || data.installS3 ? undefined : data.s3Identity,
+    testIsolation,
+    requireTrial: testIsolation && data.requireTrial,
+  };
   const { cluster, namespace, agentImage, bucket, modelName } = values;
   const sourceOf = (source: string, isInstalled: boolean) =>
     source || (isInstalled ? 'generate' : 'existing');
   const secrets = {
-    s3: sourceOf(values.secrets.s3, values.installS3),
+    s3: values.s3Identity
+      ? 'existing'
+      : sourceOf(values.secrets.s3, values.installS3),
     postgres: sourceOf(values.secrets.postgres, values.installPostgres),
     browserless: sourceOf(
       values.secrets.browserless,
@@ -343,6 +345,9 @@ export function completeEnvironmentValues(
   };
   const services = Object.fromEntries(
     Object.entries(values).filter(([name]) => name in SERVICES),
+  );
+  const platform = Object.entries(values).filter(
+    ([name]) => name in PLATFORM_FIELDS,
   );
   const models = values.litellmModels;
   const noProxy = noProxyOf(values);
@@ -369,6 +374,7 @@ export function completeEnvironmentValues(
         browserless: portOf(values.browserlessUrl),
         litellm: portOf(values.litellmUrl),
       },
+      egress: planEgress(values),
       litellmModels: (models.length > 0
         ? models
         : [{ name: modelName, model: '', apiBase: '' }]
@@ -387,6 +393,7 @@ export function completeEnvironmentValues(
           bucket,
           services,
           secrets,
+          platform,
         ]),
       ),
     },

@@ -6,6 +6,10 @@ export * from './templateVersion.generated';
 export * from './digest';
 export * from './limits';
 export * from './neededSecrets';
+export type { NetworkValues } from './networkValues';
+export type { PlatformValues } from './platformValues';
+/** @internal */
+export { PLATFORM_KEYS } from './platformValues';
 export { isInNoProxy } from './noProxy';
 /** The name in earlier versions. @public */
 export const PREPARE_JOB = TEMPLATE_VERSION;

@@ -1,4 +1,4 @@
 // Generated from templates/pipeline-environment/skeleton by `npm run generate`. Do not edit.
 /* eslint-disable */
 /** @public */
-export const TEMPLATE_VERSION = 'a9223b98';
+export const TEMPLATE_VERSION = 'b87771a4';

@@ -128,3 +128,13 @@ export function objects<T extends z.ZodRawShape>(what: string, fields: T) {
     z.array(z.object(fields, NO_OBJECT), problem).max(MAX_ITEMS, problem),
   );
 }
+
+export const DNS_LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
+export const CIDR =
+  /^([0-9]{1,3}(\.[0-9]{1,3}){3}\/[0-9]{1,2}|[0-9a-f:]+\/[0-9]{1,3})$/;
+
+export const port = checkedText(value =>
+  /^[1-9][0-9]*$/.test(value) && Number(value) <= MAX_PORT
+    ? undefined
+    : `must be a port from 1 to ${MAX_PORT}`,
+).transform(Number);

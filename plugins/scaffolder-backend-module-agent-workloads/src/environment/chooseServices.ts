@@ -1,5 +1,6 @@
 import { InputError } from '@backstage/errors';
 import type { JsonObject, JsonValue } from '@backstage/types';
+import { PLATFORM_KEYS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { toJsonObject } from '../support/jsonObject';
 
 /**
@@ -23,30 +24,39 @@ export const SERVICES = {
     title: 'S3 storage',
     address: 's3Endpoint',
     install: 'installS3',
-    beside: ['s3Region', 's3TemporaryKeys', 's3OwnAuthority'],
+    beside: [
+      's3Region',
+      's3TemporaryKeys',
+      's3OwnAuthority',
+      's3Cidrs',
+      's3Identity',
+    ],
   },
   postgres: {
     title: 'PostgreSQL',
     address: 'postgresDsn',
     install: 'installPostgres',
-    beside: [],
+    beside: ['postgresCidrs'],
   },
   browserless: {
     title: 'browser',
     address: 'browserlessUrl',
     install: 'installBrowserless',
-    beside: [],
+    beside: ['browserlessCidrs'],
   },
   litellm: {
     title: 'model',
     address: 'litellmUrl',
     install: 'installLitellm',
-    beside: ['modelName'],
+    beside: ['modelName', 'litellmCidrs'],
   },
 } as const satisfies Record<string, Service>;
 
 /** Name of a service in templates. */
 export type ServiceName = keyof typeof SERVICES;
+
+/** A team's entries add to the platform's, so that shared services stay reachable. */
+const MERGED_LISTS = ['serviceNamespaces', 'serviceCidrs'];
 
 /** Forms send empty values for fields that nobody filled in. */
 const isFilled = (value: JsonValue | undefined): boolean =>
@@ -56,8 +66,8 @@ const isFilled = (value: JsonValue | undefined): boolean =>
   !(Array.isArray(value) && value.length === 0);
 
 /**
- * Combines the user's answers with the platform's shared values; answers win. For a shared service, the address and
- * the Secret always come from the platform. For other services, none of the platform's values apply.
+ * Combines the user's answers with the platform's shared values; answers win, except for the platform's rules. For a
+ * shared service, the address and the Secret always come from the platform. For other services, none of the platform's values apply.
  *
  * Throws InputError if the platform does not share a chosen service in that cluster.
  */
@@ -70,7 +80,14 @@ export function chooseServices(options: {
 }): JsonObject {
   const { cluster, answers, sources, shared = {} } = options;
   const sharedSecrets = toJsonObject(shared.secrets);
-  const values = { ...withoutServices(shared), ...withoutEmpty(answers) };
+  const own = withoutEmpty(answers);
+  for (const key of [...PLATFORM_KEYS, 'testIsolation']) delete own[key];
+  const values = { ...withoutServices(shared), ...own };
+  for (const key of MERGED_LISTS) {
+    const [platform, team] = [shared[key], own[key]];
+    if (Array.isArray(platform) && Array.isArray(team))
+      values[key] = [...new Set([...platform, ...team])];
+  }
   const secrets = withoutEmpty(toJsonObject(answers.secrets));
   for (const [name, service] of entries()) {
     const source = sources[name] ?? 'bring';

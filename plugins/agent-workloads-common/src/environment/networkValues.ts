@@ -1,0 +1,69 @@
+import { z } from 'zod';
+import { CIDR, DNS_LABEL, list, object, port, text } from './valueSchemas';
+
+/** Values for the network policies of an environment. @public */
+export interface NetworkValues {
+  /** `legacy` renders the rules of 0.3.0 and earlier, which leave ports open to every address. */
+  networkRules: 'strict' | 'legacy';
+  apiServerPorts: number[];
+  /** The API server's endpoints when the template ran. `apiServerCidrs` and `apiServerPorts` take precedence. */
+  discoveredApiServer: { cidrs: string[]; ports: number[] };
+  /** Names of presets, or resolvers. */
+  dnsPeers: Array<
+    | string
+    | { cidr: string; port: number }
+    | { namespace: string; port: number }
+  >;
+  s3Cidrs: string[];
+  postgresCidrs: string[];
+  browserlessCidrs: string[];
+  litellmCidrs: string[];
+  /** Whether the trial run tests isolation. */
+  testIsolation: boolean;
+  /** Whether steps count as isolated only after a trial run has shown it. */
+  requireTrial: boolean;
+}
+
+export const DNS_PRESETS = [
+  'kube-dns',
+  'openshift',
+  'gke-cloud-dns',
+  'eks-auto-mode',
+  'aks-local-dns',
+] as const;
+
+const ports = z.array(port, 'must be a list of ports').max(10).default([]);
+const enabled = z.boolean('must be true or false').default(true);
+
+const dnsPeer = z.union(
+  [
+    z.enum(DNS_PRESETS),
+    z.strictObject({ cidr: text(CIDR), port: port.default(53) }),
+    z.strictObject({ namespace: text(DNS_LABEL), port: port.default(53) }),
+  ],
+  `must be one of ${DNS_PRESETS.join(
+    ', ',
+  )}, or an object with either cidr or namespace, and optionally port`,
+);
+
+export const NETWORK_FIELDS = {
+  // Values files from before the choice keep their rules.
+  networkRules: z
+    .enum(['strict', 'legacy'], 'must be strict or legacy')
+    .default('legacy'),
+  serviceNamespaces: list(DNS_LABEL),
+  serviceCidrs: list(CIDR),
+  apiServerCidrs: list(CIDR),
+  apiServerPorts: ports,
+  discoveredApiServer: object({ cidrs: list(CIDR), ports }),
+  dnsPeers: z
+    .array(dnsPeer, 'must be a list, e.g. [openshift]')
+    .min(1, 'must name at least one resolver')
+    .default(['kube-dns']),
+  s3Cidrs: list(CIDR),
+  postgresCidrs: list(CIDR),
+  browserlessCidrs: list(CIDR),
+  litellmCidrs: list(CIDR),
+  testIsolation: enabled,
+  requireTrial: enabled,
+};

@@ -1,0 +1,82 @@
+import { z } from 'zod';
+import { CIDR, flag, list, objects, text, url } from './valueSchemas';
+
+/** Values that only the platform can set. They apply to every environment and pipeline of a cluster. @public */
+export interface PlatformValues {
+  labels: Record<string, string>;
+  annotations: Record<string, string>;
+  nodeSelector: Record<string, string>;
+  tolerations: Array<Record<string, string | number | undefined>>;
+  imagePullSecrets: string[];
+  /** The `instanceID` of Argo's controller. */
+  instanceID: string;
+  /** Lets the cluster assign user and group IDs, as OpenShift does. */
+  omitUserIds: boolean;
+  /** The Kubernetes user of the backend. Empty for its service account. */
+  portalUser: string;
+  /** The Kubernetes user of the provisioner. Empty for its service account. */
+  provisionerUser: string;
+  /** Set if pods get their credentials for the shared S3 store from their service account. */
+  s3Identity?: {
+    credentialsUrl: string;
+    cidrs: string[];
+    serviceAccountAnnotations: Record<string, string>;
+  };
+}
+
+const KEY =
+  /^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\/)?[a-zA-Z0-9]([-\w.]{0,61}[a-zA-Z0-9])?$/;
+const LABEL_VALUE = /^[a-zA-Z0-9]([-\w.]{0,61}[a-zA-Z0-9])?$/;
+/** Network policies, Services, pruning, Pod Security and Argo select objects by these keys. */
+const RESERVED_KEY =
+  /^((agent-workloads\.io|workflows\.argoproj\.io|pod-security\.kubernetes\.io)\/|app\.kubernetes\.io\/(name|part-of)$|kubernetes\.io\/metadata\.name$)/;
+
+/** YAML reads an unquoted `true` as a boolean, and Kubernetes wants strings. */
+const scalar = (form: RegExp) =>
+  z.preprocess(
+    given => (typeof given === 'boolean' ? String(given) : given),
+    text(form, ''),
+  );
+
+const stringMap = (form: RegExp, reserved?: RegExp) =>
+  z
+    .record(z.string(), scalar(form), 'must be a map from keys to strings')
+    .superRefine((map, context) => {
+      for (const key of Object.keys(map)) {
+        if (!KEY.test(key))
+          context.addIssue(`${JSON.stringify(key)} is not a valid key`);
+        else if (reserved?.test(key))
+          context.addIssue(
+            `${key} can't be set, because the environment's own rules depend on it`,
+          );
+      }
+    })
+    .default({});
+
+export const PLATFORM_FIELDS = {
+  labels: stringMap(LABEL_VALUE, RESERVED_KEY),
+  annotations: stringMap(/^/, RESERVED_KEY),
+  nodeSelector: stringMap(LABEL_VALUE),
+  tolerations: objects('tolerations', {
+    key: text(KEY).optional(),
+    operator: text(/^(Exists|Equal)$/).optional(),
+    value: scalar(LABEL_VALUE),
+    effect: text(/^(NoSchedule|PreferNoSchedule|NoExecute)$/).optional(),
+    tolerationSeconds: text(/^\d+$/).transform(Number).optional(),
+  }),
+  imagePullSecrets: list(/^(config:)?[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/),
+  instanceID: text(LABEL_VALUE, ''),
+  omitUserIds: flag,
+  portalUser: text(/^/, ''),
+  provisionerUser: text(/^/, ''),
+  s3Identity: z
+    .object({
+      credentialsUrl: url(['https:', 'http:']),
+      cidrs: list(CIDR),
+      serviceAccountAnnotations: stringMap(/^/, RESERVED_KEY),
+    })
+    .optional(),
+};
+
+/** @internal */
+export const PLATFORM_KEYS: readonly string[] = Object.keys(PLATFORM_FIELDS);
