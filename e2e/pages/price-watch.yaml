@@ -69,6 +69,10 @@ spec:
             template: publish
             depends: gate.Succeeded
     - name: read-prices
+      # Without this, Pod Security refuses the containers that Argo adds.
+      podSpecPatch: &restricted |
+        initContainers: [{ name: init, securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } } }]
+        containers: [{ name: wait, securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } } }]
       container: &shell
         image: agent-workloads/agent-steps:dev
         command: [sh, -c]
@@ -88,6 +92,7 @@ spec:
           capabilities: { drop: [ALL] }
           seccompProfile: { type: RuntimeDefault }
     - name: propose
+      podSpecPatch: *restricted
       outputs:
         artifacts:
           - name: proposal
@@ -116,6 +121,7 @@ spec:
           - { name: out, mountPath: /agent/out }
     - { name: gate, suspend: {} }
     - name: publish
+      podSpecPatch: *restricted
       container:
         <<: *shell
         args: ['true']

@@ -36,6 +36,10 @@ spec:
           - { name: gate, template: gate, depends: propose }
     - { name: gate, suspend: {} }
     - name: propose
+      # Without this, Pod Security refuses the containers that Argo adds.
+      podSpecPatch: |
+        initContainers: [{ name: init, securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } } }]
+        containers: [{ name: wait, securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } } }]
       activeDeadlineSeconds: 300
       outputs:
         artifacts:

@@ -79,6 +79,10 @@ spec:
           - { name: pay, template: pay, depends: gate }
     - { name: gate, suspend: {} }
     - name: propose
+      # Without this, Pod Security refuses the containers that Argo adds.
+      podSpecPatch: &restricted |
+        initContainers: [{ name: init, securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } } }]
+        containers: [{ name: wait, securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } } }]
       outputs:
         artifacts:
           [
@@ -131,6 +135,7 @@ spec:
             JSON.stringify({ summary: `${complaints.length} open complaints`, confidence: isRoutine ? 0.9 : 0.96, actions, questions }),
           );
     - name: pay
+      podSpecPatch: *restricted
       outputs:
         artifacts:
           [

@@ -12,6 +12,9 @@
           agent-workloads.io/reaches-internet: 'true'
 {% endif %}
 {% endif %}
+      podSpecPatch: | # Without this, Pod Security refuses the containers that Argo adds.
+        initContainers: [{ name: init, securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } } }]
+        containers: [{ name: wait, securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } } }]
       container:
         image: ${{ (step.image or values.propose.image) | dump }}
         command: [sh, -c, ${{ step.command | dump }}]

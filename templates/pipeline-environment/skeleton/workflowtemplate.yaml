@@ -1,3 +1,14 @@
+{#- It ends with the list of init containers, so that a step can add its own. They start in this order, after Argo's. #}
+{%- macro patch() %}
+      # Without this, Pod Security refuses the containers that Argo adds.
+      podSpecPatch: |
+        containers:
+          - name: wait
+            securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
+        initContainers:
+          - name: init
+            securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
+{%- endmacro -%}
 {% if values.pipeline == "change-component" -%}
 {%- macro setting(name, key) %}
           - name: ${{ name }}
@@ -273,6 +284,7 @@ spec:
 ${{- output("server", "server.json") }}
       activeDeadlineSeconds: 600
 ${{- retry("OnError", 2) }}
+${{- patch() }}
 ${{- container("inspect", "500m", "512Mi", "/work") }}
 ${{- writeCredential() }}
 ${{- commitSettings() }}
@@ -293,9 +305,8 @@ ${{- setting("ALLOWED_REPOSITORIES", "allowed_repositories") }}
 {%- if values.githubAppId %}
           - name: GIT_TOKEN_FILE
             value: /tmp/token
-      # Only this container has the App's key. It ends before Git runs.
-      podSpecPatch: |
-        initContainers:
+${{- patch() }}
+          # Only this container has the App's key. It ends before Git runs.
           - name: read-token
 ${{- (proxy() + fields("read-token", "change_image", "500m", "512Mi", "1Gi", { "tmp": "/tmp" }, "/work") + writeCredential()) | replace("\n", "\n    ") }}
               - name: GIT_TOKEN_FILE
@@ -303,6 +314,7 @@ ${{- (proxy() + fields("read-token", "change_image", "500m", "512Mi", "1Gi", { "
 {%- else %}
 ${{- secret("GIT_TOKEN", "agent-workloads-git-read", "token", true) }}
 ${{- secret("GIT_USERNAME", "agent-workloads-git-read", "username", true) }}
+${{- patch() }}
 {%- endif %}
     # Has the command or the coding agent run, and then the check. Later steps trust neither its diff nor the check's result.
     # It is not retried: a command can have side effects, and a model costs money.
@@ -338,19 +350,18 @@ ${{- setting("LITELLM_URL", "litellm_url") }}
             value: $(LITELLM_URL)/v1
 ${{- secret("OPENAI_API_KEY", "agent-workloads-litellm", "api_key", false) }}
 {%- endif %}
-      # Untrusted code runs in this sidecar. Argo mounts /var/run/argo in every other kind of container, and its own sidecar
-      # follows links there with the bucket's key. This one shares only /work, where no other container opens a file after the start.
-      podSpecPatch: |
-        volumes:
-          - name: sandbox-tmp
-            emptyDir:
-              sizeLimit: 4Gi
-        initContainers:
+${{- patch() }}
+          # Untrusted code runs in this sidecar. Argo mounts /var/run/argo in every other kind of container, and its own sidecar
+          # follows links there with the bucket's key. This one shares only /work, where no other container opens a file after the start.
           - name: sandbox
             restartPolicy: Always
 ${{- (proxy() + fields("sandbox", "coding_agent_image", "2000m", "4Gi", "12Gi", { "sandbox-tmp": "/tmp" }, "/work") + setting("CODING_AGENT_COMMAND", "coding_agent_command") + setting("MODEL_NAME", "model_name")) | replace("\n", "\n    ") }}
               - name: SANDBOX_SOCKET
                 value: /work/sandbox.sock
+        volumes:
+          - name: sandbox-tmp
+            emptyDir:
+              sizeLimit: 4Gi
     # Computes the diff against a clean checkout. It has no credential, and runs nothing from the repository.
     - name: propose
       metadata:
@@ -375,6 +386,7 @@ ${{- output("evidence", "evidence") }}
             optional: true
       activeDeadlineSeconds: 600
 ${{- retry("OnError", 2) }}
+${{- patch() }}
 ${{- container("propose", "1000m", "1Gi", "/work") }}
 ${{- setting("BRANCH_PREFIX", "branch_prefix") }}
 ${{- setting("MAX_DIFF_KIB", "max_diff_kib") }}
@@ -397,6 +409,7 @@ ${{- setting("MAX_DIFF_KIB", "max_diff_kib") }}
 ${{- output("result", "result.json") }}
       activeDeadlineSeconds: 4200
 ${{- retry("Always", 3, "1h") }}
+${{- patch() }}
 ${{- container("pull-request", "1000m", "1Gi", "/work") }}
           - name: DIFF_FILE
             value: /work/evidence/change.diff
@@ -671,6 +684,7 @@ spec:
           duration: 5s
           factor: '2'
           maxDuration: 30m
+${{- patch() }}
       container:
         image: '{{workflow.parameters.agent_image}}'
         imagePullPolicy: IfNotPresent
@@ -805,6 +819,7 @@ spec:
           duration: 5s
           factor: '2'
           maxDuration: 30m
+${{- patch() }}
       container:
         image: '{{workflow.parameters.agent_image}}'
         imagePullPolicy: IfNotPresent
@@ -920,6 +935,7 @@ spec:
           duration: 5s
           factor: '2'
           maxDuration: 30m
+${{- patch() }}
       container:
         image: '{{workflow.parameters.agent_image}}'
         imagePullPolicy: IfNotPresent
@@ -1080,6 +1096,7 @@ spec:
           duration: 5s
           factor: '2'
           maxDuration: 30m
+${{- patch() }}
       container:
         image: '{{workflow.parameters.agent_image}}'
         imagePullPolicy: IfNotPresent
@@ -1244,6 +1261,7 @@ spec:
           duration: 5s
           factor: '2'
           maxDuration: 30m
+${{- patch() }}
       container:
         image: '{{workflow.parameters.agent_image}}'
         imagePullPolicy: IfNotPresent

@@ -184,6 +184,7 @@ export {
   formatRawEvent,
   getLastEventTime,
 } from './domain/pods/KubeEvent';
+export { isExecutorPatch } from './domain/pods/executorPatch';
 export { findPendingCause } from './domain/pods/findPendingCause';
 export {
   findPodStartProblem,

@@ -99,19 +99,24 @@ const SPEC: Shape = {
 /** The first field of a spec that the embedded cluster does not support. */
 export function findRefusal(spec: WorkflowSpec): string | undefined {
   const { templates, ...rest } = spec;
-  return refusal(rest, SPEC, 'spec') ?? templateRefusal(templates);
+  const templateDefaults = omitSupportedPatch(spec.templateDefaults ?? {});
+  return (
+    refusal({ ...rest, templateDefaults }, SPEC, 'spec') ??
+    templateRefusal(templates)
+  );
 }
 
 /** {@link findRefusal} for templates. */
 export function templateRefusal(
   templates: readonly Template[] = [],
 ): string | undefined {
-  const checked = templates.map(template =>
-    isSupportedPatch(template.podSpecPatch)
-      ? { ...template, podSpecPatch: undefined }
-      : template,
-  );
-  return refusal(checked, TEMPLATE, 'templates');
+  return refusal(templates.map(omitSupportedPatch), TEMPLATE, 'templates');
+}
+
+function omitSupportedPatch(template: Partial<Template>): Partial<Template> {
+  return isSupportedPatch(template.podSpecPatch)
+    ? { ...template, podSpecPatch: undefined }
+    : template;
 }
 
 function refusal(

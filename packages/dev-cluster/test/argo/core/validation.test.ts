@@ -53,6 +53,14 @@ describe('a spec that this engine can not run as Argo would', () => {
       { ...main({ container }), volumeClaimTemplates: [{}] },
     ],
     ['spec.podSpecPatch', { ...main({ container }), podSpecPatch: '{}' }],
+    [
+      'templates.main.podSpecPatch',
+      main({
+        container,
+        podSpecPatch:
+          '{ initContainers: [], containers: [{ name: wait, image: other }] }',
+      }),
+    ],
     ['templates.main.resource', main({ resource: { action: 'create' } })],
     ['templates.main.http', main({ http: { url: 'x' } })],
     ['templates.main.plugin', main({ plugin: { x: {} } })],

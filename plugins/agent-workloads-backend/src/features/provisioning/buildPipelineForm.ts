@@ -7,6 +7,7 @@ import {
 import { z } from 'zod';
 import {
   canonicalJson,
+  isExecutorPatch,
   readBudget,
   readParameterTypes,
   readPipelineApproval,
@@ -185,6 +186,10 @@ function readStep(step: ArgoTemplate): {
     },
     rest: {
       ...{ ...step, container, metadata: { ...program.metadata, labels } },
+      // Pipelines of older versions lack the patch, and get it with their next change.
+      podSpecPatch: isExecutorPatch(program.podSpecPatch)
+        ? undefined
+        : program.podSpecPatch,
       // The form has a Secret only for the last step.
       ...(secret && step.name === 'act' ? {} : { envFrom }),
     },

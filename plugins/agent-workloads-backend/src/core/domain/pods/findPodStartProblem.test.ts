@@ -145,6 +145,11 @@ describe('startProblem', () => {
       'The namespace does not accept the pod, because of its Pod Security level restricted:latest: runAsNonRoot != true (pod or container "main" must set securityContext.runAsNonRoot=true)',
     ],
     [
+      'a stock Argo',
+      'pods "run-1" is forbidden: violates PodSecurity "restricted:latest": allowPrivilegeEscalation != false (containers "init", "wait" must set securityContext.allowPrivilegeEscalation=false), unrestricted capabilities (containers "init", "wait" must set securityContext.capabilities.drop=["ALL"])',
+      "Pod Security refuses Argo's containers init and wait",
+    ],
+    [
       'an admission policy',
       "pods \"run-1\" is forbidden: ValidatingAdmissionPolicy 'owners' with binding 'all' denied request: every pod needs an owner",
       'The admission policy owners refuses the pod: every pod needs an owner',

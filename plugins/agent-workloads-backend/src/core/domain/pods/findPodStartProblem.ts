@@ -1,5 +1,6 @@
 import type { BlockedStep } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { truncate } from '../text';
+import { EXECUTOR_PATCH } from './executorPatch';
 import { findImageProblem } from './findImageProblem';
 import { findSchedulingProblem } from './findSchedulingProblem';
 
@@ -37,6 +38,14 @@ const RULES: readonly Rule[] = [
     /no PriorityClass with name (\S+) was found/,
     'The PriorityClass $1 does not exist',
     'Create it, or correct its name',
+  ],
+  [
+    // If the step's own containers are refused too, the next rule shows all reasons.
+    /violates PodSecurity "[^"]+": .*\(containers "init", "wait" must set securityContext\.(?:allowPrivilegeEscalation|capabilities)/,
+    "Pod Security refuses Argo's containers init and wait",
+    `Apply “Change this environment” or “Change this pipeline” once. In a hand-written pipeline, give each container or script step podSpecPatch: '${JSON.stringify(
+      EXECUTOR_PATCH,
+    )}'`,
   ],
   [
     /violates PodSecurity "([^"]+)": (.+)/,

@@ -9,7 +9,7 @@ import {
   type Pipeline,
   type PipelineContainer,
   type PipelineTemplate,
-  readAddedContainers,
+  readCheckedPatch,
 } from './shape';
 
 type Fields = Record<string, unknown>;
@@ -56,12 +56,11 @@ function checkTemplate(
   const { template, path } = indexed;
   const containers = listContainers(indexed);
   const pod = template.securityContext ?? spec.securityContext ?? {};
+  const patch = readCheckedPatch(template.podSpecPatch);
   const problems = [
     ...checkVolumes(template.volumes, `${path}.volumes`),
     ...checkPod(
-      readAddedContainers(template.podSpecPatch)
-        ? { ...template, podSpecPatch: undefined }
-        : template,
+      patch ? { ...template, podSpecPatch: undefined } : template,
       path,
     ),
     ...containers.flatMap(entry => [
@@ -70,6 +69,14 @@ function checkTemplate(
       ...checkSecurity(entry.container, entry.path, pod),
     ]),
   ];
+  if (patch?.containers && (template.data || template.resource))
+    problems.push(
+      warning(
+        'pod-spec-patch',
+        `${path}.podSpecPatch`,
+        'The patch names the container wait, which data steps lack, as do resource steps without archived logs. Their pods would be invalid. Remove the patch from this step',
+      ),
+    );
   if (
     containers.length > 0 &&
     template.activeDeadlineSeconds === undefined &&

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parse } from 'yaml';
 import type { WorkflowTemplate } from '../../run/argo';
+import { EXECUTOR_PATCH } from '../../pods/executorPatch';
 import { lintTemplate, type LintOptions } from './lintTemplate';
 
 const ROOT = join(__dirname, '../../../../../../..');
@@ -799,6 +800,33 @@ describe('pods', () => {
     },
   ])('tells of $why', ({ manifest, want }) => {
     expect(told(manifest)).toContain(want);
+  });
+
+  describe("the patch for Argo's containers", () => {
+    const { initContainers, containers } = EXECUTOR_PATCH;
+    const warned = `warning pod-spec-patch ${LOOK}.podSpecPatch`;
+    const lint = (patch: object) =>
+      told(withLook(step('look', { podSpecPatch: JSON.stringify(patch) })));
+
+    it('is accepted', () => {
+      expect(lint(EXECUTOR_PATCH)).toEqual(told(withLook(step('look'))));
+    });
+
+    it.each([
+      { initContainers: [{ ...initContainers[0], image: 'other:1' }] },
+      { containers: [{ name: 'wait', securityContext: { privileged: true } }] },
+      { containers: [...containers, { name: 'main' }] },
+      { hostPID: true },
+    ])('is not accepted with %j', change => {
+      expect(lint({ ...EXECUTOR_PATCH, ...change })).toContain(warned);
+    });
+
+    it('is not accepted on a step without these containers', () => {
+      const podSpecPatch = JSON.stringify(EXECUTOR_PATCH);
+      expect(
+        told(withLook({ name: 'look', data: {}, podSpecPatch })),
+      ).toContain(warned);
+    });
   });
 
   it('only warns of the containers in a patch', () => {

@@ -3,7 +3,7 @@ import { findReachable } from '../../findReachable';
 import { listTaskDependencies } from '../depends';
 import { listTemplateTasks } from '../walkPipeline';
 import {
-  readAddedContainers,
+  readCheckedPatch,
   type TemplateCall,
   type Pipeline,
   type PipelineContainer,
@@ -45,9 +45,9 @@ export function listContainers({
     ...list(template.initContainers, 'initContainers'),
     ...list(template.sidecars, 'sidecars'),
     ...list(
-      readAddedContainers(template.podSpecPatch),
+      readCheckedPatch(template.podSpecPatch)?.initContainers,
       'podSpecPatch.initContainers',
-    ),
+    ).filter(({ container }) => container.name !== 'init'),
   ];
 }
 

@@ -16,7 +16,7 @@ import {
 } from './parts';
 import type { TemplateResolver } from './references';
 import {
-  readAddedContainers,
+  readCheckedPatch,
   type TemplateCall,
   type Pipeline,
   type PipelineTask,
@@ -151,7 +151,9 @@ export function listStepSecrets(
   { spec }: Pipeline,
 ): SecretReference[] {
   if (template.dag || template.steps) return [];
-  const initContainers = readAddedContainers(template.podSpecPatch);
+  const initContainers = readCheckedPatch(
+    template.podSpecPatch,
+  )?.initContainers;
   const own = findSecretReferences(
     { ...template, podSpecPatch: { initContainers } },
     path,

@@ -1,6 +1,8 @@
+import { isDeepStrictEqual } from 'node:util';
 import { ARGO_API_VERSION } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parse } from 'yaml';
 import { z } from 'zod';
+import { EXECUTOR_PATCH } from '../../pods/executorPatch';
 import type { WorkflowTemplate } from '../../run/argo';
 import { MAX_TASK_NAME_LENGTH } from '../plannedSteps';
 import { error, type LintFinding } from './finding';
@@ -121,24 +123,29 @@ const template = z.looseObject({
   podSpecPatch: z.string().optional(),
 });
 
+const exactly = (expected: unknown) =>
+  container.refine(given => isDeepStrictEqual(given, expected));
+
 /** Argo gives its own files to every container of a template, except to the init containers that a patch adds. */
-const addedContainers = z.strictObject({
+const checkedPatch = z.strictObject({
   initContainers: z.array(
-    container.extend({ name: label.refine(name => name !== 'init') }),
+    z.union([
+      exactly(EXECUTOR_PATCH.initContainers[0]),
+      container.extend({ name: label.refine(name => name !== 'init') }),
+    ]),
   ),
+  containers: z.tuple([exactly(EXECUTOR_PATCH.containers[0])]).optional(),
   volumes: z
     .array(z.strictObject({ name: z.string(), emptyDir: record }))
     .optional(),
 });
 
-/** The init containers of a `podSpecPatch` that does nothing but add them, with `emptyDir` volumes. */
-export function readAddedContainers(
+/** Reads a `podSpecPatch` that only restricts Argo's containers, and adds init containers and `emptyDir` volumes. */
+export function readCheckedPatch(
   podSpecPatch: string | undefined,
-): PipelineContainer[] | undefined {
+): z.output<typeof checkedPatch> | undefined {
   try {
-    return podSpecPatch
-      ? addedContainers.parse(parse(podSpecPatch)).initContainers
-      : undefined;
+    return podSpecPatch ? checkedPatch.parse(parse(podSpecPatch)) : undefined;
   } catch {
     return undefined;
   }
