@@ -6,6 +6,7 @@ import {
   RequestContext,
   type KubeConfig,
 } from '@kubernetes/client-node';
+import { createAuthenticator } from './createAuthenticator';
 import { hasStatus, KubeApiError, readStatus } from './errors';
 
 export interface KubeRequest {
@@ -37,6 +38,7 @@ export class KubeHttp {
   #reloadedAt = 0;
   readonly #beforeWrite: (() => Promise<void>) | undefined;
   readonly #library = new IsomorphicFetchHttpLibrary();
+  readonly #authenticate = createAuthenticator();
   #dispatcher: { value: Dispatcher; until: number } | undefined;
 
   /**
@@ -141,7 +143,7 @@ export class KubeHttp {
       context.setHeaderParam('Content-Type', contentType ?? 'application/json');
       context.setBody(JSON.stringify(body));
     }
-    await config.applySecurityAuthentication(context);
+    await this.#authenticate(config, context);
     this.#shareDispatcher(context);
     const response = await this.#library.send(context).toPromise();
     if (response.httpStatusCode >= 400)
