@@ -236,12 +236,43 @@ export interface Config {
       /**
        * How the portal reaches the object store that was installed with an environment: a URL with `{service}` and
        * `{namespace}`, e.g. `http://{service}.{namespace}.svc:9000` for a portal in the cluster. Read with the environment's
-       * own Secret agent-workloads-s3. Without it only environments that use the store of `s3` show their artifacts.
+       * own Secret agent-workloads-s3. Without it, gates can't open in those environments.
        */
       environmentEndpoint?: string;
+      /** Further S3 stores. An environment's files are read from the first that has its S3 URL and allows its namespace. */
+      stores?: Array<{
+        /** The URL at which the backend reaches the store, e.g. `https://s3.team-a.example.com`. */
+        endpoint: string;
+        /** The URL that environments use for this store, if it differs from `endpoint`. The backend never calls it. */
+        podEndpoint?: string;
+        /**
+         * The namespaces that may use the store, e.g. `team-a-*`, where * stands for any characters. Their editors can have
+         * the backend read any bucket that these credentials reach.
+         */
+        namespaces: string[];
+        /** The names of the clusters in which those namespaces may use the store. Default: all. */
+        clusters?: string[];
+        /** Default: us-east-1. */
+        region?: string;
+        /**
+         * Needs to read and list objects. Default: the AWS credential chain.
+         * @visibility secret
+         */
+        accessKeyId?: string;
+        /** @visibility secret */
+        secretAccessKey?: string;
+        /** Most stores that are not AWS need true. Default: false. */
+        forcePathStyle?: boolean;
+      }>;
+      /** The shared S3 store, for environments that use neither one of `stores` nor an installed one. */
       s3?: {
         /** Default is AWS. */
         endpoint?: string;
+        /**
+         * The URL that environments use for this store, if it is neither `endpoint` nor the `s3Endpoint` of
+         * `provisioning.sharedServices`. Other URLs get a warning. The backend never calls it.
+         */
+        podEndpoint?: string;
         /** Default: us-east-1. */
         region?: string;
         /**

@@ -27,9 +27,15 @@ roleRef:
   kind: ClusterRole
   name: agent-workloads-portal-environment
 subjects:
+{%- if values.portalUser %}
+  - apiGroup: rbac.authorization.k8s.io
+    kind: User
+    name: ${{ values.portalUser | dump }}
+{%- else %}
   - kind: ServiceAccount
     name: agent-workloads-portal
     namespace: ${{ values.portalNamespace }}
+{%- endif %}
 ---
 # The portal's provisioner applied this environment, and applies changes and its removal. It has no rights elsewhere.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -43,9 +49,15 @@ roleRef:
   kind: ClusterRole
   name: agent-workloads-provisioner-environment
 subjects:
+{%- if values.provisionerUser %}
+  - apiGroup: rbac.authorization.k8s.io
+    kind: User
+    name: ${{ values.provisionerUser | dump }}
+{%- else %}
   - kind: ServiceAccount
     name: agent-workloads-provisioner
     namespace: ${{ values.portalNamespace }}
+{%- endif %}
 {%- if values.installS3 %}
 ---
 # The portal shows artifacts that lie in this environment's own object store: it reads them as the steps do.
@@ -60,7 +72,13 @@ roleRef:
   kind: ClusterRole
   name: agent-workloads-portal-object-store
 subjects:
+{%- if values.portalUser %}
+  - apiGroup: rbac.authorization.k8s.io
+    kind: User
+    name: ${{ values.portalUser | dump }}
+{%- else %}
   - kind: ServiceAccount
     name: agent-workloads-portal
     namespace: ${{ values.portalNamespace }}
+{%- endif %}
 {%- endif %}

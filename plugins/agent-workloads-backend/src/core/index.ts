@@ -117,6 +117,7 @@ export { type Proposal, parseProposal } from './domain/contract/proposal';
 export { RESULT_ARTIFACT } from './domain/contract/result';
 export { canonicalJson, computeDigest, sha256Hex } from './domain/digest';
 export { parseJson } from './domain/parseJson';
+export { matchesGlob } from './domain/matchesGlob';
 export { findReachable } from './domain/findReachable';
 export {
   getActionVerdict,
@@ -367,6 +368,7 @@ export type {
 } from './storage/RequestStore';
 export { ArtifactStores } from './storage/artifacts/ArtifactStores';
 export { readAll } from './storage/artifacts/readAll';
+export { findStoreWarning } from './storage/artifacts/selectStore';
 export type { History } from './storage/history/History';
 export { decodeCursor, encodeCursor } from './storage/history/cursor';
 export { narrowFilter, SCOPE_COLUMNS } from './storage/history/narrowFilter';

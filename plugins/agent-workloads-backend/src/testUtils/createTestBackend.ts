@@ -23,6 +23,7 @@ import { TEST_KEY } from './testSealer';
 import { createValidationRouter } from '../core/api/rest/validation';
 import { createBackstageStubs } from './backstageStubs';
 import { aConnection } from './aConnection';
+import { ArtifactStores } from '../core/storage/artifacts/ArtifactStores';
 import { RegoEngine } from '../core/policy/RegoEngine';
 import { PendingPodInspector } from '../core/reconciler/PendingPodInspector';
 
@@ -31,7 +32,7 @@ export interface TestBackendOptions
     Partial<Pick<Edges, 'clock' | 'openRegoEngine'>> {
   /** Default: an empty cluster in memory. */
   connection?: Partial<Cluster>;
-  /** The bucket of every namespace. Default: none is configured. */
+  /** The bucket of every namespace. Default: the stores in `config`. */
   bucket?: ArtifactStore;
   /** Default: a policy that leaves every gate to people. */
   policy?: PolicyEvaluator;
@@ -79,6 +80,7 @@ export function createTestBackend(
       evaluate: async () => ({ verdict: 'review', reasons: [] }),
     },
   } = options;
+  const configuredStores = new ArtifactStores(config);
   const backend = createBackend({
     db,
     backstage: { ...createBackstageStubs(), ...options.backstage },
@@ -90,7 +92,8 @@ export function createTestBackend(
       clock,
       connections: [{ ...aConnection(store), ...options.connection }],
       artifactStores: {
-        forNamespace: () => bucket,
+        forNamespace: (cluster, namespace) =>
+          bucket ?? configuredStores.forNamespace(cluster, namespace),
         listSecrets: async () => ['own-store-secret'],
       },
       // Whoever opened the engine stops it.

@@ -101,8 +101,19 @@ export const CONFIG_KEYS = {
   "artifacts": {
     "timeoutMs": {},
     "environmentEndpoint": {},
+    "stores": {
+      "endpoint": {},
+      "podEndpoint": {},
+      "namespaces": {},
+      "clusters": {},
+      "region": {},
+      "accessKeyId": {},
+      "secretAccessKey": {},
+      "forcePathStyle": {}
+    },
     "s3": {
       "endpoint": {},
+      "podEndpoint": {},
       "region": {},
       "accessKeyId": {},
       "secretAccessKey": {},

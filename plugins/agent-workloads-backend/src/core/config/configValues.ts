@@ -16,6 +16,13 @@ export const text = z
   })
   .min(1, 'must not be empty');
 
+export const namespaceGlobs = z.array(
+  text.regex(
+    /^[-a-z0-9*]{1,63}$/,
+    'must be the name of a namespace. It may contain * for any characters, e.g. team-*',
+  ),
+);
+
 /** A path, absolute or relative to the working directory of the backend. */
 export const file = text.transform(path => resolve(path));
 

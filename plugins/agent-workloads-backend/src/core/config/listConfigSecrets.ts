@@ -14,6 +14,7 @@ export function listConfigSecrets(config: AgentWorkloadsConfig): string[] {
     policy.opa?.token,
     ...config.approvals.webhooks.map(({ secret }) => secret),
     artifacts.s3?.credentials?.secretAccessKey,
+    ...artifacts.stores.map(({ s3 }) => s3.credentials?.secretAccessKey),
     // Environments get these, e.g. the key of a model.
     ...Object.values(provisioning.secrets).flatMap(Object.values<string>),
   ].filter(value => typeof value === 'string');

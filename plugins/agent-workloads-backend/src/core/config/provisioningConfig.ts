@@ -1,16 +1,9 @@
 import { z } from 'zod';
-import { DNS_LABEL, strict, text } from './configValues';
+import { DNS_LABEL, namespaceGlobs, strict, text } from './configValues';
 
 const KIND = /^(?:([a-z0-9.-]+)\/)?(v[a-z0-9]+)\/([A-Z][A-Za-z0-9]*)$/;
 /** The API server's rule for the keys of a Secret. */
 const SECRET_KEY = /^[-._a-zA-Z0-9]{1,253}$/;
-
-const globs = z.array(
-  text.regex(
-    /^[-a-z0-9*]{1,63}$/,
-    'must be the name of a namespace. It may contain * for any characters, e.g. team-*',
-  ),
-);
 
 const secretSchema = z
   .record(z.string(), text, 'must be a map from keys to strings')
@@ -23,7 +16,7 @@ const secretSchema = z
 /** What templates may touch, and the values of Secrets. */
 export const provisioningSchema = strict({
   /** Globs of namespace names. Empty means none. */
-  namespaces: globs.default([]),
+  namespaces: namespaceGlobs.default([]),
   /** In addition to the kinds of an environment. */
   kinds: z
     .array(
@@ -38,7 +31,7 @@ export const provisioningSchema = strict({
   /** By name, then by key. */
   secrets: z.record(z.string(), secretSchema).default({}),
   /** The namespaces that may use a secret, as globs by its name. Without an entry, all of `namespaces` may. */
-  secretNamespaces: z.record(z.string(), globs).optional(),
+  secretNamespaces: z.record(z.string(), namespaceGlobs).optional(),
   /** What the platform shares, as values for environments. The scaffolder module checks them. */
   sharedServices: z
     .array(

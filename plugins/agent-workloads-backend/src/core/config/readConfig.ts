@@ -12,14 +12,13 @@ import {
 import type { DomainSettings } from '../domain/workload/settings';
 import { MIN_KEY_LENGTH } from './integrity/HmacSealer';
 import { approvalsSchema } from './approvalsConfig';
+import { artifactsSchema } from './artifactsConfig';
 import { clusterSchema } from './clusterConfig';
 import {
   CONFIG_ROOT_KEY,
   DNS_LABEL,
   file,
   flag,
-  httpUrl,
-  isHttpUrl,
   numberInRange,
   PLUGIN_SOURCES_KEY,
   text,
@@ -47,35 +46,6 @@ const keySchema = <Key extends z.ZodType<string>>(key: Key) =>
       ({ key: value, keyFile = '', generate }): KeyConfig =>
         value === undefined ? { keyFile, generate } : { key: value },
     );
-
-export interface S3Config {
-  /** Absent for AWS itself. */
-  endpoint?: string;
-  region: string;
-  /** Absent: the AWS SDK finds them, e.g. from the pod's identity. */
-  credentials?: { accessKeyId: string; secretAccessKey: string };
-  forcePathStyle: boolean;
-}
-
-const s3Schema = z
-  .object({
-    endpoint: httpUrl.optional(),
-    region: text.default('us-east-1'),
-    accessKeyId: text.optional(),
-    secretAccessKey: text.optional(),
-    forcePathStyle: flag,
-  })
-  .refine(
-    ({ accessKeyId, secretAccessKey }) => !accessKeyId === !secretAccessKey,
-    'must have both accessKeyId and secretAccessKey, or none of them',
-  )
-  .transform(
-    ({ accessKeyId, secretAccessKey, ...s3 }): S3Config => ({
-      ...s3,
-      ...(accessKeyId &&
-        secretAccessKey && { credentials: { accessKeyId, secretAccessKey } }),
-    }),
-  );
 
 const sectionSchema = z
   .object({
@@ -147,19 +117,7 @@ const sectionSchema = z
     approvals: approvalsSchema.prefault({}),
     policy: policySchema.prefault({}),
     provisioning: provisioningSchema.prefault({}),
-    artifacts: z
-      .object({
-        timeoutMs: numberInRange(100, 120_000).default(10_000),
-        /** URL with `{service}` and `{namespace}`. */
-        environmentEndpoint: text
-          .refine(
-            url => isHttpUrl(url.replace(/\{(service|namespace)\}/g, 'x')),
-            'must be an http(s) URL, e.g. http://{service}.{namespace}.svc:9000',
-          )
-          .optional(),
-        s3: s3Schema.optional(),
-      })
-      .prefault({}),
+    artifacts: artifactsSchema.prefault({}),
     history: z
       .object({
         retention: z

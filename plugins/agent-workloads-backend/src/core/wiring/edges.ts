@@ -15,7 +15,6 @@ import { RegoEngine } from '../policy/RegoEngine';
 import { type Clock, systemClock } from '../runtime/Clock';
 import type { AgentWorkloadsConfig } from '../config/readConfig';
 import type { Service } from '../runtime/Service';
-import { S3ArtifactStore } from '../storage/artifacts/S3ArtifactStore';
 
 /** The connection to one cluster. */
 export interface Cluster {
@@ -74,9 +73,7 @@ export function openEdges(
     const provisioner = connectProvisioner(cluster, { ...connection, clock });
     return { ...connection, provisioner };
   });
-  const { s3, environmentEndpoint } = config.artifacts;
-  const shared = s3 && new S3ArtifactStore(s3);
-  const artifactStores = new ArtifactStores({ shared, environmentEndpoint });
+  const artifactStores = new ArtifactStores(config);
   const { settings } = config.policy;
   return {
     connections,
@@ -91,7 +88,6 @@ export function openEdges(
         policy.stop(),
       ]);
       artifactStores.close();
-      shared?.close();
     },
   };
 }

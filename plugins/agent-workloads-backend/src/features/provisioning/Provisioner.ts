@@ -35,6 +35,7 @@ import {
   findMissingSecrets,
   listRequiredSecrets,
 } from './findMissingSecrets';
+import type { BackendUsers } from './manifestRestrictions';
 import { prune } from './prune';
 import { cancelRemovals } from './cancelRemovals';
 import { computeReadiness, type Readiness } from './readiness';
@@ -56,6 +57,8 @@ import type { ManifestAuthor, ApplyItem, ApplyPlan } from './ApplyPlan';
 export interface ProvisionerOptions {
   objects: ClusterObjects;
   config: ProvisioningConfig;
+  /** The platform's values for this cluster. */
+  sharedValues?: BackendUsers;
   clock: Clock;
   logger: LoggerService;
 }

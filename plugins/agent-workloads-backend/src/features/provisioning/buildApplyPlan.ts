@@ -10,7 +10,11 @@ import {
   type ProvisioningConfig,
 } from '../../core';
 import { sortByApplyOrder } from './environmentKinds';
-import { checkAllowlist, checkManifestSafety } from './manifestRestrictions';
+import {
+  type BackendUsers,
+  checkAllowlist,
+  checkManifestSafety,
+} from './manifestRestrictions';
 import {
   formatKindAndName,
   getManifestNamespace,
@@ -29,13 +33,14 @@ const MAX_REPORTED_PROBLEMS = 20;
 interface ValidationContext {
   objects: ClusterObjects;
   config: ProvisioningConfig;
+  sharedValues?: BackendUsers;
 }
 
 /** Checks a request and throws with all problems. Only reads from the cluster. */
 export async function buildApplyPlan(
   request: ManifestRequest,
   author: ManifestAuthor,
-  { objects, config }: ValidationContext,
+  { objects, config, sharedValues }: ValidationContext,
 ): Promise<ApplyPlan> {
   const { manifests, problems } = readManifests(
     request.manifests,
@@ -44,7 +49,7 @@ export async function buildApplyPlan(
   problems.push(
     ...manifests.flatMap(({ manifest, path }) => [
       ...checkAllowlist(manifest, path, config),
-      ...checkManifestSafety(manifest, path),
+      ...checkManifestSafety(manifest, path, sharedValues),
     ]),
   );
   throwIfProblems(problems);

@@ -6,7 +6,7 @@ import {
 } from './manifestRestrictions';
 import { sortByApplyOrder } from './environmentKinds';
 import type { Manifest } from './manifests';
-import { matchesGlob } from './objectNames';
+import { matchesGlob } from '../../core';
 
 const LIMITS: ProvisioningAllowlist = {
   namespaces: ['team-*', 'lab'],
@@ -215,6 +215,25 @@ describe('a RoleBinding', () => {
       expect.stringMatching(message),
     ]);
   });
+
+  it.each<[string, object, boolean]>([
+    ['portal-environment', { kind: 'User', name: 'backend' }, true],
+    ['portal-object-store', { kind: 'User', name: 'backend' }, true],
+    ['provisioner-environment', { kind: 'User', name: 'builder' }, true],
+    ['portal-environment', { kind: 'User', name: 'builder' }, false],
+    ['portal-environment', { kind: 'Group', name: 'backend' }, false],
+    ['portal-environment', account('agent-workloads-system'), false],
+    ['provisioner-environment', { kind: 'User', name: 'backend' }, false],
+  ])(
+    'with configured users, may give %s to %j: %s',
+    (role, subject, isAllowed) => {
+      const users = { portalUser: 'backend', provisionerUser: 'builder' };
+      const manifest = binding(`agent-workloads-${role}`, subject);
+      expect(checkManifestSafety(manifest, 'm', users)).toHaveLength(
+        isAllowed ? 0 : 1,
+      );
+    },
+  );
 
   it('may not name a Role, which says nothing about what it allows', () => {
     const role = binding('agent-workloads-viewer', account('team-a'), 'Role');

@@ -2,9 +2,9 @@ import {
   ANNOTATIONS,
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isRecord } from '../../core';
+import { isRecord, matchesGlob } from '../../core';
 import { ENVIRONMENT_KINDS } from './environmentKinds';
-import { matchesGlob, NAMESPACE_NAME } from './objectNames';
+import { NAMESPACE_NAME } from './objectNames';
 import type { Manifest, ManifestProblem } from './manifests';
 
 /** What templates may touch, from config. */
@@ -23,23 +23,44 @@ const ALLOWED_PSA_VERSION = /^(latest|v1\.(2[5-9]|[3-9][0-9]))$/;
 const SYSTEM_NAMESPACE = 'agent-workloads-system';
 type Subject = { kind?: unknown; name?: unknown; namespace?: unknown };
 
-/** ClusterRoles of install/ that an environment may bind, and who may get them. */
-export const BINDABLE_ROLES: ReadonlyMap<
-  string,
-  { who: string; mayHave: (subject: Subject, namespace: string) => boolean }
-> = new Map([
-  ['agent-workloads-portal-environment', forSystemAccounts()],
-  ['agent-workloads-portal-object-store', forSystemAccounts()],
-  ['agent-workloads-provisioner-environment', forSystemAccounts()],
-  ['agent-workloads-workflow', forLocalServiceAccounts()],
-  ['agent-workloads-viewer', forNamedSubjects()],
-  ['agent-workloads-launcher', forNamedSubjects()],
-]);
+/** The platform's values for the cluster. Only app-config can name these users, never a request. */
+export interface BackendUsers {
+  portalUser?: unknown;
+  provisionerUser?: unknown;
+}
 
-function forSystemAccounts() {
+interface AllowedSubjects {
+  who: string;
+  mayHave(subject: Subject, namespace: string): boolean;
+}
+
+/** ClusterRoles of install/ that an environment may bind, and who may get them. */
+function listBindableRoles(users: BackendUsers) {
+  const portal = forBackendIdentity(users, 'portalUser');
+  const provisioner = forBackendIdentity(users, 'provisionerUser');
+  return new Map<string, AllowedSubjects>([
+    ['agent-workloads-portal-environment', portal],
+    ['agent-workloads-portal-object-store', portal],
+    ['agent-workloads-provisioner-environment', provisioner],
+    ['agent-workloads-workflow', forLocalServiceAccounts()],
+    ['agent-workloads-viewer', forNamedSubjects()],
+    ['agent-workloads-launcher', forNamedSubjects()],
+  ]);
+}
+
+function forBackendIdentity(
+  users: BackendUsers,
+  key: keyof BackendUsers,
+): AllowedSubjects {
+  const user = users[key];
+  if (user)
+    return {
+      who: `the user ${user} (${key} in agentWorkloads.provisioning.sharedServices)`,
+      mayHave: ({ kind, name }) => kind === 'User' && name === String(user),
+    };
   return {
     who: `ServiceAccounts of ${SYSTEM_NAMESPACE}`,
-    mayHave: ({ kind, namespace }: Subject) =>
+    mayHave: ({ kind, namespace }) =>
       kind === 'ServiceAccount' && namespace === SYSTEM_NAMESPACE,
   };
 }
@@ -74,7 +95,12 @@ export function checkAllowlist(
 
 const CHECKS: Record<
   string,
-  ((manifest: Manifest, path: string) => ManifestProblem[]) | undefined
+  | ((
+      manifest: Manifest,
+      path: string,
+      users: BackendUsers,
+    ) => ManifestProblem[])
+  | undefined
 > = {
   Namespace: checkNamespace,
   RoleBinding: checkRoleBinding,
@@ -86,8 +112,9 @@ const CHECKS: Record<
 export function checkManifestSafety(
   manifest: Manifest,
   path: string,
+  users: BackendUsers = {},
 ): ManifestProblem[] {
-  return CHECKS[manifest.kind]?.(manifest, path) ?? [];
+  return CHECKS[manifest.kind]?.(manifest, path, users) ?? [];
 }
 
 function checkKindAllowed(
@@ -199,18 +226,20 @@ function checkNamespace(
 function checkRoleBinding(
   { roleRef, subjects, metadata }: Manifest,
   path: string,
+  users: BackendUsers,
 ): ManifestProblem[] {
+  const roles = listBindableRoles(users);
   const { kind, name } = isRecord(roleRef) ? roleRef : {};
   const role =
     kind === 'ClusterRole' && typeof name === 'string'
-      ? BINDABLE_ROLES.get(name)
+      ? roles.get(name)
       : undefined;
   if (!role)
     return [
       {
         path: `${path}.roleRef`,
         message: `must be one of the ClusterRoles of install/: ${[
-          ...BINDABLE_ROLES.keys(),
+          ...roles.keys(),
         ].join(', ')}`,
         forbidden: true,
       },

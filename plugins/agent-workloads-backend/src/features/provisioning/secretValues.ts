@@ -2,9 +2,12 @@ import {
   ANNOTATIONS,
   SECRET_SOURCES,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { type ProvisioningConfig, splitCommaList } from '../../core';
+import {
+  matchesGlob,
+  type ProvisioningConfig,
+  splitCommaList,
+} from '../../core';
 import type { Manifest, ManifestProblem } from './manifests';
-import { matchesGlob } from './objectNames';
 
 /** The source of a Secret's values, by key. */
 export interface SecretPlan {

@@ -3,7 +3,7 @@ import { ServiceUnavailableError } from '@backstage/errors';
 import { InMemoryClusterStore } from '../../../testUtils/InMemoryClusterStore';
 import { startS3 } from './__testUtils__/startS3';
 import { ArtifactStores } from './ArtifactStores';
-import { S3ArtifactStore } from './S3ArtifactStore';
+import { aStoresConfig } from './__testUtils__/aStoresConfig';
 
 const LOCATION = { bucket: 'team-a', key: 'runs/report.md' };
 const signal = new AbortController().signal;
@@ -47,27 +47,31 @@ function setUp(endpoint = 'http://minio:9000') {
       secretAccessKey: 'secret',
     });
   setKey('first');
-  const shared = { read: jest.fn(), list: jest.fn() };
-  const stores = new ArtifactStores({
-    shared,
-    environmentEndpoint: `${s3.url}/{service}.{namespace}`,
-  });
+  const stores = new ArtifactStores(
+    aStoresConfig({
+      s3: {
+        endpoint: s3.url,
+        accessKeyId: 'shared',
+        secretAccessKey: 'secret',
+      },
+      environmentEndpoint: `${s3.url}/{service}.{namespace}`,
+    }),
+  );
   const read = () =>
     stores.forNamespace(cluster, 'team-a')?.read(LOCATION, { signal });
-  return { cluster, read, setKey, shared, stores };
+  return { cluster, read, setKey, stores };
 }
 
-it('reads from the portal’s store what lies in a store that the environment only uses', async () => {
-  const { read, shared } = setUp('https://s3.example.com');
+it('reads from the shared store if pods reach it at another URL', async () => {
+  const { read, stores } = setUp('https://s3.example.com');
   await read();
-  expect(shared.read).toHaveBeenCalledTimes(1);
-  expect(requests).toEqual([]);
+  expect(requests).toEqual(['shared /team-a/runs/report.md']);
+  stores.close();
 });
 
 it('reads from the environment’s own store, at the address that config says, as its steps', async () => {
-  const { cluster, read, shared, stores } = setUp('http://minio:6666');
+  const { cluster, read, stores } = setUp('http://minio:6666');
   await read();
-  expect(shared.read).not.toHaveBeenCalled();
   expect(requests).toEqual(['first /minio.team-a/team-a/runs/report.md']);
   expect(await stores.listSecrets(cluster, 'team-a')).toEqual(['secret']);
   stores.close();
@@ -77,15 +81,9 @@ it.each([undefined, 'https://s3.eu-west-1.amazonaws.com'])(
   'asks AWS in the region of each environment, with the endpoint %s',
   own => {
     const cluster = new InMemoryClusterStore({ namespaces: [] });
-    const shared = new S3ArtifactStore({
-      endpoint: own,
-      region: 'eu-west-1',
-      forcePathStyle: false,
-    });
-    const stores = new ArtifactStores({
-      shared,
-      environmentEndpoint: undefined,
-    });
+    const stores = new ArtifactStores(
+      aStoresConfig({ s3: { endpoint: own, region: 'eu-west-1' } }),
+    );
     const storeIn = (namespace: string, region: string) => {
       const endpoint = 'https://s3.amazonaws.com';
       cluster.put(
@@ -93,17 +91,18 @@ it.each([undefined, 'https://s3.eu-west-1.amazonaws.com'])(
       );
       return stores.forNamespace(cluster, namespace);
     };
+    const shared = stores.forNamespace(cluster, 'no-environment');
     expect(storeIn('a', 'eu-west-1')).toBe(shared);
     const other = storeIn('b', 'us-east-2');
     expect(other).not.toBe(shared);
     expect(storeIn('c', 'us-east-2')).toBe(other);
-    shared.close();
+    stores.close();
   },
 );
 
 it('says what to set if the portal does not know their address', async () => {
-  const { cluster, shared } = setUp();
-  const stores = new ArtifactStores({ shared, environmentEndpoint: undefined });
+  const { cluster } = setUp();
+  const stores = new ArtifactStores(aStoresConfig({}));
   await expect(
     stores.forNamespace(cluster, 'team-a')?.read(LOCATION, { signal }),
   ).rejects.toThrow('Set agentWorkloads.artifacts.environmentEndpoint');

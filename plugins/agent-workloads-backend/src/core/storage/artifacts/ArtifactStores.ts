@@ -4,34 +4,27 @@ import {
   NotFoundError,
   ServiceUnavailableError,
 } from '@backstage/errors';
-import { findLocalS3Service } from '../../domain/pipeline/findLocalS3Service';
+import type { S3Config } from '../../config/artifactsConfig';
 import { getErrorMessage } from '../../domain/text';
 import type { ClusterStore } from '../../kube/ClusterStore';
+import { OBJECT_STORE_SECRET } from '../../kube/parseObjectStoreSecret';
 import { findEnvironment } from '../../kube/templates';
 import { S3ArtifactStore } from './S3ArtifactStore';
+import { selectStore, type StoresConfig } from './selectStore';
 
 /** The AWS SDK reads credentials again five minutes before they expire. Those of a Secret can change at any time. */
 const CREDENTIALS_TTL_MS = 6 * 60_000;
 /** Maximum number of cached clients. Each has its own connections, which close when idle. */
 const MAX_CLIENTS = 100;
 
-interface Options {
-  /** The shared S3 store from the config. */
-  shared: ArtifactStore | undefined;
-  /**
-   * The URL of environments' own object stores, with `{service}` and `{namespace}`. Never take it from an environment's
-   * ConfigMap: its authors could make the backend call any address.
-   */
-  environmentEndpoint: string | undefined;
-}
-
-/** Resolves the S3 store of each environment: the shared one, or the environment's own. */
+/** Opens the S3 store of each environment: the shared one, a listed one, or the one installed with it. */
 export class ArtifactStores {
-  readonly #options: Options;
+  readonly #config: StoresConfig;
+  readonly #configuredStores = new Map<S3Config, S3ArtifactStore>();
   readonly #environmentStores = new Map<string, S3ArtifactStore>();
 
-  constructor(options: Options) {
-    this.#options = options;
+  constructor(config: StoresConfig) {
+    this.#config = config;
   }
 
   /** Undefined if none is configured. */
@@ -39,42 +32,29 @@ export class ArtifactStores {
     cluster: ClusterStore,
     namespace: string,
   ): ArtifactStore | undefined {
-    const { shared, environmentEndpoint } = this.#options;
-    const { service, region } = getStoreLocation(cluster, namespace);
-    if (service === undefined)
-      return shared instanceof S3ArtifactStore
-        ? shared.inRegion(region)
-        : shared;
-    if (environmentEndpoint === undefined)
-      return createUnreachableStore(namespace);
-    const key = [cluster.name, namespace, service, region].join('/');
-    const store =
-      this.#environmentStores.get(key) ??
-      new S3ArtifactStore({
-        endpoint: environmentEndpoint
-          .replaceAll('{service}', service)
-          .replaceAll('{namespace}', namespace),
-        region: region ?? 'us-east-1',
-        forcePathStyle: true,
-        credentials: () => readCredentials(cluster, namespace),
-      });
-    // The first entry is the least recently used. Downloads may still use it, so it is evicted without being closed.
-    this.#environmentStores.delete(key);
-    this.#environmentStores.set(key, store);
-    const [oldest] = this.#environmentStores.keys();
-    if (this.#environmentStores.size > MAX_CLIENTS && oldest)
-      this.#environmentStores.delete(oldest);
-    return store;
+    const { selection, region } = this.#select(cluster, namespace);
+    if (selection.kind === 'none') return undefined;
+    if (selection.kind === 'unreadable')
+      return createUnreadableStore(selection.warning);
+    if (selection.kind === 'installed')
+      return this.#openInstalled(
+        cluster,
+        namespace,
+        selection.endpoint,
+        region,
+      );
+    const { s3, configKey, warning } = selection;
+    const store = this.#openConfigured(s3, configKey).inRegion(region);
+    return warning ? explainRefusals(store, warning) : store;
   }
 
-  /** The secrets of an environment's own S3 store. Those of the shared store are in the config. */
+  /** The secrets of an environment's own S3 store. Those of other stores are in the config. */
   async listSecrets(
     cluster: ClusterStore,
     namespace: string,
   ): Promise<string[]> {
-    const { environmentEndpoint } = this.#options;
-    const { service } = getStoreLocation(cluster, namespace);
-    if (service === undefined || environmentEndpoint === undefined) return [];
+    const { selection } = this.#select(cluster, namespace);
+    if (selection.kind !== 'installed') return [];
     try {
       const credentials = await cluster.readObjectStoreCredentials(namespace);
       return [credentials.secretAccessKey];
@@ -86,16 +66,53 @@ export class ArtifactStores {
   }
 
   close(): void {
-    this.#environmentStores.forEach(store => store.close());
-    this.#environmentStores.clear();
+    for (const stores of [this.#configuredStores, this.#environmentStores]) {
+      stores.forEach(store => store.close());
+      stores.clear();
+    }
   }
-}
 
-/** Where an environment stores its files. `service` only if it has its own object store. */
-function getStoreLocation(cluster: ClusterStore, namespace: string) {
-  const environment = findEnvironment(cluster, namespace);
-  const { s3_endpoint: endpoint, s3_region: region } = environment?.data ?? {};
-  return { service: findLocalS3Service(endpoint, namespace), region };
+  #select(cluster: ClusterStore, namespace: string) {
+    const data = findEnvironment(cluster, namespace)?.data;
+    const selection = selectStore(this.#config, {
+      cluster: cluster.name,
+      namespace,
+      s3Endpoint: data?.s3_endpoint,
+    });
+    return { selection, region: data?.s3_region };
+  }
+
+  #openConfigured(s3: S3Config, source: string): S3ArtifactStore {
+    const store =
+      this.#configuredStores.get(s3) ?? new S3ArtifactStore({ ...s3, source });
+    this.#configuredStores.set(s3, store);
+    return store;
+  }
+
+  #openInstalled(
+    cluster: ClusterStore,
+    namespace: string,
+    endpoint: string,
+    region = 'us-east-1',
+  ): S3ArtifactStore {
+    const key = [cluster.name, namespace, endpoint, region].join(' ');
+    const store =
+      this.#environmentStores.get(key) ??
+      new S3ArtifactStore({
+        endpoint,
+        region,
+        forcePathStyle: true,
+        credentials: () => readCredentials(cluster, namespace),
+        source: `the Secret ${OBJECT_STORE_SECRET} in ${namespace}`,
+      });
+    // The first entry is the least recently used. Downloads may still use it, so it is evicted without being closed.
+    this.#environmentStores.delete(key);
+    this.#environmentStores.set(key, store);
+    const [oldest] = this.#environmentStores.keys();
+    if (this.#environmentStores.size > MAX_CLIENTS && oldest)
+      this.#environmentStores.delete(oldest);
+    return store;
+  }
 }
 
 /** The credentials of the environment's steps. Without them, its files count as unavailable rather than missing. */
@@ -111,11 +128,22 @@ async function readCredentials(cluster: ClusterStore, namespace: string) {
   }
 }
 
-function createUnreachableStore(namespace: string): ArtifactStore {
+function createUnreadableStore(reason: string): ArtifactStore {
   const refuse = async () => {
-    throw new ServiceUnavailableError(
-      `The environment ${namespace} has its own S3 storage, but its URL isn't configured. Set agentWorkloads.artifacts.environmentEndpoint in app-config`,
-    );
+    throw new ServiceUnavailableError(reason);
   };
   return { read: refuse, list: refuse };
+}
+
+/** If this may be the wrong store, that is the likeliest cause of a missing bucket or permission. */
+function explainRefusals(store: ArtifactStore, warning: string): ArtifactStore {
+  const explain = (error: unknown): never => {
+    throw error instanceof ForwardedError
+      ? new ForwardedError(warning, error)
+      : error;
+  };
+  return {
+    read: (location, options) => store.read(location, options).catch(explain),
+    list: (location, options) => store.list(location, options).catch(explain),
+  };
 }

@@ -17,7 +17,7 @@ import type {
   ArtifactStore,
   ListedArtifact,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { S3Config } from '../../config/readConfig';
+import type { S3Config } from '../../config/artifactsConfig';
 import { describeCertificateError } from '../../domain/describeCertificateError';
 import { resolveRegionalEndpoint } from './awsEndpoint';
 
@@ -29,7 +29,10 @@ const IDLE_TIMEOUT_MS = 20_000;
 const PAGE_SIZE = 1000;
 
 type S3Options = Omit<S3Config, 'credentials'> &
-  Pick<S3ClientConfig, 'credentials'>;
+  Pick<S3ClientConfig, 'credentials'> & {
+    /** Where the credentials are set, for error messages. */
+    source?: string;
+  };
 
 /** Reads artifacts from an S3 store. */
 export class S3ArtifactStore implements ArtifactStore {
@@ -146,6 +149,7 @@ export class S3ArtifactStore implements ArtifactStore {
       return new NotFoundError(`There is no object ${key} in ${bucket}`);
     }
     if (status !== undefined && status < 500 && status !== 429) {
+      const { source = 'agentWorkloads.artifacts.s3' } = this.#options;
       // The backend's credentials or config are wrong, not the caller's request.
       return new ForwardedError(
         `The S3 service ${
@@ -153,7 +157,7 @@ export class S3ArtifactStore implements ArtifactStore {
         } refused to read ${key} from ${bucket}. ${
           name === 'NoSuchBucket'
             ? 'There is no such bucket. The Job agent-workloads-prepare of the environment creates it'
-            : 'Check agentWorkloads.artifacts.s3, and that its account may read and list objects'
+            : `Check ${source}, and that its account may read and list objects`
         }`,
         new Error(`${name} (HTTP ${status})`),
       );

@@ -19,3 +19,14 @@ export function resolveRegionalEndpoint(
     ? { endpoint: `https://${service}.${region}${domain}`, region }
     : undefined;
 }
+
+/** The endpoint that the AWS SDK uses if none is configured. */
+export function resolveAwsEndpoint(region: string): string {
+  const suffix = region.startsWith('cn-') ? '.cn' : '';
+  return `https://s3.${region}.amazonaws.com${suffix}`;
+}
+
+/** The domain of a public S3 endpoint of AWS. Undefined for other endpoints. */
+export function findAwsDomain(endpoint: string): string | undefined {
+  return PUBLIC_AWS.exec(endpoint)?.[2];
+}
