@@ -5,7 +5,7 @@
 #   ./setup-kind.sh --delete [--name NAME] [--dry-run]
 set -euo pipefail
 ROOT=$(cd "$(dirname "$0")" && pwd)
-ARGO=v4.0.10
+ARGO=v4.0.18
 LITELLM=1.106.12
 NAME=agent-workloads DRY='' DELETE=''
 SERVICES=agent-workloads-services TEAM=team-a
@@ -105,7 +105,9 @@ done
 
 step "6. The environment $TEAM"
 run rm -rf "$WORK/environment"
-run node "$ROOT/scripts/render-environment.js" "$ROOT/e2e/cluster/environment/values.yaml" "$WORK/environment" \
+# Docker may give the node another address when it restarts. Running this script again updates the network policies.
+run "$ROOT/install/kind/write-values.sh" "$CONTEXT" "$WORK/values.yaml"
+run node "$ROOT/scripts/render-environment.js" "$WORK/values.yaml" "$WORK/environment" \
   "namespace=$TEAM" "bucket=$TEAM-artifacts"
 k apply --server-side --force-conflicts -f "$WORK/environment/namespace.yaml"
 run "$ROOT/install/kind/apply-secrets.sh" "$CONTEXT" "$TEAM" "$WORK/services/services.env"

@@ -4,7 +4,7 @@
 set -euo pipefail
 HERE=$(cd "$(dirname "$0")" && pwd)
 . "$HERE/env.sh"
-GROUPS_ALL="etcd pause coredns opa kube-score argo versitygw" # and minio, for the test that moves away from it
+GROUPS_ALL="etcd pause coredns netpol opa kube-score argo versitygw" # and minio, for the test that moves away from it
 mkdir -p "$BIN" "$TIMES"
 ARGO=github.com/argoproj/argo-workflows/v4
 export CGO_ENABLED=0 GOFLAGS="-mod=readonly -trimpath -buildvcs=false" GOTOOLCHAIN=local
@@ -17,7 +17,7 @@ programs_of() {
   opa) echo opa ;;
   kube-score) echo kube-score ;;
   argo) echo workflow-controller argoexec argo ;;
-  versitygw | minio) echo "$1" ;;
+  netpol | versitygw | minio) echo "$1" ;;
   *) echo "unknown group $1; there are: $GROUPS_ALL" >&2 && return 2 ;;
   esac
 }
@@ -71,7 +71,7 @@ make() { # make GROUP
   versitygw) build versitygw -ldflags "-s -w" -o "$BIN/" github.com/versity/versitygw/cmd/versitygw ;;
   opa) build opa -ldflags "-s -w" -o "$BIN/" github.com/open-policy-agent/opa ;;
   kube-score) build kube-score -ldflags "-s -w" -o "$BIN/kube-score" github.com/zegl/kube-score/cmd/kube-score ;;
-  coredns | pause) build "$1" -ldflags "-s -w" -o "$BIN/$1" . ;;
+  coredns | netpol | pause) build "$1" -ldflags "-s -w" -o "$BIN/$1" . ;;
   esac
 }
 

@@ -8,10 +8,10 @@ HERE=$(cd "$(dirname "$0")" && pwd)
 
 packages_of() {
   case $1 in
-  tools) echo containerd runc containernetworking-plugins nftables busybox-static jq shellcheck ;;
-  postgres) echo postgresql-15 pgbouncer ;;
+  tools) echo containerd runc containernetworking-plugins nftables iptables ipset busybox-static jq shellcheck ;;
+  postgres) echo postgresql-15 pgbouncer libnss-wrapper ;;
   python) echo python3 python3-pip libstdc++6 ;;
-  git) echo git openssh-client libstdc++6 ;; # only for the image change-steps
+  git) echo git openssh-client libnss-wrapper libstdc++6 ;; # only for the image change-steps
   rclone) echo rclone ;; # only for the test that moves files out of MinIO
   *) echo "unknown set $1" >&2 && return 2 ;;
   esac
@@ -39,8 +39,8 @@ unpack() { # unpack SET
   echo "$packages" >"$to/.packages"
 }
 
-# Only what the cluster calls goes on the PATH. nft and jq find the libraries that came with them; the others need only
-# libraries that every Debian has.
+# Only what the cluster calls goes on the PATH. nft, iptables, ipset and jq find the libraries that came with them; the
+# others need only libraries that every Debian has.
 programs() {
   local to=$1 lib=$1/usr/lib/x86_64-linux-gnu name
   mkdir -p "$to/path"
@@ -48,13 +48,19 @@ programs() {
     ln -sf "../$name" "$to/path/"
   done
   mkdir -p "$to/own-lib"
-  for name in libnftables libnftnl libmnl libjansson libgmp libxtables libedit libbsd libmd libjq libonig; do
+  for name in libnftables libnftnl libmnl libjansson libgmp libxtables libipset libnetfilter_conntrack libnfnetlink libedit libbsd libmd libjq libonig; do
     find "$lib" "$to/lib" -maxdepth 2 -name "$name.so*" -exec cp -P {} "$to/own-lib/" \;
   done
-  for name in usr/sbin/nft usr/bin/jq; do
+  for name in usr/sbin/nft usr/sbin/ipset usr/bin/jq; do
     # shellcheck disable=SC2016 # expands when the wrapper runs
     printf '#!/bin/sh\nLD_LIBRARY_PATH=%s exec %s "$@"\n' "$to/own-lib" "$to/$name" >"$to/path/${name##*/}"
     chmod 755 "$to/path/${name##*/}"
+  done
+  for name in iptables iptables-save iptables-restore; do
+    # shellcheck disable=SC2016 # expands when the wrapper runs
+    printf '#!/bin/sh\nLD_LIBRARY_PATH=%s XTABLES_LIBDIR=%s exec %s %s "$@"\n' \
+      "$to/own-lib" "$lib/xtables" "$to/usr/sbin/xtables-nft-multi" "$name" >"$to/path/$name"
+    chmod 755 "$to/path/$name"
   done
 }
 

@@ -32,7 +32,7 @@ strays() {
   local entry program
   for entry in /proc/[0-9]*; do
     program=$(readlink "$entry/exe" 2>/dev/null) || continue
-    case $program in "$BIN"/kube* | "$BIN/etcd" | "$TOOLS"/usr/bin/containerd*) echo "${entry#/proc/}" ;; esac
+    case $program in "$BIN"/kube* | "$BIN/etcd" | "$BIN/netpol" | "$TOOLS"/usr/bin/containerd*) echo "${entry#/proc/}" ;; esac
   done
 }
 
@@ -52,6 +52,19 @@ remove_cgroups() {
       [ ! -d "$root" ] || sleep 0.2
     done
   done
+}
+
+# The table `filter` is shared with the machine's own firewall, whose rules stay.
+remove_network_policies() {
+  local rules ours='KUBE-(ROUTER|NWPLCY|POD-FW)-'
+  if rules=$(iptables-save -t filter 2>/dev/null) && [[ $rules =~ $ours ]]; then
+    grep -Ev "$ours" <<<"$rules" | iptables-restore
+  fi
+  ipset list -name 2>/dev/null | grep -E '^(KUBE-(SRC|DST)-|TMP-[A-Z2-7]+$)' | xargs -rn1 ipset destroy
+  if [ -f "$CLUSTER_DIR/made-filter-table" ]; then
+    [ "$(iptables -S | grep -vc '^-P .* ACCEPT$')" != 0 ] || nft delete table ip filter 2>/dev/null
+    rm -f "$CLUSTER_DIR/made-filter-table"
+  fi
 }
 
 remove_network() {
@@ -81,7 +94,7 @@ restore_machine() {
 
 stop_all() {
   local name pid
-  for name in kubelet kube-proxy kube-scheduler kube-controller-manager; do stop "$name"; done
+  for name in netpol kubelet kube-proxy kube-scheduler kube-controller-manager; do stop "$name"; done
   stop_containers
   for pid in $(shims); do kill -9 "$pid" 2>/dev/null; done
   stop containerd
@@ -89,6 +102,7 @@ stop_all() {
   stop kube-apiserver 20
   stop etcd
   for pid in $(strays); do kill -9 "$pid" 2>/dev/null; done
+  remove_network_policies
   remove_network
   remove_cgroups
   restore_machine

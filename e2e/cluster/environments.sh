@@ -18,13 +18,14 @@ secret() { # secret NAMESPACE NAME KEY=VALUE...
 
 render_environment() { # render_environment TEAM TITLE: from the skeleton that the portal's template uses, too
   rm -rf "$CONF/environment/$1"
-  "${AGENT_WORKLOADS_NODE:-node}" "$ROOT/scripts/render-environment.js" "$HERE/environment/values.yaml" "$CONF/environment/$1" \
+  "${AGENT_WORKLOADS_NODE:-node}" "$ROOT/scripts/render-environment.js" "$CONF/values.yaml" "$CONF/environment/$1" \
     "namespace=$1" "title=$2" "bucket=$1-artifacts"
 }
 prepared() { kubectl -n "$1" wait --for=condition=complete --timeout=1s job -l app.kubernetes.io/name=agent-workloads-prepare; }
 
 # a definition is established a moment after it was applied, and what needs it is refused until then
 wait_for 120 "install/" apply -k "$ROOT/install"
+"$ROOT/install/kind/write-values.sh" "$CONTEXT" "$CONF/values.yaml"
 for team in team-a team-b; do
   render_environment "$team" "Team ${team#team-}"
   apply -f "$CONF/environment/$team/namespace.yaml"

@@ -5,7 +5,7 @@ HERE=$(cd "$(dirname "$0")" && pwd)
 . "$HERE/env.sh"
 . "$HERE/processes.sh"
 running=0 missing=0
-for name in etcd kube-apiserver kube-controller-manager kube-scheduler containerd kubelet kube-proxy; do
+for name in etcd kube-apiserver kube-controller-manager kube-scheduler containerd kubelet kube-proxy netpol; do
   if alive "$name"; then
     running=$((running + 1))
     printf '  %-26s running, pid %s\n' "$name" "$(pid_of "$name")"

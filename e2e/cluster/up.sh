@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Starts the control plane and the node: etcd, kube-apiserver, controller-manager, scheduler, containerd, kubelet, kube-proxy.
-# Does nothing for what runs already.
+# Starts the control plane and the node: etcd, kube-apiserver, controller-manager, scheduler, containerd, kubelet, kube-proxy
+# and the controller for NetworkPolicies. Does nothing for what runs already.
 set -euo pipefail
 HERE=$(cd "$(dirname "$0")" && pwd)
 . "$HERE/env.sh"
@@ -109,6 +109,14 @@ kubelet() {
   done
 }
 
+# Its rules reject only packets from or to the address of a pod that has a network of its own, so they can't cut the machine off.
+network_policies() {
+  nft list table ip filter >/dev/null 2>&1 || touch "$CLUSTER_DIR/made-filter-table"
+  start netpol "$BIN/netpol"
+  wait_for 60 "the controller for NetworkPolicies" policies_are_synced
+}
+policies_are_synced() { alive netpol && [[ $(iptables -S KUBE-ROUTER-FORWARD) == *ACCEPT* ]]; }
+
 etcd
 api_server
 lap up control-plane
@@ -122,5 +130,6 @@ alive kubelet || FRESH=1
 kubelet
 start kube-proxy "$BIN/kube-proxy" --config "$CONF/kube-proxy.yaml" --hostname-override "$NODE_NAME" --v 1
 [ -z "${FRESH:-}" ] || wait_for 90 "the node" node_is_ready
+network_policies
 "$HERE/volumes.sh"
 lap up node-ready

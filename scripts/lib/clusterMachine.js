@@ -190,6 +190,14 @@ function takenNames({ POD_CIDR, SVC_CIDR, NODE_IP, CGROUP_ROOT }) {
       'The nftables table kube-proxy is there: another cluster runs on this machine.',
     );
   }
+  // k3s uses the same controller for network policies, and ours would replace its rules.
+  if (
+    nft.some(file => words(file, ['list', 'chains']).includes('KUBE-ROUTER-'))
+  ) {
+    problems.push(
+      "The firewall has kube-router's chains: another cluster runs on this machine.",
+    );
+  }
   return problems;
 }
 

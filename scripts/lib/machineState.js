@@ -85,6 +85,10 @@ function machineState(dir) {
       'list',
       'tables',
     ),
+    'chains of network policies': lines(
+      join(dir, 'debian/tools/path/iptables-save'),
+    ).filter(line => line.startsWith(':KUBE-')),
+    ipsets: lines(join(dir, 'debian/tools/path/ipset'), 'list', '-name'),
     'control groups': cgroups(),
     // The program `mount` creates this folder when it first runs.
     files: PLACES.flatMap(namesIn).filter(path => path !== '/run/mount'),

@@ -12,6 +12,7 @@ litellmUrl: http://litellm.agent-workloads-services:4000
 postgresDsn: postgresql://pgbouncer.agent-workloads-services:6432/agent_checkpoints
 s3Endpoint: http://s3.agent-workloads-services:9000
 allowedHosts: shop.agent-workloads-services:8080
+networkRules: strict # install/kind/write-values.sh adds the API server's address
 serviceNamespaces: [agent-workloads-services]
 # Tests run many workloads at a time.
 quota: { cpu: '64', memory: 128Gi, pods: '300', storage: 20Gi }

@@ -67,6 +67,7 @@ beforeAll(async () => {
     allowedHosts: [site.host],
     values: {
       s3Endpoint: await openStore(node, tls),
+      serviceCidrs: [`${node}/32`],
       s3OwnAuthority: true,
       s3TemporaryKeys: true,
     },

@@ -4,6 +4,7 @@ import {
   addressOf,
   addTemplate,
   credentialsOf,
+  nodeAddress,
 } from './support/faults/FaultEnvironment';
 import { Guests } from './support/faults/Guests';
 import type { HeldSite } from './support/faults/HeldSite';
@@ -11,6 +12,7 @@ import { type PipelineRun, podOf } from './support/faults/PipelineRun';
 import { report } from './support/faults/report';
 import { service } from './support/faults/service';
 import { World } from './support/faults/World';
+import { KubeApi } from './support/KubeApi';
 import { until } from './support/until';
 
 const PAGES = 3;
@@ -39,11 +41,14 @@ const addPatience = (name: string, env: Record<string, string>) =>
   });
 
 beforeAll(async () => {
-  world = await World.open('browser');
-  site = await world.site(PAGES);
-  door = world.keep(
-    await Door.open(world.node, await addressOf(world.admin, 'browserless')),
+  const admin = KubeApi.asAdmin();
+  door = await Door.open(
+    await nodeAddress(admin),
+    await addressOf(admin, 'browserless'),
   );
+  world = await World.open('browser', { browserlessUrl: `ws://${door.host}` });
+  world.keep(door);
+  site = await world.site(PAGES);
   await addPatience('impatient-template', { BROWSER_PATIENCE_SECONDS: '30' });
   // Long enough for the circuit breaker to open and close again.
   await addPatience('patient-template', { BROWSER_PATIENCE_SECONDS: '50' });
@@ -69,7 +74,6 @@ async function start(
       template,
       parameters: {
         allowed_hosts: site.host,
-        browserless_url: `ws://${door.host}`,
         ...parameters,
       },
     }),

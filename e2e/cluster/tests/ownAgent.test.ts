@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parse } from 'yaml';
+import { EXECUTOR_PATCH } from './support/executorPatch';
 import { KubeApi } from './support/KubeApi';
 import { ROOT } from './support/portalAccount';
 import { PortalApi, USERS } from './support/portalApi';
@@ -95,6 +96,7 @@ it(
     pipeline.spec.hooks = { exit: { template: 'tell' } };
     pipeline.spec.templates.push({
       name: 'tell',
+      podSpecPatch: EXECUTOR_PATCH,
       script: { source: 'console.log("The run is over")' },
     });
     expect((await admin.post(TEMPLATES, pipeline)).status).toBe(201);

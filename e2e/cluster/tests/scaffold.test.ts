@@ -1,10 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Door } from './support/faults/Door';
 import { report } from './support/faults/report';
 import { KubeApi } from './support/KubeApi';
 import { PortalApi, USERS } from './support/portalApi';
 import { PortalProcess } from './support/portalProcess';
 import { CLUSTER } from './support/portalSettings';
 import {
+  forwardOwnStore,
   provisioningPortal,
   removeEnvironment,
   scaffoldEnvironment,
@@ -14,8 +16,10 @@ import { until } from './support/until';
 
 const PORT = 25_031;
 const STAMP = Date.now().toString(36);
+const SMALL = `scaffolded-small-${STAMP}`;
 
 const admin = KubeApi.asAdmin();
+let door: Door;
 let portal: PortalProcess;
 const made: string[] = [];
 
@@ -23,15 +27,16 @@ const statusOf = async (namespace: string) =>
   (await admin.get(`/api/v1/namespaces/${namespace}`)).status;
 
 beforeAll(async () => {
-  portal = await PortalProcess.start(
-    admin,
-    PORT,
-    await provisioningPortal(admin),
-  );
+  door = await forwardOwnStore(admin, SMALL);
+  portal = await PortalProcess.start(admin, PORT, {
+    ...(await provisioningPortal(admin)),
+    environmentEndpoint: `http://${door.host}`,
+  });
 }, 240_000);
 
 afterAll(async () => {
   await portal?.stop();
+  await door?.close();
   for (const name of made) await admin.delete(`/api/v1/namespaces/${name}`);
 }, 60_000);
 
@@ -77,7 +82,7 @@ describe('an environment that can’t be made', () => {
 });
 
 describe('an environment whose quota is too small for its services', () => {
-  const namespace = `scaffolded-small-${STAMP}`;
+  const namespace = SMALL;
 
   it('says what keeps it, until somebody cancels, and what stays', async () => {
     made.push(namespace);

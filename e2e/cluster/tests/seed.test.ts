@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Bucket } from './support/faults/Bucket';
 import { Checkpoints } from './support/faults/Checkpoints';
-import { Door } from './support/faults/Door';
+import type { Door } from './support/faults/Door';
 import type { Node } from './support/faults/PipelineRun';
 import { report } from './support/faults/report';
 import { statesOf } from './support/gateWrites';
@@ -15,6 +15,7 @@ import { PortalProcess } from './support/portalProcess';
 import { Recorder } from './support/Recorder';
 import { catalogEntity, type EndedTask } from './support/scaffold';
 import {
+  forwardOwnStore,
   provisioningPortal,
   removeEnvironment,
   scaffoldEnvironment,
@@ -39,11 +40,6 @@ const SHOP = 'http://shop.agent-workloads-services:8080';
 const LENA = 'lena';
 
 const admin = KubeApi.asAdmin();
-/**
- * Address of the environment's object store, once it exists. The portal runs outside the cluster, so it connects
- * through a `Door`.
- */
-const ownStore = { host: '', port: 0 };
 let door: Door;
 let scaffolded: EndedTask;
 let portal: PortalProcess;
@@ -79,7 +75,7 @@ const sha256 = (bytes: Buffer) =>
   createHash('sha256').update(bytes).digest('hex');
 
 beforeAll(async () => {
-  door = await Door.open('127.0.0.1', ownStore);
+  door = await forwardOwnStore(admin, at.namespace);
   portal = await PortalProcess.start(admin, PORT, {
     ...(await provisioningPortal(admin)),
     environmentEndpoint: `http://${door.host}`,
@@ -92,10 +88,9 @@ beforeAll(async () => {
     namespace: at.namespace,
     ms: Date.now() - since,
   });
-  Object.assign(ownStore, await serviceOf(admin, at.namespace, 'versitygw'));
   bucket = new Bucket(
     `${at.namespace}-artifacts`,
-    ownStore,
+    await serviceOf(admin, at.namespace, 'versitygw'),
     await secretOf(admin, at.namespace, 'agent-workloads-s3'),
   );
   checkpoints = new Checkpoints(

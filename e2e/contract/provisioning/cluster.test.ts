@@ -33,8 +33,16 @@ if (path) {
       name,
       await credentialsOf(api, name),
     ]);
-    const { namespace, title, owner, system, bucket, quota, ...services } =
-      teamValues();
+    const {
+      namespace,
+      title,
+      owner,
+      system,
+      bucket,
+      quota,
+      networkRules,
+      ...services
+    } = teamValues();
     return {
       ...(await open()),
       kubeconfig: path,

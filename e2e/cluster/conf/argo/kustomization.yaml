@@ -7,7 +7,7 @@ patches:
   - target: { kind: Deployment, name: workflow-controller }
     patch: |
       - { op: replace, path: /spec/template/spec/containers/0/image, value: "agent-workloads/workflow-controller:v4" }
-      - { op: replace, path: /spec/template/spec/containers/0/args, value: ["--executor-image", "agent-workloads/argoexec:v4", "--executor-image-pull-policy", "IfNotPresent", "--qps", "200", "--burst", "400"] }
+      - { op: replace, path: /spec/template/spec/containers/0/args, value: ["--executor-image", "agent-workloads/argoexec:v4", "--qps", "200", "--burst", "400"] }
       # default 10s: the pause between two looks at one Workflow; it is most of the latency of small workflows
       - { op: add, path: /spec/template/spec/containers/0/env/-, value: { name: DEFAULT_REQUEUE_TIME, value: "2s" } }
       - { op: add, path: /spec/strategy, value: { type: Recreate } }

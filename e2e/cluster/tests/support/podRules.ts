@@ -1,6 +1,8 @@
 import type { Live } from './workloads';
 
 const TOKENS = '/var/run/secrets/kubernetes.io/serviceaccount';
+/** Only Argo's own settings make the root of these read-only. */
+const ARGO_CONTAINERS = ['init', 'wait'];
 
 /** Returns the rules that a run's pod breaks. */
 export function breaches({ metadata, spec }: Live): string[] {
@@ -24,7 +26,10 @@ function breachesOf(container: Live, spec: Live): string[] {
     ['requests memory', resources?.requests?.memory],
     ['limits cpu', resources?.limits?.cpu],
     ['limits memory', resources?.limits?.memory],
-    ['has a read-only root', user.readOnlyRootFilesystem],
+    [
+      'has a read-only root',
+      user.readOnlyRootFilesystem || ARGO_CONTAINERS.includes(name),
+    ],
     ['runs as non-root', user.runAsNonRoot && user.runAsUser !== 0],
     ['gains no privileges', user.allowPrivilegeEscalation === false],
     ['drops all capabilities', user.capabilities?.drop?.includes('ALL')],

@@ -1,3 +1,5 @@
+import { EXECUTOR_PATCH } from './executorPatch';
+
 /** Required by the `restricted` level and the namespace's quota. */
 const RESTRICTED = {
   resources: {
@@ -28,6 +30,7 @@ const CONNECT = `
 /** A step that runs Node with these arguments. */
 export const podTemplate = (name: string, args: string[]) => ({
   name,
+  podSpecPatch: EXECUTOR_PATCH,
   container: {
     image: 'agent-workloads/node:24',
     command: ['node'],

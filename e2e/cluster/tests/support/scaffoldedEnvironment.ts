@@ -1,3 +1,4 @@
+import { Door } from './faults/Door';
 import { credentialsOf } from './faults/FaultEnvironment';
 import type { KubeApi } from './KubeApi';
 import { USERS } from './portalApi';
@@ -106,6 +107,13 @@ export async function serviceOf(
   );
   return { host: body.spec.clusterIP, port: body.spec.ports[0].port };
 }
+
+/** Forwards a local port to the S3 server that an environment installs, for a backend outside the cluster. */
+export const forwardOwnStore = (
+  admin: KubeApi,
+  namespace: string,
+): Promise<Door> =>
+  Door.open('127.0.0.1', () => serviceOf(admin, namespace, 'versitygw'));
 
 /** Returns the values of a Secret as plain text. */
 export async function secretOf(

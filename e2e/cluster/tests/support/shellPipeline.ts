@@ -1,3 +1,5 @@
+import { EXECUTOR_PATCH } from './executorPatch';
+
 const ACCOUNT = 'agent-workloads-workflow';
 
 /** Only a SIGKILL ends this script. */
@@ -6,6 +8,7 @@ export const IGNORE_SIGTERM = 'trap "" TERM; sleep 900';
 /** A step that runs a script, and that an environment admits. */
 export const shellStep = (name: string, script: string) => ({
   name,
+  podSpecPatch: EXECUTOR_PATCH,
   container: {
     image: 'agent-workloads/busybox:1',
     imagePullPolicy: 'IfNotPresent',

@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
+import { adminKubeconfig } from './KubeApi';
 
-/** The values that all environments of the test cluster share. */
-export const teamValues = (): Record<string, unknown> =>
-  parse(readFileSync(join(__dirname, '../../environment/values.yaml'), 'utf8'));
+/** The values that all environments of the test cluster share, as environments.sh wrote them. */
+export function teamValues(): Record<string, unknown> {
+  const file = join(dirname(adminKubeconfig()), '../conf/values.yaml');
+  return parse(readFileSync(file, 'utf8'));
+}

@@ -1,6 +1,11 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { freePort } from './ports';
 
+interface Address {
+  host: string;
+  port: number;
+}
+
 /** A proxy in front of a service. Pods connect through it, and it records when. */
 export class Door {
   /** `address:port` */
@@ -17,12 +22,18 @@ export class Door {
 
   static async open(
     address: string,
-    target: { host: string; port: number },
+    target: Address | (() => Promise<Address>),
   ): Promise<Door> {
     const port = await freePort(address);
     const server = createServer();
     const door = new Door(server, `${address}:${port}`);
-    server.on('connection', incoming => door.#passOn(incoming, target));
+    const findTarget =
+      typeof target === 'function' ? target : async () => target;
+    server.on('connection', incoming => {
+      const drop = () => incoming.destroy();
+      incoming.on('error', drop);
+      findTarget().then(found => door.#passOn(incoming, found), drop);
+    });
     await new Promise<void>((resolve, reject) => {
       server.once('error', reject);
       server.listen(port, address, resolve);
@@ -37,7 +48,7 @@ export class Door {
     });
   }
 
-  #passOn(incoming: Socket, target: { host: string; port: number }): void {
+  #passOn(incoming: Socket, target: Address): void {
     this.knocks.push(Date.now());
     const onward = connect(target.port, target.host);
     for (const [socket, other] of [

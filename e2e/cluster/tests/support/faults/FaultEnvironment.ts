@@ -92,8 +92,8 @@ export async function addTemplate(
 ): Promise<void> {
   const manifest: Manifest | undefined = objectsOf(
     renderEnvironment({ ...teamValues(), namespace }),
-  ).find(({ kind }) => kind === 'WorkflowTemplate');
-  if (!manifest) throw new Error('the skeleton has no WorkflowTemplate');
+  ).find(({ metadata }) => metadata.name === 'visual-analysis-template');
+  if (!manifest) throw new Error('the skeleton has no Visual analysis');
   manifest.metadata.name = name;
   manifest.spec.templates.forEach(change);
   await create(admin, namespace, manifest);

@@ -55,7 +55,9 @@ export class World {
     await createFaultEnvironment(admin, {
       namespace,
       bucket: bucket.name,
-      allowedHosts: [],
+      // The sites run on this machine. Each job names the port of its own.
+      allowedHosts: [node],
+      values: { serviceCidrs: [`${node}/32`] },
       ...options,
     });
     const checkpoints = new Checkpoints(database, databaseUser);
