@@ -178,6 +178,8 @@ agentWorkloads:
           postgresDsn: postgresql://127.0.0.1:${AGENT_WORKLOADS_POSTGRES_PORT:-21003}/agent_checkpoints
           browserlessUrl: ${AGENT_WORKLOADS_BROWSER_URL:-http://127.0.0.1:21004}
           litellmUrl: ${AGENT_WORKLOADS_MODEL_URL:-http://127.0.0.1:21005}
+          # It enforces no network policies.
+          testIsolation: false
           # The sample shop.
           allowedHosts: ${AGENT_WORKLOADS_SHOP_HOST:-127.0.0.1:21006}
           secrets:

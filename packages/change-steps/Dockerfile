@@ -4,9 +4,9 @@
 ARG NODE=docker.io/library/node:24-trixie-slim
 FROM ${NODE}
 USER 0:0
-# Many tools fail if their user has no name.
+# Many tools fail if their user has no name. nss_wrapper names an ID that the cluster assigns.
 RUN apt-get update \
-  && apt-get install --yes --no-install-recommends ca-certificates git openssh-client \
+  && apt-get install --yes --no-install-recommends ca-certificates git libnss-wrapper openssh-client \
   && rm -rf /var/lib/apt/lists/* \
   && useradd --uid 65532 --user-group --home-dir /tmp --no-create-home nonroot
 COPY dist/ /app/

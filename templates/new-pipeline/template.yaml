@@ -280,6 +280,11 @@ spec:
                   ui:options:
                     allowedHosts: [github.com]
   steps:
+    - id: values
+      name: Read the platform's rules
+      action: agent-workload:pipeline:values
+      input:
+        cluster: ${{ parameters.cluster }}
     - id: render
       name: Write the pipeline
       action: fetch:template
@@ -303,6 +308,7 @@ spec:
           runUsd: ${{ parameters.runUsd }}
           runTokens: ${{ parameters.runTokens }}
           monthUsd: ${{ parameters.monthUsd }}
+          platform: ${{ steps.values.output.platform }}
     - id: apply
       name: Check and apply the pipeline
       if: ${{ parameters.delivery == 'apply' }}

@@ -117,9 +117,11 @@ const s3 = {
   BUCKET: checked(validateBucket),
   S3_ENDPOINT: httpUrl(['http:', 'https:']),
   S3_REGION: z.string().min(1).default('us-east-1'),
-  S3_ACCESS_KEY: keyOf('s3').min(1),
-  S3_SECRET_KEY: z.string().trim().min(1),
+  S3_ACCESS_KEY: keyOf('s3').min(1).optional(),
+  S3_SECRET_KEY: z.string().trim().min(1).optional(),
   S3_SESSION_TOKEN: keyOf('s3').optional(),
+  /** Replaces the keys if the pod has an identity. */
+  S3_CREDENTIALS_URL: httpUrl(['http:', 'https:']).optional(),
   /** How long each operation waits for an unavailable object store. */
   S3_PATIENCE_SECONDS: wholeNumber(0, 300).default(60),
 };
@@ -145,14 +147,28 @@ export const companyProxy = (options: Variables<typeof network>) =>
     ? undefined
     : new CompanyProxy(options.HTTPS_PROXY, options.NO_PROXY);
 
+function readS3Credentials(options: Variables<typeof s3>) {
+  if (options.S3_CREDENTIALS_URL) {
+    return { credentialsUrl: options.S3_CREDENTIALS_URL };
+  }
+  if (!options.S3_ACCESS_KEY || !options.S3_SECRET_KEY) {
+    throw new StepError(
+      'The step has no credentials for S3. Set S3_ACCESS_KEY and S3_SECRET_KEY, or S3_CREDENTIALS_URL.',
+    );
+  }
+  return {
+    accessKeyId: options.S3_ACCESS_KEY,
+    secretAccessKey: options.S3_SECRET_KEY,
+    sessionToken: options.S3_SESSION_TOKEN,
+  };
+}
+
 /** How a step reaches its object store. */
 export const storeAccess = (options: Variables<typeof s3>) => ({
   endpoint: options.S3_ENDPOINT,
   region: options.S3_REGION,
   bucket: options.BUCKET,
-  accessKeyId: options.S3_ACCESS_KEY,
-  secretAccessKey: options.S3_SECRET_KEY,
-  sessionToken: options.S3_SESSION_TOKEN,
+  ...readS3Credentials(options),
   patienceSeconds: options.S3_PATIENCE_SECONDS,
 });
 

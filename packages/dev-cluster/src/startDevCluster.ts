@@ -108,6 +108,8 @@ const exampleEnvironment = (ports: Ports) => ({
   allowedHosts: `${LOOPBACK}:${ports.shop}`,
   s3Endpoint: `http://${LOOPBACK}:${ports.s3}`,
   s3Region: EMBEDDED.region,
+  networkRules: 'strict',
+  testIsolation: false,
 });
 
 /** Steps cache answers by the model's name, so under the alias a new attempt would repeat the previous model's answer. */

@@ -7,6 +7,8 @@ export * from './amounts';
 export * from './constants';
 export * from './cron';
 export * from './environment';
+/** @internal */
+export { completePlatformValues } from './environment/platformValues';
 export * from './crd.generated';
 export * from './failedTries';
 export * from './isRepositoryAllowed';

@@ -16,6 +16,7 @@ describe('the scaffolder module', () => {
       'agent-workload:environment:delete',
       'agent-workload:environment:values',
       'agent-workload:launch',
+      'agent-workload:pipeline:values',
       'kubernetes:manifests:show',
       'agent-workload:wait',
     ]);

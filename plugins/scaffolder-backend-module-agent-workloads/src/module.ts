@@ -15,6 +15,7 @@ import {
   createDeleteEnvironmentAction,
   createEnvironmentValuesAction,
   createLaunchAction,
+  createPipelineValuesAction,
   createShowManifestsAction,
   createWaitAction,
 } from './actions';
@@ -41,6 +42,7 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
       async init({ actions, auth, catalog, config, discovery, scaffolder }) {
         const api = new AgentWorkloadsClient({ discoveryApi: discovery });
         const portal = { api, auth };
+        const shared = readSharedServices(config);
         actions.addActions(
           createApplyAction(portal),
           createApplyTemplateAction(portal),
@@ -60,9 +62,10 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
           createDeleteEnvironmentAction(portal),
           createEnvironmentValuesAction({
             ...portal,
-            shared: readSharedServices(config),
+            shared,
           }),
           createLaunchAction(portal),
+          createPipelineValuesAction({ shared }),
           createShowManifestsAction(),
           createWaitAction({ ...portal, catalog }),
         );

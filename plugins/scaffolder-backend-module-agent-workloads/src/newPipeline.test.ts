@@ -18,6 +18,7 @@ import {
   buildPipelineForm,
   splitPipelineSpec,
 } from '../../agent-workloads-backend/src/features/provisioning/buildPipelineForm';
+import { createPipelineValuesAction } from './actions/pipelineValues';
 
 const TEMPLATE = join(__dirname, '../../../templates/new-pipeline');
 const template = parse(readFileSync(join(TEMPLATE, 'template.yaml'), 'utf8'));
@@ -64,11 +65,23 @@ function isAllowed(answers: JsonObject): boolean {
 const folder = mkdtempSync(join(tmpdir(), 'new-pipeline-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
+async function readPlatform(shared: JsonObject): Promise<JsonObject> {
+  const { cluster } = ANSWERS;
+  const output = jest.fn();
+  await createPipelineValuesAction({
+    shared: new Map([[cluster, shared]]),
+  }).handler({
+    ...createMockActionContext({ input: { cluster } }),
+    output,
+  });
+  return output.mock.calls[0][1];
+}
+
 /** Renders with the scaffolder's own action and the template's input. */
 async function render(changes: JsonObject = {}) {
   const answers: JsonObject = { ...ANSWERS, ...changes };
   expect(isAllowed(answers)).toBe(true);
-  const [{ input }] = template.spec.steps;
+  const [, { input }] = template.spec.steps;
   const workspacePath = mkdtempSync(join(folder, 'task-'));
   const action = createFetchTemplateAction({
     reader: mockServices.urlReader.mock(),
@@ -140,11 +153,12 @@ describe('the form of templates/new-pipeline', () => {
     expect(isAllowed({ ...ANSWERS, ...change })).toBe(false);
   });
 
-  it('asks for every value that it renders with', () => {
+  it('asks for every value that it renders with, except for the platform’s rules', () => {
     const asked = template.spec.parameters.flatMap(
       ({ properties }: JsonObject) => Object.keys(properties ?? {}),
     );
-    const { values } = template.spec.steps[0].input;
+    const { platform, ...values } = template.spec.steps[1].input.values;
+    expect(platform).toBe('${{ steps.values.output.platform }}');
     for (const key of Object.keys(values)) {
       expect(asked).toContain(key);
       expect(values[key]).toBe(`\${{ parameters.${key} }}`);
@@ -326,6 +340,15 @@ describe('a pipeline that the template made', () => {
     },
   );
 
+  it("is recognized without the patch for Argo's containers, but not with another one", async () => {
+    const { pipeline, step } = await render();
+    delete step('propose').podSpecPatch;
+    step('act').podSpecPatch += 'priority: 1';
+    expect(buildPipelineForm('embedded', pipeline, 'rita').notInForm).toEqual([
+      'the step “act”',
+    ]);
+  });
+
   it('reads back as the answers that made it', async () => {
     await fc.assert(
       fc.asyncProperty(everything, async changes => {
@@ -337,5 +360,63 @@ describe('a pipeline that the template made', () => {
       }),
       { numRuns: 30 },
     );
+  });
+});
+
+describe("the platform's rules", () => {
+  const RULES = {
+    labels: { 'example.com/cost-center': '0042', on: 'yes' },
+    annotations: { note: `a: 'b' # "c" \\ {d}` },
+    nodeSelector: { pool: 'batch' },
+    tolerations: [{ key: 'batch', value: 'true', effect: 'NoSchedule' }],
+    imagePullSecrets: ['config:registry', 'mirror'],
+    instanceID: '7',
+    omitUserIds: true,
+  };
+  const renderWith = async (shared: JsonObject) =>
+    (await render({ platform: await readPlatform(shared) })).pipeline;
+
+  it('reach every pod', async () => {
+    const pipeline = await renderWith(RULES);
+    expect(pipeline.metadata.labels).toMatchObject({
+      'workflows.argoproj.io/controller-instanceid': '7',
+    });
+    expect(pipeline.spec).toMatchObject({
+      podMetadata: { labels: RULES.labels, annotations: RULES.annotations },
+      nodeSelector: RULES.nodeSelector,
+      tolerations: RULES.tolerations,
+      imagePullSecrets: [{ name: 'registry' }, { name: 'mirror' }],
+    });
+    expect(JSON.stringify(pipeline)).not.toMatch(/runAsUser|fsGroup/);
+    expect(lintTemplate(pipeline, { safeSecrets: [] })).toEqual([]);
+  });
+
+  it('add nothing if there are none', async () => {
+    expect(await renderWith({})).toEqual((await render()).pipeline);
+  });
+
+  it('count as edits only once somebody changes them', async () => {
+    const pipeline = await renderWith(RULES);
+    const listEdits = () =>
+      buildPipelineForm('embedded', pipeline, 'rita').notInForm;
+    expect(listEdits()).toEqual([]);
+    pipeline.spec.nodeSelector.pool = 'gpu';
+    expect(listEdits()).toEqual(['“nodeSelector”']);
+  });
+
+  it("keep the bucket's identity from the agent", async () => {
+    const { spec } = await renderWith({
+      s3Identity: { credentialsUrl: 'https://sts.example' },
+    });
+    expect(spec.podMetadata.annotations).toEqual({
+      'eks.amazonaws.com/skip-containers': 'main',
+    });
+  });
+
+  it.each<JsonObject>([
+    { labels: { 'agent-workloads.io/reaches-internet': 'true' } },
+    { annotations: { run: '{{workflow.name}}' } },
+  ])("can't have %j", async shared => {
+    await expect(readPlatform(shared)).rejects.toThrow(/can't.*app-config/);
   });
 });

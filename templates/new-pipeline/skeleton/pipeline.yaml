@@ -1,6 +1,7 @@
 {% set parameters = values.parameters or [] %}
 {% set types = { text: "string", number: "number", choice: "string", yesNo: "boolean" } %}
 {% set hasBudget = values.runUsd or values.runTokens or values.monthUsd %}
+{% set platform = values.platform or { labels: {}, spec: {} } %}
 {% macro program(step) %}
 {% if step.model or step.internet %}
       metadata:
@@ -25,8 +26,12 @@ kind: WorkflowTemplate
 metadata:
   name: ${{ values.name }}
   namespace: ${{ values.namespace }}
-  labels: { agent-workloads.io/pipeline: 'true' }
+  labels: { agent-workloads.io/pipeline: 'true'{% for key, value in platform.labels %}, ${{ key | dump }}: ${{ value | dump }}{% endfor %} }
   annotations:
+{% if platform.labels | length or platform.spec | length %}
+    # Lets "Change this pipeline" tell the platform's rules from your edits.
+    agent-workloads.io/platform-fields: ${{ platform | dump | dump }}
+{% endif %}
     agent-workloads.io/title: ${{ values.title | dump }}
 {% if values.description %}
     agent-workloads.io/description: ${{ values.description | dump }}
@@ -48,7 +53,12 @@ spec:
   serviceAccountName: agent-workloads-workflow
   automountServiceAccountToken: false
   executor: { serviceAccountName: agent-workloads-workflow }
+{% if not platform.spec.securityContext %}
   securityContext: { runAsNonRoot: true, runAsUser: 65532, fsGroup: 65532, seccompProfile: { type: RuntimeDefault } }
+{% endif %}
+{% for field, value in platform.spec %}
+  ${{ field }}: ${{ value | dump }}
+{% endfor %}
 {% if parameters.length or values.propose.model %}
   arguments:
     parameters:

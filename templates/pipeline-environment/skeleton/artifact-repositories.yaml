@@ -16,6 +16,9 @@ data:
       region: ${{ values.s3Region | dump }}
       bucket: ${{ values.bucket | dump }}
       keyFormat: "{{workflow.annotations.agent-workloads.io/prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.labels.agent-workloads.io/job-id}}/{{workflow.uid}}/logs/{{pod.name}}"
+{%- if values.s3Identity %}
+      useSDKCreds: true
+{%- else %}
       accessKeySecret:
         name: agent-workloads-s3
         key: accesskey
@@ -26,6 +29,7 @@ data:
       sessionTokenSecret:
         name: agent-workloads-s3
         key: sessiontoken
+{%- endif %}
 {%- endif %}
 {%- if values.s3OwnAuthority %}
       # For this store, Argo then trusts no other authority.

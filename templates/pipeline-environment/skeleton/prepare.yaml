@@ -7,6 +7,12 @@ metadata:
   labels:
     app.kubernetes.io/part-of: agent-workloads
     app.kubernetes.io/name: agent-workloads-prepare
+{%- for key, value in values.labels %}
+    ${{ key | dump }}: ${{ value | dump }}
+{%- endfor %}
+{%- if values.annotations | length %}
+  annotations: ${{ values.annotations | dump }}
+{%- endif %}
 spec:
   backoffLimit: 3
   activeDeadlineSeconds: 900
@@ -16,15 +22,38 @@ spec:
         app.kubernetes.io/part-of: agent-workloads
         app.kubernetes.io/name: agent-workloads-prepare
         agent-workloads.io/step: prepare
+{%- for key, value in values.labels %}
+        ${{ key | dump }}: ${{ value | dump }}
+{%- endfor %}
+{%- if values.annotations | length %}
+      annotations: ${{ values.annotations | dump }}
+{%- endif %}
     spec:
+{%- if values.nodeSelector | length %}
+      nodeSelector: ${{ values.nodeSelector | dump }}
+{%- endif %}
+{%- if values.tolerations | length %}
+      tolerations: ${{ values.tolerations | dump }}
+{%- endif %}
+{%- if values.imagePullSecrets | length %}
+      imagePullSecrets:
+{%- for source in values.imagePullSecrets %}
+        - name: ${{ source | replace("config:", "") | dump }}
+{%- endfor %}
+{%- endif %}
       restartPolicy: Never
+{%- if values.s3Identity %}
+      serviceAccountName: agent-workloads-workflow
+{%- endif %}
       automountServiceAccountToken: false
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
+{%- if not values.omitUserIds %}
         runAsUser: 65532
         runAsGroup: 65532
         fsGroup: 65532
+{%- endif %}
         seccompProfile:
           type: RuntimeDefault
       containers:
@@ -53,6 +82,13 @@ spec:
                 configMapKeyRef:
                   name: agent-workloads-environment
                   key: s3_region
+{%- if values.s3Identity %}
+            - name: S3_CREDENTIALS_URL
+              valueFrom:
+                configMapKeyRef:
+                  name: agent-workloads-environment
+                  key: s3_credentials_url
+{%- else %}
             - name: S3_ACCESS_KEY
               valueFrom:
                 secretKeyRef:
@@ -69,6 +105,7 @@ spec:
                   name: agent-workloads-s3
                   key: sessiontoken
                   optional: true
+{%- endif %}
             - name: S3_CA_CERTIFICATES
               valueFrom:
                 secretKeyRef:
@@ -96,7 +133,7 @@ spec:
             requests:
               cpu: 50m
               memory: 128Mi
-              ephemeral-storage: 32Mi
+              ephemeral-storage: ${{ "256Mi" if values.reserveDisk else "32Mi" }}
             limits:
               cpu: '1'
               memory: 512Mi

@@ -1,6 +1,6 @@
 # Shells of the Secrets that the environment reads. They hold no values, here or anywhere in Git: the portal fills what is
 # missing when it applies them, as their annotations say, and never changes a value. Without the portal, create them first.
-{%- macro shell(name, source, keys) %}
+{%- macro shell(name, source, keys, type) %}
 ---
 apiVersion: v1
 kind: Secret
@@ -13,7 +13,7 @@ metadata:
 {%- if source == "generate" %}
     agent-workloads.io/generate-keys: ${{ keys }}
 {%- endif %}
-type: Opaque
+type: ${{ type or "Opaque" }}
 {%- endmacro %}
 {%- if values.secrets.s3 != "existing" %}
 ${{- shell("agent-workloads-s3", values.secrets.s3, "accesskey,secretkey") }}
@@ -39,3 +39,8 @@ ${{- shell("agent-workloads-git-read", values.secrets.gitRead, "token") }}
 {%- if values.secrets.gitWrite != "existing" %}
 ${{- shell("agent-workloads-git-write", values.secrets.gitWrite, "token") }}
 {%- endif %}
+{%- for source in values.imagePullSecrets %}
+{%- if source.startsWith("config:") %}
+${{- shell(source | replace("config:", "") | dump, source, "", "kubernetes.io/dockerconfigjson") }}
+{%- endif %}
+{%- endfor %}

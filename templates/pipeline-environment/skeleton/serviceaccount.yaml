@@ -6,6 +6,12 @@ metadata:
   name: agent-workloads-workflow
   labels:
     app.kubernetes.io/part-of: agent-workloads
+{%- if values.s3Identity.serviceAccountAnnotations | length %}
+  annotations:
+{%- for key, value in values.s3Identity.serviceAccountAnnotations %}
+    ${{ key | dump }}: ${{ value | replace("{namespace}", values.namespace) | dump }}
+{%- endfor %}
+{%- endif %}
 automountServiceAccountToken: false
 ---
 apiVersion: v1

@@ -1,3 +1,67 @@
+{%- macro platformLabels() %}
+{%- for key, value in values.labels %}
+    ${{ key | dump }}: ${{ value | dump }}
+{%- endfor %}
+{%- if values.instanceID %}
+    workflows.argoproj.io/controller-instanceid: ${{ values.instanceID | dump }}
+{%- endif %}
+{%- endmacro %}
+{%- macro platformSpec() %}
+{%- if values.labels | length or values.annotations | length %}
+  podMetadata:
+{%- endif %}
+{%- if values.labels | length %}
+    labels: ${{ values.labels | dump }}
+{%- endif %}
+{%- if values.annotations | length %}
+    annotations: ${{ values.annotations | dump }}
+{%- endif %}
+{%- if values.nodeSelector | length %}
+  nodeSelector: ${{ values.nodeSelector | dump }}
+{%- endif %}
+{%- if values.tolerations | length %}
+  tolerations: ${{ values.tolerations | dump }}
+{%- endif %}
+{%- if values.imagePullSecrets | length %}
+  imagePullSecrets:
+{%- for source in values.imagePullSecrets %}
+    - name: ${{ source | replace("config:", "") | dump }}
+{%- endfor %}
+{%- endif %}
+{%- endmacro %}
+{%- macro userIds() %}
+{%- if not values.omitUserIds %}
+    runAsUser: 65532
+    runAsGroup: 65532
+    fsGroup: 65532
+{%- endif %}
+{%- endmacro %}
+{%- macro s3Credentials() %}
+{%- if values.s3Identity %}
+          - name: S3_CREDENTIALS_URL
+            valueFrom:
+              configMapKeyRef:
+                name: agent-workloads-environment
+                key: s3_credentials_url
+{%- else %}
+          - name: S3_ACCESS_KEY
+            valueFrom:
+              secretKeyRef:
+                name: agent-workloads-s3
+                key: accesskey
+          - name: S3_SECRET_KEY
+            valueFrom:
+              secretKeyRef:
+                name: agent-workloads-s3
+                key: secretkey
+          - name: S3_SESSION_TOKEN
+            valueFrom:
+              secretKeyRef:
+                name: agent-workloads-s3
+                key: sessiontoken
+                optional: true
+{%- endif %}
+{%- endmacro %}
 {#- It ends with the list of init containers, so that a step can add its own. They start in this order, after Argo's. #}
 {%- macro patch() %}
       # Without this, Pod Security refuses the containers that Argo adds.
@@ -10,6 +74,8 @@
             securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
 {%- endmacro -%}
 {% if values.pipeline == "change-component" -%}
+{#- GKE Autopilot refuses a pod that requests more than 10Gi. #}
+{%- set sandboxDisk = "4Gi" if values.reserveDisk else "12Gi" %}
 {%- macro setting(name, key) %}
           - name: ${{ name }}
             valueFrom:
@@ -54,7 +120,7 @@
           requests:
             cpu: 250m
             memory: ${{ "256Mi" if memory == "512Mi" else "512Mi" }}
-            ephemeral-storage: 1Gi
+            ephemeral-storage: ${{ disk if values.reserveDisk else "1Gi" }}
           limits:
             cpu: ${{ cpu }}
             memory: ${{ memory }}
@@ -137,6 +203,7 @@ metadata:
   labels:
     app.kubernetes.io/part-of: agent-workloads
     agent-workloads.io/pipeline: 'true'
+${{- platformLabels() }}
   annotations:
     agent-workloads.io/owner: ${{ values.owner }}
 {%- if values.budget.runUsd or values.budget.runTokens or values.budget.monthUsd %}
@@ -166,13 +233,12 @@ spec:
   automountServiceAccountToken: false
   executor:
     serviceAccountName: agent-workloads-workflow
+${{- platformSpec() }}
   ttlStrategy:
     secondsAfterCompletion: 900
   securityContext:
     runAsNonRoot: true
-    runAsUser: 65532
-    runAsGroup: 65532
-    fsGroup: 65532
+${{- userIds() }}
     seccompProfile:
       type: RuntimeDefault
   volumes:
@@ -355,7 +421,7 @@ ${{- patch() }}
           # follows links there with the bucket's key. This one shares only /work, where no other container opens a file after the start.
           - name: sandbox
             restartPolicy: Always
-${{- (proxy() + fields("sandbox", "coding_agent_image", "2000m", "4Gi", "12Gi", { "sandbox-tmp": "/tmp" }, "/work") + setting("CODING_AGENT_COMMAND", "coding_agent_command") + setting("MODEL_NAME", "model_name")) | replace("\n", "\n    ") }}
+${{- (proxy() + fields("sandbox", "coding_agent_image", "2000m", "4Gi", sandboxDisk, { "sandbox-tmp": "/tmp" }, "/work") + setting("CODING_AGENT_COMMAND", "coding_agent_command") + setting("MODEL_NAME", "model_name")) | replace("\n", "\n    ") }}
               - name: SANDBOX_SOCKET
                 value: /work/sandbox.sock
         volumes:
@@ -431,6 +497,7 @@ metadata:
   labels:
     app.kubernetes.io/part-of: agent-workloads
     agent-workloads.io/pipeline: 'true'
+${{- platformLabels() }}
   annotations:
     agent-workloads.io/owner: ${{ values.owner }}
 {%- if values.budget.runUsd or values.budget.runTokens or values.budget.monthUsd %}
@@ -460,13 +527,12 @@ spec:
   automountServiceAccountToken: false
   executor:
     serviceAccountName: agent-workloads-workflow
+${{- platformSpec() }}
   ttlStrategy:
     secondsAfterCompletion: 900
   securityContext:
     runAsNonRoot: true
-    runAsUser: 65532
-    runAsGroup: 65532
-    fsGroup: 65532
+${{- userIds() }}
     seccompProfile:
       type: RuntimeDefault
   volumes:
@@ -729,22 +795,7 @@ ${{- patch() }}
               configMapKeyRef:
                 name: agent-workloads-environment
                 key: s3_region
-          - name: S3_ACCESS_KEY
-            valueFrom:
-              secretKeyRef:
-                name: agent-workloads-s3
-                key: accesskey
-          - name: S3_SECRET_KEY
-            valueFrom:
-              secretKeyRef:
-                name: agent-workloads-s3
-                key: secretkey
-          - name: S3_SESSION_TOKEN
-            valueFrom:
-              secretKeyRef:
-                name: agent-workloads-s3
-                key: sessiontoken
-                optional: true
+${{- s3Credentials() }}
           - name: S3_CA_CERTIFICATES
             valueFrom:
               secretKeyRef:
@@ -994,22 +1045,7 @@ ${{- patch() }}
               configMapKeyRef:
                 name: agent-workloads-environment
                 key: s3_region
-          - name: S3_ACCESS_KEY
-            valueFrom:
-              secretKeyRef:
-                name: agent-workloads-s3
-                key: accesskey
-          - name: S3_SECRET_KEY
-            valueFrom:
-              secretKeyRef:
-                name: agent-workloads-s3
-                key: secretkey
-          - name: S3_SESSION_TOKEN
-            valueFrom:
-              secretKeyRef:
-                name: agent-workloads-s3
-                key: sessiontoken
-                optional: true
+${{- s3Credentials() }}
           - name: S3_CA_CERTIFICATES
             valueFrom:
               secretKeyRef:
@@ -1143,22 +1179,7 @@ ${{- patch() }}
               configMapKeyRef:
                 name: agent-workloads-environment
                 key: s3_region
-          - name: S3_ACCESS_KEY
-            valueFrom:
-              secretKeyRef:
-                name: agent-workloads-s3
-                key: accesskey
-          - name: S3_SECRET_KEY
-            valueFrom:
-              secretKeyRef:
-                name: agent-workloads-s3
-                key: secretkey
-          - name: S3_SESSION_TOKEN
-            valueFrom:
-              secretKeyRef:
-                name: agent-workloads-s3
-                key: sessiontoken
-                optional: true
+${{- s3Credentials() }}
           - name: S3_CA_CERTIFICATES
             valueFrom:
               secretKeyRef:
@@ -1310,22 +1331,7 @@ ${{- patch() }}
               configMapKeyRef:
                 name: agent-workloads-environment
                 key: s3_region
-          - name: S3_ACCESS_KEY
-            valueFrom:
-              secretKeyRef:
-                name: agent-workloads-s3
-                key: accesskey
-          - name: S3_SECRET_KEY
-            valueFrom:
-              secretKeyRef:
-                name: agent-workloads-s3
-                key: secretkey
-          - name: S3_SESSION_TOKEN
-            valueFrom:
-              secretKeyRef:
-                name: agent-workloads-s3
-                key: sessiontoken
-                optional: true
+${{- s3Credentials() }}
           - name: S3_CA_CERTIFICATES
             valueFrom:
               secretKeyRef:

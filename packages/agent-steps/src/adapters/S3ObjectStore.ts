@@ -17,6 +17,7 @@ import {
   type S3Access,
   s3StatusOf,
 } from './s3Client';
+import { S3IdentityError } from './s3Identity';
 import { RetryError, withRetries } from './retry';
 
 const TRY_MS = 20_000;
@@ -27,7 +28,7 @@ const MAX_OBJECT_BYTES = 64 * 1024 * 1024;
 /** S3 rejects a location constraint for this region. */
 const UNNAMED_REGION = 'us-east-1';
 
-export interface S3Options extends S3Access {
+export type S3Options = S3Access & {
   bucket: string;
   /** How long each operation waits for an unavailable object store. */
   patienceSeconds: number;
@@ -36,7 +37,7 @@ export interface S3Options extends S3Access {
   signal?: AbortSignal;
   /** Limit for one try, from connecting to the last byte. For tests. */
   tryMs?: number;
-}
+};
 
 /** Any S3-compatible object store. Retries during outages. */
 export class S3ObjectStore implements ObjectStore {
@@ -115,13 +116,13 @@ export class S3ObjectStore implements ObjectStore {
 
   /** Creates the bucket if it does not exist. */
   makeBucket(): Promise<'made' | 'there'> {
-    const { bucket, endpoint, region } = this.options;
+    const { bucket, endpoint } = this.options;
     return this.attempt(
       abortSignal => this.makeBucketOnce(abortSignal),
       (outcome, cause) =>
         `The bucket ${bucket} could not be made at ${endpoint}${outcome}. ${adviceOnBucket(
           cause,
-          region,
+          this.options,
         )}`,
     );
   }
@@ -159,13 +160,13 @@ export class S3ObjectStore implements ObjectStore {
     key: string,
     work: (abortSignal: AbortSignal) => Promise<T>,
   ): Promise<T> {
-    const { bucket, endpoint, region } = this.options;
+    const { bucket, endpoint } = this.options;
     return this.attempt(
       work,
       (outcome, cause) =>
         `The object ${key} could not be ${verb} in bucket ${bucket} at ${endpoint}${outcome}. ${adviceOn(
           cause,
-          region,
+          this.options,
         )} Then run again: what is stored is kept.`,
       { key },
     );
@@ -223,15 +224,20 @@ function statusFor(cause: unknown): number | undefined {
   return isUnknown ? 403 : s3StatusOf(cause);
 }
 
-function adviceOn(cause: unknown, region: string): string {
+function adviceOn(cause: unknown, access: S3Access): string {
+  if (cause instanceof S3IdentityError) {
+    return 'Check s3Identity.credentialsUrl and s3Identity.cidrs, and that the role trusts the service account agent-workloads-workflow of this namespace.';
+  }
   const isOtherRegion =
     (cause as Error).name === 'AuthorizationHeaderMalformed';
   switch (isOtherRegion ? 301 : statusFor(cause)) {
     case 301:
-      return `It lies in another region than ${region}: correct s3_region of the environment.`;
+      return `It lies in another region than ${access.region}: correct s3_region of the environment.`;
     case 401:
     case 403:
-      return 'Check that the Secret agent-workloads-s3 fits the store and has not expired, and that its user may read and write in this bucket.';
+      return 'credentialsUrl' in access
+        ? 'Check that the role of the service account agent-workloads-workflow may read and write in this bucket.'
+        : 'Check that the Secret agent-workloads-s3 fits the store and has not expired, and that its user may read and write in this bucket.';
     case 404:
       return 'Check that the bucket exists, and that s3_endpoint of the environment leads to its store.';
     case 413:
@@ -243,15 +249,17 @@ function adviceOn(cause: unknown, region: string): string {
   }
 }
 
-function adviceOnBucket(cause: unknown, region: string): string {
+function adviceOnBucket(cause: unknown, access: S3Access): string {
   switch (statusFor(cause)) {
     case 401:
     case 403:
-      return "Either the Secret agent-workloads-s3 does not fit the store, or the bucket is somebody else's, or its user may not make buckets: then have it made.";
+      return 'credentialsUrl' in access
+        ? 'Check that the role of the service account agent-workloads-workflow may list this bucket. If it may not create buckets, have the bucket created.'
+        : "Either the Secret agent-workloads-s3 does not fit the store, or the bucket is somebody else's, or its user may not make buckets: then have it made.";
     case 409:
       return 'Somebody else has a bucket of this name: choose another one for the environment.';
     default:
-      return adviceOn(cause, region);
+      return adviceOn(cause, access);
   }
 }
 

@@ -1,15 +1,24 @@
 import { S3Client } from '@aws-sdk/client-s3';
 import { isThrottlingError, isTransientError } from '@smithy/core/retry';
 import { StepError } from '../StepError';
+import { fromPodIdentity, S3IdentityError } from './s3Identity';
 
-export interface S3Access {
-  endpoint: string;
-  region: string;
+interface S3Keys {
   accessKeyId: string;
   secretAccessKey: string;
   /** Only temporary credentials have one. */
   sessionToken?: string;
 }
+
+interface S3Identity {
+  /** Where the pod exchanges its service account's token for credentials. */
+  credentialsUrl: string;
+}
+
+export type S3Access = { endpoint: string; region: string } & (
+  | S3Keys
+  | S3Identity
+);
 
 const CONNECT_MS = 3_000;
 
@@ -23,11 +32,14 @@ export function createS3Client(access: S3Access, tryMs: number): S3Client {
     maxAttempts: 1,
     requestChecksumCalculation: 'WHEN_REQUIRED',
     responseChecksumValidation: 'WHEN_REQUIRED',
-    credentials: {
-      accessKeyId: access.accessKeyId,
-      secretAccessKey: access.secretAccessKey,
-      ...(access.sessionToken && { sessionToken: access.sessionToken }),
-    },
+    credentials:
+      'credentialsUrl' in access
+        ? fromPodIdentity(access.credentialsUrl, access.region)
+        : {
+            accessKeyId: access.accessKeyId,
+            secretAccessKey: access.secretAccessKey,
+            ...(access.sessionToken && { sessionToken: access.sessionToken }),
+          },
     requestHandler: {
       connectionTimeout: CONNECT_MS,
       requestTimeout: tryMs,
@@ -45,6 +57,9 @@ const isSdkError = (error: unknown): error is SdkError =>
 export function isS3Outage(error: unknown): boolean {
   if (error instanceof StepError) {
     return false;
+  }
+  if (error instanceof S3IdentityError) {
+    return isS3Outage(error.cause);
   }
   const status = s3StatusOf(error);
   return (

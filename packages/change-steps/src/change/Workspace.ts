@@ -3,6 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { agentPath, createFolder, type Environment } from '../environment';
 import { readRequest } from '../files';
+import { nameUser } from '../nameUser';
 import { readPrevious } from '../previous';
 import { readSource } from '../source/source';
 import { StepError } from '../StepError';
@@ -104,6 +105,7 @@ async function prepareHome(
     ...Object.fromEntries(
       Object.entries(environment).filter(([name]) => !WITHHELD.test(name)),
     ),
+    ...(await nameUser(home)),
     CI: 'true',
     GIT_CONFIG_NOSYSTEM: '1',
     HOME: home,

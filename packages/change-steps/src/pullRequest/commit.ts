@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Environment } from '../environment';
 import type { Git, GitError } from '../git/Git';
+import { nameUser } from '../nameUser';
 import { StepError } from '../StepError';
 import { formatKeys, hash } from './identity';
 
@@ -89,7 +90,11 @@ export async function createCommit(
     ...(key ? [`-S${keyFile}`] : []),
   ];
   // Otherwise ssh-keygen could ask for a passphrase on a terminal.
-  const env = { SSH_ASKPASS: 'false', SSH_ASKPASS_REQUIRE: 'force' };
+  const env = {
+    SSH_ASKPASS: 'false',
+    SSH_ASKPASS_REQUIRE: 'force',
+    ...(await nameUser(git.directory)),
+  };
   return git
     .text(args, { input: `${message}\n${signOff}`, env })
     .catch((error: GitError) => {

@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { CIDR, flag, list, objects, text, url } from './valueSchemas';
+import { fieldOf } from '../proposal/problemOf';
+import { CIDR, flag, list, object, objects, text, url } from './valueSchemas';
 
 /** Values that only the platform can set. They apply to every environment and pipeline of a cluster. @public */
 export interface PlatformValues {
@@ -12,6 +13,8 @@ export interface PlatformValues {
   instanceID: string;
   /** Lets the cluster assign user and group IDs, as OpenShift does. */
   omitUserIds: boolean;
+  /** Requests all the disk space that a container may use, because GKE Autopilot turns requests into limits. */
+  reserveDisk: boolean;
   /** The Kubernetes user of the backend. Empty for its service account. */
   portalUser: string;
   /** The Kubernetes user of the provisioner. Empty for its service account. */
@@ -55,7 +58,10 @@ const stringMap = (form: RegExp, reserved?: RegExp) =>
 
 export const PLATFORM_FIELDS = {
   labels: stringMap(LABEL_VALUE, RESERVED_KEY),
-  annotations: stringMap(/^/, RESERVED_KEY),
+  annotations: stringMap(/^/, RESERVED_KEY).refine(
+    map => !Object.values(map).some(value => value.includes('{{')),
+    "can't contain {{, because Argo would treat it as a template expression",
+  ),
   nodeSelector: stringMap(LABEL_VALUE),
   tolerations: objects('tolerations', {
     key: text(KEY).optional(),
@@ -67,6 +73,7 @@ export const PLATFORM_FIELDS = {
   imagePullSecrets: list(/^(config:)?[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/),
   instanceID: text(LABEL_VALUE, ''),
   omitUserIds: flag,
+  reserveDisk: flag,
   portalUser: text(/^/, ''),
   provisionerUser: text(/^/, ''),
   s3Identity: z
@@ -80,3 +87,16 @@ export const PLATFORM_FIELDS = {
 
 /** @internal */
 export const PLATFORM_KEYS: readonly string[] = Object.keys(PLATFORM_FIELDS);
+
+/** Validates the platform's rules among a cluster's shared values, and adds their defaults. @internal */
+export function completePlatformValues(
+  shared: unknown,
+): { values: PlatformValues } | { problems: string[] } {
+  const parsed = object(PLATFORM_FIELDS).safeParse(shared);
+  if (parsed.success) return { values: parsed.data };
+  return {
+    problems: parsed.error.issues.map(
+      ({ path, message }) => `${fieldOf(path)}: ${message}`,
+    ),
+  };
+}

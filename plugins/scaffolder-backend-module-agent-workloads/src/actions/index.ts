@@ -4,5 +4,6 @@ export * from './approval';
 export * from './deleteEnvironment';
 export * from './environmentValues';
 export * from './launch';
+export * from './pipelineValues';
 export * from './showManifests';
 export * from './wait';

@@ -19,6 +19,7 @@ import {
 } from '../../core';
 import { isManualEditManager } from './fieldManagers';
 import { formatFieldManager } from './kubeFailures';
+import { omitPlatformFields } from './omitPlatformFields';
 
 /**
  * Digests of what `templates/new-pipeline/skeleton` writes besides the answers. Anything else was added by someone
@@ -41,6 +42,7 @@ const SKELETON_DIGESTS: readonly string[] = [
   '7c618a3f',
   '468aa8da',
   '4c3535ae',
+  'c1242c87',
 ];
 
 /** The form shows them, or kubectl writes them. */
@@ -84,7 +86,8 @@ export function buildPipelineForm(
 ): TemplateForm {
   const { metadata, spec } = template;
   const { name, namespace, annotations = {}, labels = {} } = metadata;
-  const { steps, questions, others } = splitPipelineSpec(template);
+  const own = omitPlatformFields(template);
+  const { steps, questions, others } = splitPipelineSpec(own);
   const [propose, act] = ['propose', 'act'].map(
     step => steps.find(({ rest }) => rest.name === step)?.answers,
   );
@@ -122,7 +125,7 @@ export function buildPipelineForm(
     managers: [...new Set(owners)].map(formatFieldManager),
     notInForm: [
       ...others.map(({ title }) => title),
-      ...Object.keys({ ...annotations, ...labels })
+      ...Object.keys({ ...own.metadata.annotations, ...own.metadata.labels })
         .filter(key => !KNOWN_METADATA.includes(key))
         .map(key => `“${key}”`),
       ...(hasOwnRules ? ['other rules for approvals'] : []),

@@ -74,6 +74,9 @@ export function checkEnvironment(
       ),
       secrets: indexSecretKeys(Secret),
       argoKeys: listArgoSecretKeys(forArgo),
+      hasS3Identity: Boolean(
+        findEnvironment(store, namespace)?.data?.s3_credentials_url,
+      ),
       objects: found,
       isIdle: store.workflows
         .list(namespace)

@@ -9,6 +9,7 @@ import {
   OBJECT_STORE_SECRET,
 } from '../../core';
 import { ARGO_CONFIGMAP } from './argoSecrets';
+import { findMissingPullSecrets } from './findMissingPullSecrets';
 import {
   findMissingSecrets,
   listRequiredSecrets,
@@ -23,6 +24,8 @@ export interface EnvironmentFacts {
   secrets: SecretKeys;
   /** The keys that Argo reads from the S3 Secret. Undefined if Argo's ConfigMap can't be parsed. */
   argoKeys: readonly string[] | undefined;
+  /** True if pods get their S3 credentials from their service account. */
+  hasS3Identity: boolean;
   /** All other objects, by kind. */
   objects: Readonly<Record<string, readonly KubeObject[] | undefined>>;
   /** True if no run is using any of the quotas. */
@@ -63,9 +66,16 @@ export function toCheckResults(what: string, problems: Problem[]): SetupLine[] {
 
 function findSecretProblems(facts: EnvironmentFacts): Problem[] {
   const { Deployment = [], StatefulSet = [], Job = [] } = facts.objects;
-  const keys = ['accesskey', 'secretkey', ...(facts.argoKeys ?? [])];
-  return findMissingSecrets(facts, [
-    { name: OBJECT_STORE_SECRET, keys, who: 'Argo' },
+  const owners = [...Deployment, ...StatefulSet, ...Job];
+  const staticKeys = facts.hasS3Identity ? [] : ['accesskey', 'secretkey'];
+  const keys = [...staticKeys, ...(facts.argoKeys ?? [])];
+  const missing = findMissingSecrets(facts, [
+    {
+      name: OBJECT_STORE_SECRET,
+      keys,
+      who: 'Argo',
+      optional: keys.length === 0,
+    },
     ...[...facts.needs].flatMap(([pipeline, steps = []]) =>
       steps.flatMap(({ step, secrets }) =>
         secrets.map(use => ({
@@ -74,8 +84,9 @@ function findSecretProblems(facts: EnvironmentFacts): Problem[] {
         })),
       ),
     ),
-    ...[...Deployment, ...StatefulSet, ...Job].flatMap(listRequiredSecrets),
+    ...owners.flatMap(listRequiredSecrets),
   ]);
+  return [...missing, ...findMissingPullSecrets(facts, owners)];
 }
 
 /** The form option that passes each key to Argo. */

@@ -84,7 +84,7 @@ export async function runPrepareJob(
       `The Job ${PREPARE_JOB_NAME} of the environment ${namespace} is gone. Apply the environment again: this makes and runs the Job`,
     );
   const { apiVersion, metadata } = job;
-  const { name, labels } = metadata;
+  const { name, labels, annotations } = metadata;
   const {
     selector: _selector,
     ttlSecondsAfterFinished: _ttl,
@@ -96,14 +96,14 @@ export async function runPrepareJob(
   );
   const pod = {
     ...template,
-    metadata: { labels: Object.fromEntries(podLabels) },
+    metadata: { ...template?.metadata, labels: Object.fromEntries(podLabels) },
   };
   for (const old of jobs)
     await objects.remove(kind, old.metadata, old.metadata.uid);
   const bareJob = {
     apiVersion,
     kind: 'Job',
-    metadata: { namespace, name, labels },
+    metadata: { namespace, name, labels, annotations },
   };
   const options = { fieldManager: PLATFORM_MANAGER };
   // A manager that applies a field must re-apply it every time. So the spec, which includes the cluster's defaults, is

@@ -22,6 +22,12 @@ metadata:
   labels:
     app.kubernetes.io/part-of: agent-workloads
     app.kubernetes.io/name: browserless
+{%- for key, value in values.labels %}
+    ${{ key | dump }}: ${{ value | dump }}
+{%- endfor %}
+{%- if values.annotations | length %}
+  annotations: ${{ values.annotations | dump }}
+{%- endif %}
 spec:
   replicas: 1
   selector:
@@ -32,16 +38,36 @@ spec:
       labels:
         app.kubernetes.io/part-of: agent-workloads
         app.kubernetes.io/name: browserless
+{%- for key, value in values.labels %}
+        ${{ key | dump }}: ${{ value | dump }}
+{%- endfor %}
+{%- if values.annotations | length %}
+      annotations: ${{ values.annotations | dump }}
+{%- endif %}
     spec:
+{%- if values.nodeSelector | length %}
+      nodeSelector: ${{ values.nodeSelector | dump }}
+{%- endif %}
+{%- if values.tolerations | length %}
+      tolerations: ${{ values.tolerations | dump }}
+{%- endif %}
+{%- if values.imagePullSecrets | length %}
+      imagePullSecrets:
+{%- for source in values.imagePullSecrets %}
+        - name: ${{ source | replace("config:", "") | dump }}
+{%- endfor %}
+{%- endif %}
       automountServiceAccountToken: false
       enableServiceLinks: false
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
+{%- if not values.omitUserIds %}
         # blessuser of the image
         runAsUser: 999
         runAsGroup: 999
         fsGroup: 999
+{%- endif %}
         seccompProfile:
           type: RuntimeDefault
       containers:
@@ -76,7 +102,7 @@ spec:
             requests:
               cpu: 100m
               memory: 512Mi
-              ephemeral-storage: 256Mi
+              ephemeral-storage: ${{ "2Gi" if values.reserveDisk else "256Mi" }}
             limits:
               cpu: '2'
               memory: 2Gi

@@ -110,6 +110,12 @@ metadata:
   labels:
     app.kubernetes.io/part-of: agent-workloads
     app.kubernetes.io/name: litellm
+{%- for key, value in values.labels %}
+    ${{ key | dump }}: ${{ value | dump }}
+{%- endfor %}
+{%- if values.annotations | length %}
+  annotations: ${{ values.annotations | dump }}
+{%- endif %}
 spec:
   replicas: 1
   selector:
@@ -120,18 +126,38 @@ spec:
       labels:
         app.kubernetes.io/part-of: agent-workloads
         app.kubernetes.io/name: litellm
+{%- for key, value in values.labels %}
+        ${{ key | dump }}: ${{ value | dump }}
+{%- endfor %}
       annotations:
+{%- for key, value in values.annotations %}
+        ${{ key | dump }}: ${{ value | dump }}
+{%- endfor %}
         # LiteLLM reads its ConfigMap only at startup. A new value here restarts the pod.
         agent-workloads.io/config-revision: ${{ [values.templateVersion, values.litellmModels] | dump | dump }}
     spec:
+{%- if values.nodeSelector | length %}
+      nodeSelector: ${{ values.nodeSelector | dump }}
+{%- endif %}
+{%- if values.tolerations | length %}
+      tolerations: ${{ values.tolerations | dump }}
+{%- endif %}
+{%- if values.imagePullSecrets | length %}
+      imagePullSecrets:
+{%- for source in values.imagePullSecrets %}
+        - name: ${{ source | replace("config:", "") | dump }}
+{%- endfor %}
+{%- endif %}
       automountServiceAccountToken: false
       enableServiceLinks: false
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
+{%- if not values.omitUserIds %}
         runAsUser: 65532
         runAsGroup: 65532
         fsGroup: 65532
+{%- endif %}
         seccompProfile:
           type: RuntimeDefault
       containers:
@@ -203,7 +229,7 @@ spec:
             requests:
               cpu: 100m
               memory: 512Mi
-              ephemeral-storage: 64Mi
+              ephemeral-storage: ${{ "512Mi" if values.reserveDisk else "64Mi" }}
             limits:
               cpu: '1'
               memory: 2Gi
@@ -263,7 +289,7 @@ spec:
     - to:
         - ipBlock:
             cidr: 0.0.0.0/0
-            except: [10.0.0.0/8, 100.64.0.0/10, 127.0.0.0/8, 169.254.0.0/16, 172.16.0.0/12, 192.168.0.0/16]
+            except: [10.0.0.0/8, 100.64.0.0/10, 127.0.0.0/8, 169.254.0.0/16, 172.16.0.0/12, 192.168.0.0/16{% if values.networkRules == "strict" %}, 168.63.129.16/32, 192.0.0.0/24, 198.18.0.0/15, 240.0.0.0/4{% endif %}]
         - ipBlock:
             cidr: ::/0
             except: ['fc00::/7', 'fe80::/10', '::1/128']
@@ -274,5 +300,15 @@ spec:
 {%- for namespace in values.serviceNamespaces %}
         - namespaceSelector:
             matchLabels:
-              kubernetes.io/metadata.name: ${{ namespace }}
+              kubernetes.io/metadata.name: ${{ namespace | dump }}
 {%- endfor %}
+{%- if values.proxy and values.networkRules == "strict" and values.egress.proxy.cidrs | length %}
+    # The company's proxy.
+    - to:
+{%- for cidr in values.egress.proxy.cidrs %}
+        - ipBlock:
+            cidr: ${{ cidr }}
+{%- endfor %}
+      ports:
+        - port: ${{ values.proxy.port }}
+{%- endif %}

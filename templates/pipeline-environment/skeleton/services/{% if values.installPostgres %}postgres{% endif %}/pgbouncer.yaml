@@ -52,6 +52,12 @@ metadata:
   labels:
     app.kubernetes.io/part-of: agent-workloads
     app.kubernetes.io/name: pgbouncer
+{%- for key, value in values.labels %}
+    ${{ key | dump }}: ${{ value | dump }}
+{%- endfor %}
+{%- if values.annotations | length %}
+  annotations: ${{ values.annotations | dump }}
+{%- endif %}
 spec:
   replicas: 1
   selector:
@@ -62,15 +68,35 @@ spec:
       labels:
         app.kubernetes.io/part-of: agent-workloads
         app.kubernetes.io/name: pgbouncer
+{%- for key, value in values.labels %}
+        ${{ key | dump }}: ${{ value | dump }}
+{%- endfor %}
+{%- if values.annotations | length %}
+      annotations: ${{ values.annotations | dump }}
+{%- endif %}
     spec:
+{%- if values.nodeSelector | length %}
+      nodeSelector: ${{ values.nodeSelector | dump }}
+{%- endif %}
+{%- if values.tolerations | length %}
+      tolerations: ${{ values.tolerations | dump }}
+{%- endif %}
+{%- if values.imagePullSecrets | length %}
+      imagePullSecrets:
+{%- for source in values.imagePullSecrets %}
+        - name: ${{ source | replace("config:", "") | dump }}
+{%- endfor %}
+{%- endif %}
       automountServiceAccountToken: false
       enableServiceLinks: false
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
+{%- if not values.omitUserIds %}
         runAsUser: 65532
         runAsGroup: 65532
         fsGroup: 65532
+{%- endif %}
         seccompProfile:
           type: RuntimeDefault
       containers:
@@ -100,7 +126,7 @@ spec:
             requests:
               cpu: 10m
               memory: 32Mi
-              ephemeral-storage: 16Mi
+              ephemeral-storage: ${{ "64Mi" if values.reserveDisk else "16Mi" }}
             limits:
               cpu: 500m
               memory: 128Mi

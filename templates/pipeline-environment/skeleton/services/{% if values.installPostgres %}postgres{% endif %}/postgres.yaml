@@ -22,6 +22,12 @@ metadata:
   labels:
     app.kubernetes.io/part-of: agent-workloads
     app.kubernetes.io/name: postgres
+{%- for key, value in values.labels %}
+    ${{ key | dump }}: ${{ value | dump }}
+{%- endfor %}
+{%- if values.annotations | length %}
+  annotations: ${{ values.annotations | dump }}
+{%- endif %}
 spec:
   serviceName: postgres
   replicas: 1
@@ -33,17 +39,37 @@ spec:
       labels:
         app.kubernetes.io/part-of: agent-workloads
         app.kubernetes.io/name: postgres
+{%- for key, value in values.labels %}
+        ${{ key | dump }}: ${{ value | dump }}
+{%- endfor %}
+{%- if values.annotations | length %}
+      annotations: ${{ values.annotations | dump }}
+{%- endif %}
     spec:
+{%- if values.nodeSelector | length %}
+      nodeSelector: ${{ values.nodeSelector | dump }}
+{%- endif %}
+{%- if values.tolerations | length %}
+      tolerations: ${{ values.tolerations | dump }}
+{%- endif %}
+{%- if values.imagePullSecrets | length %}
+      imagePullSecrets:
+{%- for source in values.imagePullSecrets %}
+        - name: ${{ source | replace("config:", "") | dump }}
+{%- endfor %}
+{%- endif %}
       automountServiceAccountToken: false
       enableServiceLinks: false
       # Time to write out what is in memory, rather than to recover it at the next start.
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
+{%- if not values.omitUserIds %}
         # The user of the official image.
         runAsUser: 999
         runAsGroup: 999
         fsGroup: 999
+{%- endif %}
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -71,15 +97,16 @@ spec:
             - name: postgres
               containerPort: 5432
           # Over TCP: the server that makes the database on the first start listens only on a socket.
+          # Without -U, pg_isready fails under a user ID that has no name. The role need not exist.
           startupProbe:
             exec:
-              command: [pg_isready, -q, -h, 127.0.0.1]
+              command: [pg_isready, -q, -h, 127.0.0.1, -U, postgres]
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 150
           readinessProbe:
             exec:
-              command: [pg_isready, -q, -h, 127.0.0.1]
+              command: [pg_isready, -q, -h, 127.0.0.1, -U, postgres]
             periodSeconds: 10
             timeoutSeconds: 5
           # Not pg_isready: a server that recovers refuses connections for a while, and must not be killed for it.
@@ -93,7 +120,7 @@ spec:
             requests:
               cpu: 50m
               memory: 256Mi
-              ephemeral-storage: 64Mi
+              ephemeral-storage: ${{ "256Mi" if values.reserveDisk else "64Mi" }}
             limits:
               cpu: '1'
               memory: 1Gi

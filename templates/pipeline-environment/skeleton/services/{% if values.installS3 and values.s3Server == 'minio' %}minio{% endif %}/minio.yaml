@@ -22,6 +22,12 @@ metadata:
   labels:
     app.kubernetes.io/part-of: agent-workloads
     app.kubernetes.io/name: minio
+{%- for key, value in values.labels %}
+    ${{ key | dump }}: ${{ value | dump }}
+{%- endfor %}
+{%- if values.annotations | length %}
+  annotations: ${{ values.annotations | dump }}
+{%- endif %}
 spec:
   serviceName: minio
   replicas: 1
@@ -33,15 +39,35 @@ spec:
       labels:
         app.kubernetes.io/part-of: agent-workloads
         app.kubernetes.io/name: minio
+{%- for key, value in values.labels %}
+        ${{ key | dump }}: ${{ value | dump }}
+{%- endfor %}
+{%- if values.annotations | length %}
+      annotations: ${{ values.annotations | dump }}
+{%- endif %}
     spec:
+{%- if values.nodeSelector | length %}
+      nodeSelector: ${{ values.nodeSelector | dump }}
+{%- endif %}
+{%- if values.tolerations | length %}
+      tolerations: ${{ values.tolerations | dump }}
+{%- endif %}
+{%- if values.imagePullSecrets | length %}
+      imagePullSecrets:
+{%- for source in values.imagePullSecrets %}
+        - name: ${{ source | replace("config:", "") | dump }}
+{%- endfor %}
+{%- endif %}
       automountServiceAccountToken: false
       enableServiceLinks: false
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
+{%- if not values.omitUserIds %}
         runAsUser: 1000
         runAsGroup: 1000
         fsGroup: 1000
+{%- endif %}
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
@@ -92,7 +118,7 @@ spec:
             requests:
               cpu: 50m
               memory: 256Mi
-              ephemeral-storage: 64Mi
+              ephemeral-storage: ${{ "256Mi" if values.reserveDisk else "64Mi" }}
             limits:
               cpu: '1'
               memory: 1Gi

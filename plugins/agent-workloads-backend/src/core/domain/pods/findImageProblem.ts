@@ -32,7 +32,7 @@ const PULL_FAILURE_CAUSES: ReadonlyArray<
     image => ({
       message: `The image ${image} does not exist, or the cluster may not read it`,
       suggestion:
-        'Check its name and tag. For a private registry, add a pull Secret to the ServiceAccount of the pod',
+        'Check its name and tag. For a private registry, add a pull Secret to the imagePullSecrets of the platform or the pod',
     }),
   ],
 ];
