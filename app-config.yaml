@@ -180,6 +180,7 @@ agentWorkloads:
           litellmUrl: ${AGENT_WORKLOADS_MODEL_URL:-http://127.0.0.1:21005}
           # It enforces no network policies.
           testIsolation: false
+          apiServerCidrs: [127.0.0.1/32]
           # The sample shop.
           allowedHosts: ${AGENT_WORKLOADS_SHOP_HOST:-127.0.0.1:21006}
           secrets:

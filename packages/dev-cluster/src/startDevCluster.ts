@@ -110,6 +110,7 @@ const exampleEnvironment = (ports: Ports) => ({
   s3Region: EMBEDDED.region,
   networkRules: 'strict',
   testIsolation: false,
+  apiServerCidrs: [`${LOOPBACK}/32`],
 });
 
 /** Steps cache answers by the model's name, so under the alias a new attempt would repeat the previous model's answer. */
