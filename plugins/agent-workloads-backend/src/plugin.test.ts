@@ -1,4 +1,7 @@
-import { createServiceFactory } from '@backstage/backend-plugin-api';
+import {
+  createServiceFactory,
+  type BackendFeature,
+} from '@backstage/backend-plugin-api';
 import {
   mockCredentials,
   mockServices,
@@ -6,6 +9,7 @@ import {
 } from '@backstage/backend-test-utils';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import type { JsonObject } from '@backstage/types';
+import knex from 'knex';
 import request from 'supertest';
 import agentWorkloadsPlugin from './index';
 import { until } from './testUtils/until';
@@ -13,23 +17,27 @@ import { until } from './testUtils/until';
 const KEY = 'a key for tests, long enough to be one';
 
 /** Starts the whole plugin. No cluster listens at the configured address. */
-function start(overrides: object = {}) {
-  return startWith({
-    agentWorkloads: {
-      clusters: [
-        { name: 'gone', url: 'http://127.0.0.1:1', serviceAccountToken: 'x' },
-      ],
-      namespaces: ['demo'],
-      integrity: { key: KEY },
-      ...overrides,
+function start(overrides: object = {}, features: BackendFeature[] = []) {
+  return startWith(
+    {
+      agentWorkloads: {
+        clusters: [
+          { name: 'gone', url: 'http://127.0.0.1:1', serviceAccountToken: 'x' },
+        ],
+        namespaces: ['demo'],
+        integrity: { key: KEY },
+        ...overrides,
+      },
     },
-  });
+    features,
+  );
 }
 
-function startWith(config: JsonObject) {
+function startWith(config: JsonObject, features: BackendFeature[] = []) {
   return startTestBackend({
     features: [
       agentWorkloadsPlugin,
+      ...features,
       mockServices.rootConfig.factory({
         data: {
           ...config,
@@ -55,6 +63,24 @@ describe('the plugin', () => {
     );
     expect(status).toBe(503);
     expect(body.error.message).toContain('"agentWorkloads"');
+    await backend.stop();
+  });
+
+  it('lets Backstage start on MySQL, and names the supported databases', async () => {
+    const database = mockServices.database.factory({
+      knex: knex({ client: 'mysql2' }),
+    });
+    const backend = await start({}, [
+      database,
+      mockServices.scheduler.mock().factory,
+    ]);
+    const { status, body } = await request(backend.server).get(
+      '/api/agent-workloads/workloads',
+    );
+    expect(status).toBe(503);
+    expect(body.error.message).toContain(
+      'MySQL is not supported. Use PostgreSQL, or SQLite',
+    );
     await backend.stop();
   });
 

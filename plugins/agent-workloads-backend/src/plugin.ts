@@ -12,6 +12,7 @@ import { HmacSealer } from './core/config/integrity';
 import { addBuiltInEngines, PolicyEngines } from './core/policy';
 import { RegoPolicyEvaluator } from './core/policy/RegoPolicyEvaluator';
 import { BACKSTAGE_SERVICES } from './core/wiring/backstageServices';
+import { findDatabaseProblem } from './core/storage/findDatabaseProblem';
 import { migrate } from './core/storage/history/migrate';
 import { openEdges } from './core/wiring/edges';
 import { createBackend } from './createBackend';
@@ -78,6 +79,13 @@ export const agentWorkloadsPlugin = createBackendPlugin({
             `Ignoring unknown config key ${CONFIG_ROOT_KEY}.${key}. Correct the name, or remove it`,
           );
         const db = await database.getClient();
+        const databaseProblem = findDatabaseProblem(db);
+        if (databaseProblem) {
+          const reason = `Agent Workloads is off: ${databaseProblem}`;
+          logger.error(reason);
+          disable(reason);
+          return;
+        }
         if (!database.migrations?.skip) await migrate(db);
         const keyFingerprint = new HmacSealer(config.integrityKey).fingerprint;
         const edges = openEdges(config, { policy, keyFingerprint, logger });
