@@ -121,6 +121,8 @@ async function main() {
     product = await start({
       tools,
       settings,
+      // A part that fails exits, and a slow one would only be as slow the next time.
+      timeoutMs: Infinity,
       signal: abort.signal,
       onDeath: failure => {
         // During the start, the starter itself reports errors and stops.

@@ -29,6 +29,10 @@ const ENDS = [
     'A shared library is missing on this machine; its name is above. Install the package that holds it (Debian: `apt-file search NAME`).',
   ],
   [
+    /Migration table is already locked/,
+    'An earlier start was interrupted during a migration. If no other portal is starting, run `UPDATE knex_migrations_lock SET is_locked = 0` in the database of the plugin named above. If that was its first start, drop the database instead.',
+  ],
+  [
     /lockfile would have been modified|YN0028/,
     'yarn.lock does not belong to the package.json files. Run `yarn install` and commit the lockfile.',
   ],

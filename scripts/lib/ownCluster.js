@@ -5,11 +5,9 @@ const fs = require('node:fs');
 const { homedir } = require('node:os');
 const { delimiter, dirname, join, resolve } = require('node:path');
 const { run } = require('./commands');
-const { answers, runPortal, startParts, until } = require('./product');
+const { answers, runPortal, startParts, untilStarted } = require('./product');
 const { bold, dim, red, step } = require('./progress');
 const { inRoot, readSettings } = require('./settings');
-
-const DATABASE_TIMEOUT_MS = 60_000;
 
 /** Returns the file from --kubeconfig, from $KUBECONFIG, or kubectl's default. */
 function findKubeconfig({ kubeconfig, env = process.env, home = homedir() }) {
@@ -163,7 +161,10 @@ function writeConfig({ dataDir, clusterName }, { namespaces }, env) {
   return file;
 }
 
-async function startDatabase(supervisor, { tools, settings, signal }) {
+async function startDatabase(
+  supervisor,
+  { tools, settings, timeoutMs, signal },
+) {
   if (process.env.AGENT_WORKLOADS_POSTGRES_HOST) return {};
   await step('starting PostgreSQL for the portal', async () => {
     const { logFile } = supervisor.start(
@@ -178,8 +179,9 @@ async function startDatabase(supervisor, { tools, settings, signal }) {
     );
     const isReady = async () =>
       fs.readFileSync(logFile, 'utf8').includes('{"ready":true}');
-    await until('PostgreSQL', isReady, {
-      timeoutMs: DATABASE_TIMEOUT_MS,
+    await untilStarted('PostgreSQL', isReady, {
+      logFile,
+      timeoutMs,
       signal,
     });
   });
@@ -244,14 +246,19 @@ ${notes.map(note => `\n  ${bold('!')} ${describe(note)}`).join('')}
 }
 
 /** Call `claimPlace` first. Returns `stop` and `print`. */
-const startAgainst = ({ tools, settings, cluster, ...options }) =>
+const startAgainst = ({ tools, settings, cluster, timeoutMs, ...options }) =>
   startParts({ settings, ...options }, async (supervisor, signal) => {
     const found = await step(`asking the cluster ${cluster.context}`, () =>
       inspect({ tools, settings, cluster, signal }),
     );
     const env = {
       ...portalEnv(tools.env, { settings, cluster, found }),
-      ...(await startDatabase(supervisor, { tools, settings, signal })),
+      ...(await startDatabase(supervisor, {
+        tools,
+        settings,
+        timeoutMs,
+        signal,
+      })),
     };
     const local = inRoot('app-config.local.yaml');
     await runPortal(supervisor, {
@@ -264,6 +271,7 @@ const startAgainst = ({ tools, settings, cluster, ...options }) =>
         writeConfig(settings, found, env),
         ...(fs.existsSync(local) ? [local] : []),
       ],
+      timeoutMs,
       signal,
     });
     const onlyApprovals =

@@ -15,12 +15,13 @@ const {
   recordStarter,
   removeStarter,
 } = require('./processes');
-const { step } = require('./progress');
+const { note, step } = require('./progress');
 const { inRoot } = require('./settings');
 const { Supervisor } = require('./Supervisor');
 
-const CLUSTER_TIMEOUT_MS = 120_000;
-const PORTAL_TIMEOUT_MS = 240_000;
+/** For tests, which nobody watches. `npm start` waits until the user stops it. */
+const START_TIMEOUT_MS = 600_000;
+const SLOW_START_MS = 120_000;
 /** In the order of their creation. */
 const EXAMPLES = [
   'examples/approvals/pipeline.yaml',
@@ -51,6 +52,22 @@ async function until(what, ask, { timeoutMs, signal }) {
       throw new Error(`${what} was not ready within ${timeoutMs / 1000} s.`);
     }
     await sleep(300, undefined, { signal });
+  }
+}
+
+/** Waits for a part to start. If that takes long, it says where to look. */
+async function untilStarted(what, ask, { logFile, timeoutMs, signal }) {
+  const timer = setTimeout(
+    () =>
+      note(
+        `${what} is still starting, which can take several minutes on a busy machine. Ctrl-C stops it. Its log: ${logFile}`,
+      ),
+    SLOW_START_MS,
+  );
+  try {
+    return await until(what, ask, { timeoutMs, signal });
+  } finally {
+    clearTimeout(timer);
   }
 }
 
@@ -95,7 +112,10 @@ function readyLine(logFile) {
   return line === undefined ? undefined : JSON.parse(line);
 }
 
-function startCluster(supervisor, { tools, settings, model, signal }) {
+function startCluster(
+  supervisor,
+  { tools, settings, model, timeoutMs, signal },
+) {
   const { node, env } = tools;
   const program = inRoot('packages/dev-cluster/src/main.ts');
   return step('starting the embedded cluster', async () => {
@@ -109,15 +129,23 @@ function startCluster(supervisor, { tools, settings, model, signal }) {
         ...clusterEnv(env, settings),
       },
     );
-    return until('The embedded cluster', async () => readyLine(logFile), {
-      timeoutMs: CLUSTER_TIMEOUT_MS,
-      signal,
-    });
+    return untilStarted(
+      'The embedded cluster',
+      async () => readyLine(logFile),
+      {
+        logFile,
+        timeoutMs,
+        signal,
+      },
+    );
   });
 }
 
 /** Starts the portal and waits until it serves. Later config files override earlier ones. */
-function runPortal(supervisor, { tools, settings, env, configs, signal }) {
+function runPortal(
+  supervisor,
+  { tools, settings, env, configs, timeoutMs = START_TIMEOUT_MS, signal },
+) {
   const { dataDir, portalPort } = settings;
   const backend = inRoot('packages/backend');
   const portal = `http://127.0.0.1:${portalPort}`;
@@ -128,7 +156,7 @@ function runPortal(supervisor, { tools, settings, env, configs, signal }) {
   return step('starting the portal', async () => {
     // `backstage-cli start` keeps running after the backend has ended. Start the backend directly, so that we see its
     // end.
-    supervisor.start(
+    const { logFile } = supervisor.start(
       'portal',
       tools.node,
       [
@@ -148,8 +176,9 @@ function runPortal(supervisor, { tools, settings, env, configs, signal }) {
       backend,
     );
     for (const url of parts) {
-      await until(`The portal on ${url}`, () => answers(url), {
-        timeoutMs: PORTAL_TIMEOUT_MS,
+      await untilStarted('The portal', () => answers(url), {
+        logFile,
+        timeoutMs,
         signal,
       });
     }
@@ -269,7 +298,7 @@ async function startParts({ settings, onDeath, signal }, start) {
 /**
  * Call {@link claimPlace} first.
  *
- * @param {{ tools: object, settings: object, model?: object, example?: boolean, onDeath: (failure: Error) => void, signal: AbortSignal }} options
+ * @param {{ tools: object, settings: object, model?: object, example?: boolean, timeoutMs?: number, onDeath: (failure: Error) => void, signal: AbortSignal }} options
  */
 const startProduct = ({
   tools,
@@ -277,6 +306,7 @@ const startProduct = ({
   model,
   example = true,
   configs = [],
+  timeoutMs = START_TIMEOUT_MS,
   ...options
 }) =>
   startParts({ settings, ...options }, async (supervisor, signal) => {
@@ -284,6 +314,7 @@ const startProduct = ({
       tools,
       settings,
       model,
+      timeoutMs,
       signal,
     });
     await runPortal(supervisor, {
@@ -295,6 +326,7 @@ const startProduct = ({
         inRoot('app-config.embedded.yaml'),
         ...configs,
       ],
+      timeoutMs,
       signal,
     });
     if (example) await launchExamples(cluster, settings);
@@ -316,4 +348,5 @@ module.exports = {
   startParts,
   startProduct,
   until,
+  untilStarted,
 };

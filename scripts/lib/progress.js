@@ -57,8 +57,14 @@ async function step(label, work) {
   }
 }
 
+/** Prints a line while steps are running. */
+function note(text) {
+  redraw('');
+  console.log(`  ${text}`);
+}
+
 /** A table of the steps that ended, for the end of a long run. */
 const durations = () =>
   ended.map(({ label, took }) => `${took.padStart(9)}  ${label}`).join('\n');
 
-module.exports = { step, durations, bold, dim, green, red, seconds };
+module.exports = { step, note, durations, bold, dim, green, red, seconds };

@@ -12,7 +12,8 @@ import {
 } from '../../../../scripts/lib/processes';
 import type { Log } from './Service';
 
-const START_TIMEOUT_MS = 30_000;
+/** Enough for PostgreSQL's crash recovery on a busy machine. */
+const START_TIMEOUT_MS = 300_000;
 
 export interface ProgramOptions
   extends Pick<SpawnOptions, 'cwd' | 'env' | 'uid' | 'gid'> {
@@ -69,18 +70,24 @@ export class Program {
     return pid !== undefined && exitCode === null && signalCode === null;
   }
 
-  /** Asks until the program answers. */
-  async ready<T>(ask: () => Promise<T>): Promise<T> {
+  /** Asks until the program answers, or until `isRefusal` says that asking again won't help. */
+  async ready<T>(
+    ask: () => Promise<T>,
+    isRefusal?: (error: unknown) => boolean,
+  ): Promise<T> {
     const deadline = Date.now() + START_TIMEOUT_MS;
     for (;;) {
       if (!this.isRunning) throw this.failure;
       try {
         return await ask();
       } catch (cause) {
-        if (Date.now() > deadline) {
-          const seconds = START_TIMEOUT_MS / 1000;
+        const isRefused = isRefusal?.(cause);
+        if (isRefused || Date.now() > deadline) {
+          const problem = isRefused
+            ? 'refused the connection'
+            : `did not answer within ${START_TIMEOUT_MS / 1000} s`;
           throw new Error(
-            `${this.options.name} did not answer within ${seconds} s. If its data is from another installation, run \`npm run reset\`. Its last words:\n${this.words}`,
+            `${this.options.name} ${problem}. If its data is from another installation, run \`npm run reset\`. Its last words:\n${this.words}`,
             { cause },
           );
         }

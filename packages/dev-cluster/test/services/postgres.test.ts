@@ -35,13 +35,18 @@ async function start(port: number) {
   return service;
 }
 
-async function query(port: number, sql: string, secret = password) {
+async function query(
+  port: number,
+  sql: string,
+  secret = password,
+  database = 'agent_checkpoints',
+) {
   const client = new Client({
     host: '127.0.0.1',
     port,
     user: 'postgres',
     password: secret,
-    database: 'agent_checkpoints',
+    database,
   });
   await client.connect();
   try {
@@ -52,6 +57,44 @@ async function query(port: number, sql: string, secret = password) {
 }
 
 describe('startPostgres', () => {
+  it('recovers from interrupted migrations, and empties only a catalog without registered locations', async () => {
+    const port = await freePort();
+    const inPlugin = (id: string, sql: string) =>
+      query(port, sql, password, `backstage_plugin_${id}`);
+    const first = await start(port);
+    for (const id of ['catalog', 'scaffolder']) {
+      await query(port, `CREATE DATABASE backstage_plugin_${id}`);
+      await inPlugin(
+        id,
+        'CREATE TABLE knex_migrations_lock AS SELECT 1 AS is_locked',
+      );
+    }
+    await inPlugin('catalog', "CREATE TABLE locations AS SELECT 'url' AS type");
+    await first.stop();
+
+    const second = await start(port);
+    for (const id of ['catalog', 'scaffolder'])
+      expect(await inPlugin(id, 'TABLE knex_migrations_lock')).toEqual([
+        { is_locked: 0 },
+      ]);
+    await inPlugin(
+      'catalog',
+      "UPDATE locations SET type = 'bootstrap'; UPDATE knex_migrations_lock SET is_locked = 1",
+    );
+    await second.stop();
+
+    await start(port);
+    expect(await inPlugin('catalog', 'TABLE pg_stat_user_tables')).toEqual([]);
+  });
+
+  it('does not keep trying a wrong password', async () => {
+    const port = await freePort();
+    await (await start(port)).stop();
+    await expect(
+      startPostgres({ ...optionsOn(port), password: 'another' }),
+    ).rejects.toThrow(/refused the connection.*npm run reset/);
+  });
+
   it('keeps data over a stop and a start, below a private folder too', async () => {
     // mkdtemp makes a folder that nobody else may enter, like a clone in /root
     const port = await freePort();

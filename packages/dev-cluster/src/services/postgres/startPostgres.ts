@@ -8,13 +8,14 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { Client } from 'pg';
+import { Client, DatabaseError } from 'pg';
 import { assertPortFree } from '../listen';
 import { Program, type ProgramOptions } from '../Program';
 import { LOOPBACK, type Log, type Service } from '../Service';
 import { giveTo, postgresAccount, type Account } from './account';
 import { postgresBinaries } from './binaries';
 import { freeDataDir } from './freeDataDir';
+import { recoverMigrations } from './recoverMigrations';
 
 export interface PostgresOptions {
   dataDir: string;
@@ -28,6 +29,7 @@ export interface PostgresOptions {
 }
 
 const STOP_MS = 10_000;
+const INVALID_PASSWORD = '28P01';
 const MAJOR = '18';
 // The server uses little memory, because everything runs on one machine.
 const SETTINGS = {
@@ -143,8 +145,13 @@ export async function startPostgres(
   const command = [postgres, '-D', dataDir, '-p', String(port), ...settings];
   const program = run(account, command, { log, recordFile });
   try {
-    const client = await program.ready(() => connect(options));
+    const client = await program.ready(
+      () => connect(options),
+      error =>
+        error instanceof DatabaseError && error.code === INVALID_PASSWORD,
+    );
     await createDatabases(client, options.databases);
+    await recoverMigrations(client, name => connect(options, name), log);
     await client.end();
   } catch (error) {
     await program.stop(STOP_MS);
