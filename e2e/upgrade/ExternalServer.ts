@@ -10,6 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Approval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Webhook } from 'standardwebhooks';
 import { parse } from 'yaml';
+import { renderPricingPage } from './priceBaseline/pricingPage';
 import { CONFIG_FILE } from './product';
 
 const [{ origin, secret }] = parse(readFileSync(CONFIG_FILE, 'utf8'))
@@ -17,23 +18,42 @@ const [{ origin, secret }] = parse(readFileSync(CONFIG_FILE, 'utf8'))
 
 export const WEBHOOK_URL = `${origin}/webhook`;
 export const DOWNLOAD_URL = `${origin}/download`;
+export const MISSING_URL = `${origin}/missing`;
+export const PRICING_URL = `${origin}/pricing`;
+
+const head = { sha: 'abc123' };
+/** By path, in the format of GitHub's API. */
+const PULL_REQUESTS: Record<string, object> = {
+  '/git/repos/shop/cart/pulls/7': { state: 'closed', merged: true, head },
+  '/git/repos/shop/checkout/pulls/7': {
+    state: 'open',
+    merged: false,
+    mergeable: true,
+    mergeable_state: 'clean',
+    head,
+  },
+};
 
 interface WebhookEvent {
   type: string;
   data: Approval;
 }
 
-/** Receives the backend's webhooks and serves a download. Both stay unfinished until the caller allows them. */
+/**
+ * Receives the backend's webhooks and serves a download. Both stay unfinished until the caller allows them. It also
+ * serves a pricing page and two pull requests.
+ */
 export class ExternalServer {
   acceptsWebhooks = false;
   finishesDownloads = false;
+  teamPlanPrice = 24;
   /** The accepted webhooks. All of them had a valid signature. */
   readonly events: WebhookEvent[] = [];
 
   private readonly server = createServer((request, response) =>
     request.method === 'POST'
       ? this.receiveWebhook(request, response)
-      : this.serveDownload(response),
+      : this.serve(request.url ?? '', response),
   );
 
   async start(): Promise<void> {
@@ -62,6 +82,20 @@ export class ExternalServer {
     else if (this.acceptsWebhooks) this.events.push(JSON.parse(body));
     else response.statusCode = 503;
     response.end();
+  }
+
+  private async serve(path: string, response: ServerResponse): Promise<void> {
+    if (origin + path === DOWNLOAD_URL) {
+      await this.serveDownload(response);
+    } else if (origin + path === PRICING_URL) {
+      response.setHeader('content-type', 'text/html; charset=utf-8');
+      response.end(renderPricingPage(this.teamPlanPrice));
+    } else if (path in PULL_REQUESTS) {
+      response.setHeader('content-type', 'application/json');
+      response.end(JSON.stringify(PULL_REQUESTS[path]));
+    } else {
+      response.writeHead(404).end();
+    }
   }
 
   private async serveDownload(response: ServerResponse): Promise<void> {

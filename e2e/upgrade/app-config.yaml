@@ -24,6 +24,12 @@ catalog:
       rules:
         - allow: [Template]
 
+integrations:
+  github:
+    - host: git.example.com
+      apiBaseUrl: http://127.0.0.1:25299/git
+      token: only-for-tests
+
 agentWorkloads:
   approvals:
     webhooks:

@@ -27,6 +27,12 @@ export async function createRequestPipeline(
   await petra.untilPipeline(name);
 }
 
+function applyEdit(text: string, [before, after]: Edit): string {
+  if (!text.includes(before))
+    throw new Error(`The example no longer has "${before}". Update the story.`);
+  return text.replace(before, after);
+}
+
 /** Creates a copy of the example pipeline for refunds. Rita's group owns it. */
 export async function createRefundsPipeline(
   petra: Person,
@@ -35,7 +41,7 @@ export async function createRefundsPipeline(
   edits: Edit[] = [],
 ): Promise<void> {
   await applyRefunds(
-    file => edits.reduce((text, edit) => text.replace(...edit), file),
+    file => edits.reduce(applyEdit, file),
     { name, cluster },
   );
   await petra.untilPipeline(name);

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { readSettings } from '../../scripts/lib/settings';
 
+export { UPGRADED_RELEASES } from '../../scripts/compatibility/versions';
 export { claimPlace, startProduct } from '../../scripts/lib/product';
 export { prepare } from '../../scripts/lib/toolchain';
 

@@ -6,12 +6,13 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { EmbeddedApi } from '../browser/EmbeddedApi';
 import type { People, Person } from '../Person';
-import { DOWNLOAD_URL, WEBHOOK_URL } from './ExternalServer';
+import { DOWNLOAD_URL, MISSING_URL, WEBHOOK_URL } from './ExternalServer';
 import { createRequestPipeline, readExample, savePolicy } from './pipelines';
 
 const TIMEOUT_MS = 180_000;
 /** Its team rule auto-approves refunds of up to 100 EUR each, and 500 EUR a day. */
 export const RULE_PIPELINE = 'small-refunds';
+export const HELD_PIPELINE = 'deployments';
 
 const templateAction = (name: string, values: Record<string, string>) => ({
   id: name,
@@ -45,6 +46,18 @@ const REQUESTS = {
     title: 'Delete the old logs',
     actions: [{ id: 'logs', title: 'Delete 310 GB of logs' }],
     webhook: WEBHOOK_URL,
+  },
+  paused: {
+    title: 'Download a lost dump, then create its database',
+    actions: [
+      templateAction('download', { url: MISSING_URL }),
+      templateAction('database', { name: 'empty' }),
+    ],
+  },
+  held: {
+    title: 'Deploy the shop',
+    pipeline: HELD_PIPELINE,
+    actions: [{ id: 'deploy', title: 'Deploy version 12' }],
   },
 } satisfies Record<string, ApprovalRequest>;
 

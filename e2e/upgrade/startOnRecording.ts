@@ -6,7 +6,7 @@ import { ExternalServer } from './ExternalServer';
 import { claimPlace, CONFIG_FILE, settingsFor, startProduct } from './product';
 import { unpack } from './recording';
 
-export const RECORDINGS = join(__dirname, 'recordings');
+const RECORDINGS = join(__dirname, 'recordings');
 /** Of the recordings that don't name theirs. */
 const DEFAULT_PORT_BASE = 24_200;
 
@@ -48,3 +48,5 @@ export async function startOnRecording(file: string) {
   };
   return { people, recorded, server, stop };
 }
+
+export type Product = Awaited<ReturnType<typeof startOnRecording>>;

@@ -4,6 +4,7 @@ import { isWaiting, refOf, type People } from '../Person';
 import { startBatches } from './batches/story';
 import { useUpBudget } from './budget/story';
 import { stopPipeline } from './emergencyStop/story';
+import { holdApproval } from './heldApproval/story';
 import {
   answers,
   approve,
@@ -12,6 +13,8 @@ import {
   PIPELINE,
   requestOf,
 } from './launch';
+import { shareStepName } from './parallelSteps/story';
+import { pauseTemplates } from './pausedTemplates/story';
 import {
   createRefundsPipeline,
   createRequestPipeline,
@@ -20,6 +23,8 @@ import {
   type Edit,
 } from './pipelines';
 import { LAST_BEFORE_OPA, usePolicies } from './policies/story';
+import { watchPlans } from './priceBaseline/story';
+import { trackPullRequests } from './pullRequests/story';
 import { createRequests, failWebhook } from './requests';
 import { drawSpotChecks } from './spotChecks/story';
 
@@ -243,12 +248,17 @@ export async function tellStories(
   await runRefunds('missing', {}, { name: 'pending', cluster });
   await askInTemplate(people, cluster);
   await Promise.all([
+    watchPlans(people, cluster, shop),
     ...[
       createRequests,
       stopPipeline,
       useUpBudget,
       startBatches,
       drawSpotChecks,
+      holdApproval,
+      trackPullRequests,
+      pauseTemplates,
+      shareStepName,
       ...(version === LAST_BEFORE_OPA ? [usePolicies] : []),
     ].map(tell => tell(people, cluster)),
     ...Object.entries(STORIES).map(([name, tell]) => tell(people, name)),

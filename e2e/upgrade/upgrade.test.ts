@@ -1,4 +1,3 @@
-import { readdirSync } from 'node:fs';
 import type { Selection } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { isWaiting, refOf, type People, type Person } from '../Person';
@@ -7,9 +6,15 @@ import { describeBatches } from './batches/describeBatches';
 import { describeBudget } from './budget/describeBudget';
 import { describeEmergencyStop } from './emergencyStop/describeEmergencyStop';
 import { expectSameAnswers } from './expectSameAnswers';
+import { describeHeldApproval } from './heldApproval/describeHeldApproval';
 import { isEnded, PIPELINE } from './launch';
+import { describeParallelSteps } from './parallelSteps/describeParallelSteps';
+import { describePausedTemplates } from './pausedTemplates/describePausedTemplates';
 import { describePolicies } from './policies/describePolicies';
 import { LAST_BEFORE_OPA } from './policies/story';
+import { describePriceBaseline } from './priceBaseline/describePriceBaseline';
+import { UPGRADED_RELEASES } from './product';
+import { describePullRequests } from './pullRequests/describePullRequests';
 import {
   requestRefunds,
   RULE_PIPELINE,
@@ -17,13 +22,15 @@ import {
   waitForApproval,
 } from './requests';
 import { describeSpotChecks } from './spotChecks/describeSpotChecks';
-import { RECORDINGS, startOnRecording } from './startOnRecording';
+import { startOnRecording, type Product } from './startOnRecording';
 
+const RECORDINGS = UPGRADED_RELEASES.map(release => `${release}.tar.br`);
 const FIRST = '0a21568.tar.br';
 const WITHOUT_REQUESTS = [FIRST, 'c36184e4.tar.br'];
 const WITHOUT_STORED_DEFAULTS = '15110028.tar.br';
 /** They also have no batches, budgets or spot checks. */
 const WITHOUT_STOPS = [...WITHOUT_REQUESTS, WITHOUT_STORED_DEFAULTS];
+const BEFORE_0_3 = [...WITHOUT_STOPS, '4aff8503.tar.br'];
 const FIRST_ONLY = { excluded: ['T-2', 'T-3', 'T-4', 'T-5'] };
 const answers = { voucher: false };
 /** What people decide in the stories that only later recordings have. */
@@ -43,8 +50,8 @@ async function paidIn({ client }: Person, name: string, attempt: number) {
   return (await log.text()).match(/(?<=^Paid ).*/gm);
 }
 
-describe.each(readdirSync(RECORDINGS))('the data of %s', file => {
-  let product: Awaited<ReturnType<typeof startOnRecording>>;
+describe.each(RECORDINGS)('the data of %s', file => {
+  let product: Product;
   beforeAll(async () => {
     product = await startOnRecording(file);
   });
@@ -277,6 +284,13 @@ describe.each(readdirSync(RECORDINGS))('the data of %s', file => {
     describeBudget(getPeople);
     describeBatches(getPeople);
     describeSpotChecks(getPeople);
+  }
+  if (!BEFORE_0_3.includes(file)) {
+    describeHeldApproval(getPeople);
+    describeParallelSteps(getPeople);
+    describePausedTemplates(getPeople);
+    describePriceBaseline(() => product);
+    describePullRequests(() => product);
   }
   if (file.startsWith(LAST_BEFORE_OPA)) describePolicies(getPeople);
   if (file === FIRST)

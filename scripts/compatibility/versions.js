@@ -5,7 +5,11 @@ const fs = require('node:fs');
 const { join } = require('node:path');
 const { inRoot } = require('../lib/settings');
 
-const RELEASES = ['0a21568', 'c36184e4', '15110028', '4aff8503'];
+const RELEASES = ['0a21568', 'c36184e4', '15110028', '4aff8503', '47d01907'];
+/** The releases that tests upgrade from. CI takes only the oldest and the newest, so that releases don't slow it down. */
+const UPGRADED_RELEASES = process.env.AGENT_WORKLOADS_FEWER_VARIANTS
+  ? RELEASES.filter((_, index) => index === 0 || index === RELEASES.length - 1)
+  : RELEASES;
 const FILES = '{*,{docs,install,packages,plugins,scripts,templates}/**/*}';
 const IGNORED = [
   ...['**/node_modules', '**/dist', '**/*.test.*', '**/__testUtils__'],
@@ -52,4 +56,4 @@ const readFiles = folder =>
       .map(path => [path, fs.readFileSync(join(folder, path), 'utf8')]),
   );
 
-module.exports = { RELEASES, readFiles, unpack, whyMissing };
+module.exports = { RELEASES, UPGRADED_RELEASES, readFiles, unpack, whyMissing };

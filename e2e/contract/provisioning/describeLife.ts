@@ -5,7 +5,7 @@ import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workload
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import {
-  RELEASES,
+  UPGRADED_RELEASES,
   unpack,
   whyMissing,
 } from '../../../scripts/compatibility/versions';
@@ -142,268 +142,279 @@ export function describeLife(
     },
   );
 
-  describe.each([NEW, ...RELEASES])(`the life of %s in ${title}`, beginning => {
-    const isNew = beginning === NEW;
-    const missing = isNew ? '' : whyMissing(beginning);
-    if (missing) {
-      it.skip(`left out: git can't show ${beginning}. ${missing}`, () => {});
-      return;
-    }
+  describe.each([NEW, ...UPGRADED_RELEASES])(
+    `the life of %s in ${title}`,
+    beginning => {
+      const isNew = beginning === NEW;
+      const missing = isNew ? '' : whyMissing(beginning);
+      if (missing) {
+        it.skip(`left out: git can't show ${beginning}. ${missing}`, () => {});
+        return;
+      }
 
-    const stamp = Date.now().toString(36);
-    const namespace = `life-${isNew ? 'new' : beginning}-${stamp}`;
-    const within = (api: string) => `/${api}/namespaces/${namespace}`;
-    const core = within('api/v1');
-    const roles = within('apis/rbac.authorization.k8s.io/v1');
-    let cluster: LifeCluster;
-    let admin: LifeCluster['admin'];
-    let forms: ReturnType<typeof openForms>;
-    let stop = async () => {};
+      const stamp = Date.now().toString(36);
+      const namespace = `life-${isNew ? 'new' : beginning}-${stamp}`;
+      const within = (api: string) => `/${api}/namespaces/${namespace}`;
+      const core = within('api/v1');
+      const roles = within('apis/rbac.authorization.k8s.io/v1');
+      let cluster: LifeCluster;
+      let admin: LifeCluster['admin'];
+      let forms: ReturnType<typeof openForms>;
+      let stop = async () => {};
 
-    beforeAll(async () => {
-      cluster = await open();
-      const { kubeconfig: path, objects, shared } = cluster;
-      admin = cluster.admin;
-      const access = { kind: 'kubeconfig' as const, path };
-      const { store } = connect({ access }, namespace);
-      store.start();
-      stop = () => store.stop();
-      forms = openForms({ namespace, objects, store, shared });
-    });
-    afterAll(() => stop());
-
-    const answers = async () => (await forms.read()).form?.answers;
-    const create = (plural: string, body: { apiVersion: string }) =>
-      admin.request({
-        method: 'POST',
-        path: `${within(`apis/${body.apiVersion}`)}/${plural}`,
-        body,
+      beforeAll(async () => {
+        cluster = await open();
+        const { kubeconfig: path, objects, shared } = cluster;
+        admin = cluster.admin;
+        const access = { kind: 'kubeconfig' as const, path };
+        const { store } = connect({ access }, namespace);
+        store.start();
+        stop = () => store.stop();
+        forms = openForms({ namespace, objects, store, shared });
       });
-    const remove = (path: string) => admin.request({ method: 'DELETE', path });
-    const patch = (path: string, body: object) =>
-      admin.request({
-        method: 'PATCH',
-        path,
-        query: { fieldManager: 'kubectl-patch' },
-        contentType: 'application/merge-patch+json',
-        body,
-      });
-    const QUOTA = `${core}/resourcequotas/agent-workloads`;
-    const patchQuota = (hard: object) => patch(QUOTA, { spec: { hard } });
-    /** The objects of services that the environment installed. */
-    const servicesLeft = async () => {
-      const apps = within('apis/apps/v1');
-      const lists = [
-        `${apps}/deployments`,
-        `${apps}/statefulsets`,
-        `${core}/persistentvolumeclaims`,
-      ].map(path => admin.request<{ items: object[] }>({ path }));
-      return (await Promise.all(lists)).flatMap(({ items }) => items);
-    };
+      afterAll(() => stop());
 
-    /** Waits until the portal says this of the environment. Without a text: until all is well. */
-    async function untilSaid(text?: string): Promise<SetupLine | undefined> {
-      let seen: SetupLine[] = [];
-      const look = async () => {
-        const { checks } = await forms.read();
-        seen = checks.filter(({ healthy }) => !healthy);
-        if (!text) return seen.length === 0 ? checks[0] : undefined;
-        return seen.find(({ reason }) => reason?.includes(text));
+      const answers = async () => (await forms.read()).form?.answers;
+      const create = (plural: string, body: { apiVersion: string }) =>
+        admin.request({
+          method: 'POST',
+          path: `${within(`apis/${body.apiVersion}`)}/${plural}`,
+          body,
+        });
+      const remove = (path: string) =>
+        admin.request({ method: 'DELETE', path });
+      const patch = (path: string, body: object) =>
+        admin.request({
+          method: 'PATCH',
+          path,
+          query: { fieldManager: 'kubectl-patch' },
+          contentType: 'application/merge-patch+json',
+          body,
+        });
+      const QUOTA = `${core}/resourcequotas/agent-workloads`;
+      const patchQuota = (hard: object) => patch(QUOTA, { spec: { hard } });
+      /** The objects of services that the environment installed. */
+      const servicesLeft = async () => {
+        const apps = within('apis/apps/v1');
+        const lists = [
+          `${apps}/deployments`,
+          `${apps}/statefulsets`,
+          `${core}/persistentvolumeclaims`,
+        ].map(path => admin.request<{ items: object[] }>({ path }));
+        return (await Promise.all(lists)).flatMap(({ items }) => items);
       };
-      return eventually(text ?? 'all is well', look, PATIENCE_MS).catch(
-        error => {
-          throw new Error(`${error.message}, but ${JSON.stringify(seen)}`);
+
+      /** Waits until the portal says this of the environment. Without a text: until all is well. */
+      async function untilSaid(text?: string): Promise<SetupLine | undefined> {
+        let seen: SetupLine[] = [];
+        const look = async () => {
+          const { checks } = await forms.read();
+          seen = checks.filter(({ healthy }) => !healthy);
+          if (!text) return seen.length === 0 ? checks[0] : undefined;
+          return seen.find(({ reason }) => reason?.includes(text));
+        };
+        return eventually(text ?? 'all is well', look, PATIENCE_MS).catch(
+          error => {
+            throw new Error(`${error.message}, but ${JSON.stringify(seen)}`);
+          },
+        );
+      }
+
+      /** Runs the commands that the portal gives for a problem, with real values. */
+      async function repair(problem: string): Promise<void> {
+        const { cure = [] } = (await untilSaid(problem)) ?? {};
+        expect(cure).not.toEqual([]);
+        const values: Record<string, string> = Object.assign(
+          { token: 'any' },
+          ...Object.values(cluster.shared.secrets),
+        );
+        for (const command of cure)
+          await cluster.run(
+            command.replace(/(\w+)=…/g, (_, key) => `${key}=${values[key]}`),
+          );
+        await untilSaid();
+        // What people repair does not belong to a tool.
+        expect((await forms.read()).form?.managers).toEqual([]);
+      }
+
+      it('begins with services of its own', async () => {
+        const services = { browserless: 'shared', litellm: 'shared' };
+        if (isNew) {
+          const own = { s3: 'versitygw', postgres: 'install' };
+          await forms.submit({ ...MADE, ...services, ...own }, enforces);
+        } else {
+          const { values: shared } = cluster.shared;
+          const values = {
+            ...shared,
+            ...MADE,
+            cluster: 'test',
+            namespace,
+            bucket: namespace,
+            installPostgres: true,
+            secrets: { ...(shared.secrets as object), postgres: 'generate' },
+          };
+          await forms.apply(folder => renderRelease(beginning, values, folder));
+        }
+        const before = await forms.read();
+        expect(before.form?.answers).toMatchObject({ ...MADE, ...services });
+        const isUpToDate = UP_TO_DATE.includes(beginning);
+        expect(before.version).toBe(isUpToDate ? 'current' : 'older');
+
+        // The form brings the template's version, and changes no answer.
+        const touched = await forms.submit({}, enforces);
+        const after = await forms.read();
+        expect(after.form?.answers).toEqual(before.form?.answers);
+        expect(after.version).toBe('current');
+        expect(touched.length === 0).toBe(isUpToDate);
+
+        // A Job that ran again is still the one of the template.
+        await runPrepareJob(cluster.objects, namespace);
+        await create('workflowtemplates', PIPELINE);
+        await create('agentworkloadschedules', SCHEDULE);
+      });
+
+      const environment = 'ConfigMap agent-workloads-environment configured';
+      it.each([
+        ['limit', { cpu: '20' }, ['ResourceQuota agent-workloads configured']],
+        [
+          'owner',
+          { owner: 'group:default/prices' },
+          [environment, 'WorkflowTemplate visual-analysis-template configured'],
+        ],
+        [
+          'bucket',
+          { bucket: `moved-${stamp}` },
+          [
+            environment,
+            'ConfigMap artifact-repositories configured',
+            'Job agent-workloads-prepare created',
+            'Job agent-workloads-prepare pruned',
+          ],
+        ],
+      ])(
+        'gets another %s, and nothing else changes',
+        async (_, change, all) => {
+          const before = await answers();
+          expect(await forms.submit(change, enforces)).toEqual(all);
+          expect(await answers()).toEqual({ ...before, ...change });
         },
       );
-    }
 
-    /** Runs the commands that the portal gives for a problem, with real values. */
-    async function repair(problem: string): Promise<void> {
-      const { cure = [] } = (await untilSaid(problem)) ?? {};
-      expect(cure).not.toEqual([]);
-      const values: Record<string, string> = Object.assign(
-        { token: 'any' },
-        ...Object.values(cluster.shared.secrets),
-      );
-      for (const command of cure)
-        await cluster.run(
-          command.replace(/(\w+)=…/g, (_, key) => `${key}=${values[key]}`),
-        );
-      await untilSaid();
-      // What people repair does not belong to a tool.
-      expect((await forms.read()).form?.managers).toEqual([]);
-    }
-
-    it('begins with services of its own', async () => {
-      const services = { browserless: 'shared', litellm: 'shared' };
-      if (isNew) {
-        const own = { s3: 'versitygw', postgres: 'install' };
-        await forms.submit({ ...MADE, ...services, ...own }, enforces);
-      } else {
-        const { values: shared } = cluster.shared;
-        const values = {
-          ...shared,
-          ...MADE,
-          cluster: 'test',
-          namespace,
-          bucket: namespace,
-          installPostgres: true,
-          secrets: { ...(shared.secrets as object), postgres: 'generate' },
+      it('keeps what somebody changed with kubectl, and shows it', async () => {
+        const before = await answers();
+        await patchQuota({ pods: '50', 'services.nodeports': '3' });
+        const annotations = {
+          'agent-workloads.io/secrets-before-gate': 'crm-login',
         };
-        await forms.apply(folder => renderRelease(beginning, values, folder));
-      }
-      const before = await forms.read();
-      expect(before.form?.answers).toMatchObject({ ...MADE, ...services });
-      const isUpToDate = UP_TO_DATE.includes(beginning);
-      expect(before.version).toBe(isUpToDate ? 'current' : 'older');
-
-      // The form brings the template's version, and changes no answer.
-      const touched = await forms.submit({}, enforces);
-      const after = await forms.read();
-      expect(after.form?.answers).toEqual(before.form?.answers);
-      expect(after.version).toBe('current');
-      expect(touched.length === 0).toBe(isUpToDate);
-
-      // A Job that ran again is still the one of the template.
-      await runPrepareJob(cluster.objects, namespace);
-      await create('workflowtemplates', PIPELINE);
-      await create('agentworkloadschedules', SCHEDULE);
-    });
-
-    const environment = 'ConfigMap agent-workloads-environment configured';
-    it.each([
-      ['limit', { cpu: '20' }, ['ResourceQuota agent-workloads configured']],
-      [
-        'owner',
-        { owner: 'group:default/prices' },
-        [environment, 'WorkflowTemplate visual-analysis-template configured'],
-      ],
-      [
-        'bucket',
-        { bucket: `moved-${stamp}` },
-        [
-          environment,
-          'ConfigMap artifact-repositories configured',
-          'Job agent-workloads-prepare created',
-          'Job agent-workloads-prepare pruned',
-        ],
-      ],
-    ])('gets another %s, and nothing else changes', async (_, change, all) => {
-      const before = await answers();
-      expect(await forms.submit(change, enforces)).toEqual(all);
-      expect(await answers()).toEqual({ ...before, ...change });
-    });
-
-    it('keeps what somebody changed with kubectl, and shows it', async () => {
-      const before = await answers();
-      await patchQuota({ pods: '50', 'services.nodeports': '3' });
-      const annotations = {
-        'agent-workloads.io/secrets-before-gate': 'crm-login',
-      };
-      const path = `${core}/configmaps/agent-workloads-environment`;
-      await patch(path, { metadata: { annotations } });
-      const change = { memory: '30Gi' };
-      await forms.submit(change, enforces);
-      expect(await admin.request({ path })).toMatchObject({
-        metadata: { annotations },
+        const path = `${core}/configmaps/agent-workloads-environment`;
+        await patch(path, { metadata: { annotations } });
+        const change = { memory: '30Gi' };
+        await forms.submit(change, enforces);
+        expect(await admin.request({ path })).toMatchObject({
+          metadata: { annotations },
+        });
+        expect(await admin.request({ path: QUOTA })).toMatchObject({
+          spec: { hard: { 'services.nodeports': '3' } },
+        });
+        expect(await answers()).toEqual({ ...before, pods: 50, ...change });
       });
-      expect(await admin.request({ path: QUOTA })).toMatchObject({
-        spec: { hard: { 'services.nodeports': '3' } },
+
+      it('moves to shared services, and keeps data until somebody wants to delete it', async () => {
+        const { s3Size, postgresSize, ...before } = (await answers()) ?? {};
+        await forms.submit(SHARED, enforces);
+        expect(await answers()).toEqual({ ...before, ...SHARED });
+        expect(await servicesLeft()).not.toEqual([]);
+        expect((await forms.read()).dataServices).toContain('postgres');
+        await forms.submit({ removeData: true }, enforces);
+        const areGone = async () =>
+          (await servicesLeft()).length === 0 || undefined;
+        await eventually('the old services are gone', areGone, PATIENCE_MS);
       });
-      expect(await answers()).toEqual({ ...before, pods: 50, ...change });
-    });
 
-    it('moves to shared services, and keeps data until somebody wants to delete it', async () => {
-      const { s3Size, postgresSize, ...before } = (await answers()) ?? {};
-      await forms.submit(SHARED, enforces);
-      expect(await answers()).toEqual({ ...before, ...SHARED });
-      expect(await servicesLeft()).not.toEqual([]);
-      expect((await forms.read()).dataServices).toContain('postgres');
-      await forms.submit({ removeData: true }, enforces);
-      const areGone = async () =>
-        (await servicesLeft()).length === 0 || undefined;
-      await eventually('the old services are gone', areGone, PATIENCE_MS);
-    });
+      it('says how to make the Secret that a pipeline lacks', () =>
+        repair('The Secret crm-login does not exist'));
 
-    it('says how to make the Secret that a pipeline lacks', () =>
-      repair('The Secret crm-login does not exist'));
-
-    it('says how to make a Secret again that somebody deleted', async () => {
-      await remove(`${core}/secrets/agent-workloads-s3`);
-      await repair('The Secret agent-workloads-s3 does not exist');
-    });
-
-    it('says how to add a key to that Secret, and the others stay', async () => {
-      await patch(`${core}/secrets/agent-workloads-s3`, {
-        data: { secretkey: null },
+      it('says how to make a Secret again that somebody deleted', async () => {
+        await remove(`${core}/secrets/agent-workloads-s3`);
+        await repair('The Secret agent-workloads-s3 does not exist');
       });
-      await repair('The Secret agent-workloads-s3 has no secretkey');
-    });
 
-    it('says that a network rule is gone, and the form makes it again', async () => {
-      await remove(
-        `${within('apis/networking.k8s.io/v1')}/networkpolicies/default-deny`,
-      );
-      await untilSaid('The NetworkPolicy default-deny does not exist');
-      expect((await forms.read()).form?.missing).toEqual([
-        'NetworkPolicy default-deny',
-      ]);
-      await forms.submit({}, enforces);
-      await untilSaid();
-    });
+      it('says how to add a key to that Secret, and the others stay', async () => {
+        await patch(`${core}/secrets/agent-workloads-s3`, {
+          data: { secretkey: null },
+        });
+        await repair('The Secret agent-workloads-s3 has no secretkey');
+      });
 
-    it('reads a limit in the unit that Kubernetes chooses', async () => {
-      await patchQuota({ pods: '1k' });
-      expect(await answers()).toMatchObject({ pods: 1000 });
-    });
-
-    it('says why a database does not work, until somebody corrects its address', async () => {
-      const wrong = {
-        postgres: 'bring',
-        postgresDsn: cluster.missingDatabase,
-        postgresSecret: 'config:postgres',
-      };
-      await forms.submit(wrong, false);
-      await untilSaid('does not exist. Check postgres_dsn of the environment');
-      await forms.submit(SHARED, true);
-      await untilSaid();
-    });
-
-    it.skipIf(enforces)(
-      'says at once that it starts no services (only in the embedded cluster)',
-      async () => {
-        await expect(forms.submit({ opa: 'install' }, true)).rejects.toThrow(
-          'the embedded cluster starts no services',
+      it('says that a network rule is gone, and the form makes it again', async () => {
+        await remove(
+          `${within('apis/networking.k8s.io/v1')}/networkpolicies/default-deny`,
         );
-        await forms.submit({ opa: 'portal' }, true);
-      },
-    );
+        await untilSaid('The NetworkPolicy default-deny does not exist');
+        expect((await forms.read()).form?.missing).toEqual([
+          'NetworkPolicy default-deny',
+        ]);
+        await forms.submit({}, enforces);
+        await untilSaid();
+      });
 
-    it.skipIf(!enforces)(
-      'says how to change a quota without room (only where quotas are enforced)',
-      async () => {
-        await patchQuota({ pods: '0' });
-        await repair('The quota agent-workloads has no room');
-      },
-    );
+      it('reads a limit in the unit that Kubernetes chooses', async () => {
+        await patchQuota({ pods: '1k' });
+        expect(await answers()).toMatchObject({ pods: 1000 });
+      });
 
-    it.skipIf(!enforces)(
-      'says how to give a right that somebody took (only where roles are enforced)',
-      async () => {
-        await remove(`${roles}/rolebindings/agent-workloads-workflow`);
-        await repair('The RoleBinding agent-workloads-workflow does not exist');
-      },
-    );
+      it('says why a database does not work, until somebody corrects its address', async () => {
+        const wrong = {
+          postgres: 'bring',
+          postgresDsn: cluster.missingDatabase,
+          postgresSecret: 'config:postgres',
+        };
+        await forms.submit(wrong, false);
+        await untilSaid(
+          'does not exist. Check postgres_dsn of the environment',
+        );
+        await forms.submit(SHARED, true);
+        await untilSaid();
+      });
 
-    it('is removed whole, and says before what ends', async () => {
-      const { content } = await forms.read();
-      expect(content?.schedules).toEqual(['nightly']);
-      const plan = await forms.remove(true);
-      expect(plan).toContain(`WorkflowTemplate ${namespace}/refunds`);
-      await forms.remove(false);
-      await expect(
-        admin.request({ path: `/api/v1/namespaces/${namespace}` }),
-      ).rejects.toMatchObject({ statusCode: 404 });
-    });
-  });
+      it.skipIf(enforces)(
+        'says at once that it starts no services (only in the embedded cluster)',
+        async () => {
+          await expect(forms.submit({ opa: 'install' }, true)).rejects.toThrow(
+            'the embedded cluster starts no services',
+          );
+          await forms.submit({ opa: 'portal' }, true);
+        },
+      );
+
+      it.skipIf(!enforces)(
+        'says how to change a quota without room (only where quotas are enforced)',
+        async () => {
+          await patchQuota({ pods: '0' });
+          await repair('The quota agent-workloads has no room');
+        },
+      );
+
+      it.skipIf(!enforces)(
+        'says how to give a right that somebody took (only where roles are enforced)',
+        async () => {
+          await remove(`${roles}/rolebindings/agent-workloads-workflow`);
+          await repair(
+            'The RoleBinding agent-workloads-workflow does not exist',
+          );
+        },
+      );
+
+      it('is removed whole, and says before what ends', async () => {
+        const { content } = await forms.read();
+        expect(content?.schedules).toEqual(['nightly']);
+        const plan = await forms.remove(true);
+        expect(plan).toContain(`WorkflowTemplate ${namespace}/refunds`);
+        await forms.remove(false);
+        await expect(
+          admin.request({ path: `/api/v1/namespaces/${namespace}` }),
+        ).rejects.toMatchObject({ statusCode: 404 });
+      });
+    },
+  );
 }

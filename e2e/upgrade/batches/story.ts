@@ -3,7 +3,7 @@ import type { Batch } from '@agent-workloads/backstage-plugin-agent-workloads-co
 import type { EmbeddedApi } from '../../browser/EmbeddedApi';
 import { isWaiting, type People, type Person } from '../../Person';
 import { approve, requestOf } from '../launch';
-import { createRefundsPipeline, patchConfigMap } from '../pipelines';
+import { createRefundsPipeline, patchConfigMap, type Edit } from '../pipelines';
 
 const PIPELINE = 'per-component';
 const COMPONENTS = ['cart', 'checkout'];
@@ -12,12 +12,31 @@ const COMPONENTS = ['cart', 'checkout'];
 export const SECOND_WAITS = 'Refund for all components.';
 export const SECOND_NOT_LAUNCHED = 'Refund for one component first.';
 
+/** Makes a pipeline run for one component. */
+export const WITH_TARGET: Edit[] = [
+  [
+    'user-parameters: complaints',
+    'user-parameters: component\n    agent-workloads.io/target-parameter: component',
+  ],
+  ['    parameters:\n', "$&      - { name: component, value: '' }\n"],
+];
+
 /** The catalog reads them shortly after the portal starts. */
 export async function untilComponents(person: Person): Promise<void> {
   for (const name of COMPONENTS) {
     const path = `/catalog/entities/by-name/component/default/${name}`;
     while (!(await person.ask(path)).ok) await sleep(200);
   }
+}
+
+export async function allowComponents(
+  person: Person,
+  cluster: EmbeddedApi,
+): Promise<void> {
+  await patchConfigMap(cluster, 'agent-workloads-environment', {
+    allowed_repositories: 'https://git.example.com/shop',
+  });
+  await untilComponents(person);
 }
 
 async function startBatch(people: People, objective: string): Promise<Batch> {
@@ -44,17 +63,8 @@ export async function startBatches(
   people: People,
   cluster: EmbeddedApi,
 ): Promise<void> {
-  await patchConfigMap(cluster, 'agent-workloads-environment', {
-    allowed_repositories: 'https://git.example.com/shop',
-  });
-  await createRefundsPipeline(people.petra, cluster, PIPELINE, [
-    [
-      '  annotations:\n',
-      '$&    agent-workloads.io/user-parameters: component\n    agent-workloads.io/target-parameter: component\n',
-    ],
-    ['    parameters:\n', "$&      - { name: component, value: '' }\n"],
-  ]);
-  await untilComponents(people.rita);
+  await allowComponents(people.rita, cluster);
+  await createRefundsPipeline(people.petra, cluster, PIPELINE, WITH_TARGET);
   await startBatch(people, SECOND_NOT_LAUNCHED);
   const { targets } = await startBatch(people, SECOND_WAITS);
   await people.adam.until(targets[1]?.workload ?? '', isWaiting);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { refOf, type People } from '../../Person';
 import { approve, launch } from '../launch';
-import { APPLIED, STOPPED_PIPELINE, WAITING } from './story';
+import { APPLIED, releaseStop, STOPPED_PIPELINE, WAITING } from './story';
 
 export function describeEmergencyStop(getPeople: () => People): void {
   describe.concurrent('an emergency stop', () => {
@@ -15,8 +15,7 @@ export function describeEmergencyStop(getPeople: () => People): void {
       ).rejects.toMatchObject(refusal);
       await expect(approve(people, WAITING)).rejects.toMatchObject(refusal);
 
-      const { items } = await client.listEmergencyStops();
-      await client.releaseEmergencyStop(items[0]?.id ?? '');
+      await releaseStop(people.petra, STOPPED_PIPELINE);
 
       const { state, message } = await approve(people, WAITING);
       expect(state, message).toBe('Completed');

@@ -1,6 +1,6 @@
 import type { EmbeddedApi } from '../../browser/EmbeddedApi';
 import { runRefunds } from '../../browser/refunds';
-import { isWaiting, refOf, type People } from '../../Person';
+import { isWaiting, refOf, type People, type Person } from '../../Person';
 import { launch } from '../launch';
 import { createRefundsPipeline } from '../pipelines';
 
@@ -23,4 +23,14 @@ export async function stopPipeline(
     reason: 'It pays twice',
   });
   await runRefunds(STOPPED_PIPELINE, {}, { name: APPLIED, cluster });
+}
+
+export async function releaseStop(
+  { client }: Person,
+  pipeline: string,
+): Promise<void> {
+  const { items } = await client.listEmergencyStops();
+  const stop = items.find(({ scope }) => scope.pipeline === pipeline);
+  if (!stop) throw new Error(`${pipeline} has no emergency stop.`);
+  await client.releaseEmergencyStop(stop.id);
 }
