@@ -1,7 +1,11 @@
 'use strict';
 /**
- * `npm test`: runs every check and test of the project without questions. The last line is `N passed, N failed`.
- * For developers: `npm test -- --only types --only tests`, or `npm test -- --changed`.
+ * `npm test`: runs the types, the plugins' tests and one browser journey. The last line is `N passed, N failed`.
+ *
+ *   --all            run every stage
+ *   --rest           run what `npm test` leaves out, with fewer variants of some tests, as CI does
+ *   --changed[=REF]  run the stages that the changed files affect
+ *   --only STAGE     run only this stage; can be repeated
  */
 const { listChangedFiles } = require('./lib/changedFiles');
 const { bold, durations, green, red, seconds } = require('./lib/progress');
@@ -10,39 +14,15 @@ const { describeSelection, selectTests } = require('./lib/selectTests');
 const { readSettings } = require('./lib/settings');
 const { onStopSignals } = require('./lib/signals');
 const { PLAN, STAGES, contextFor } = require('./lib/stages');
+const { readTestOptions } = require('./lib/testOptions');
 const { prepare } = require('./lib/toolchain');
 
 /** The tests' product and servers use ports from here, so that they can run beside `npm start`. */
 const TEST_BASE = 23000;
 
-function chosenStages(args) {
-  const names = args.flatMap((arg, i) =>
-    args[i - 1] === '--only' ? [arg] : [],
-  );
-  const odd = args.filter(
-    (arg, i) => arg !== '--only' && args[i - 1] !== '--only',
-  );
-  const unknown = [...odd, ...names.filter(name => !STAGES[name])];
-  if (unknown.length > 0 || args.at(-1) === '--only') {
-    throw new Error(
-      `Unknown: ${
-        unknown.join(', ') || 'nothing behind --only'
-      }. Usage: npm test -- [--changed[=REF]] [--only STAGE]…, with ${Object.keys(
-        STAGES,
-      ).join(', ')}.`,
-    );
-  }
-  return names.length > 0 ? names : Object.keys(STAGES);
-}
-
-const CHANGED = /^--changed(?:=(.+))?$/;
-
 /** The stages to run. With `--changed`, also what they leave out. */
-function chooseTests(args) {
-  const stages = chosenStages(args.filter(arg => !CHANGED.test(arg)));
-  const changed = args.map(arg => CHANGED.exec(arg)).find(Boolean);
-  if (!changed) return { stages };
-  const [, base = 'origin/main'] = changed;
+function chooseTests({ stages, changedSince: base }) {
+  if (base === undefined) return { stages };
   const files = listChangedFiles(base);
   const selection = selectTests(stages, files);
   console.log(bold(`Files that differ from ${base}: ${files.length}`));
@@ -52,11 +32,8 @@ function chooseTests(args) {
 
 async function main() {
   const since = Date.now();
-  const {
-    stages: names,
-    leftOut,
-    changedFiles,
-  } = chooseTests(process.argv.slice(2));
+  const options = readTestOptions(process.argv.slice(2), Object.keys(STAGES));
+  const { stages: names, leftOut, changedFiles } = chooseTests(options);
   const settings = readSettings();
   const abort = new AbortController();
   let product;
@@ -74,6 +51,7 @@ async function main() {
     tools,
     leftOut,
     changedFiles,
+    isRest: options.isRest,
     base: TEST_BASE,
     signal: abort.signal,
     onStart: started => {

@@ -10,7 +10,7 @@ concurrency: release
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 150
+    timeout-minutes: 240
     steps:
       - if: vars.IMAGE_REGISTRY == ''
         run: echo '::error::Set the variable IMAGE_REGISTRY, such as ghcr.io/acme.' && exit 1
@@ -21,7 +21,7 @@ jobs:
         with: { node-version: 24, package-manager-cache: false }
       - run: node scripts/install.js
       - run: npx tsx scripts/release/main.ts check "$GITHUB_REF_NAME"
-      - run: .ci/run
+      - run: .ci/run --all
 
   images:
     needs: test

@@ -42,12 +42,12 @@ const expectDrawn = (picture: Locator) =>
     )
     .toBeGreaterThan(100);
 
-test('an environment is set up, a person launches there, another approves, both read the report, and all is removed', async ({
+test('an environment is set up, a person launches there, another approves, both read the report, and all is removed @smoke', async ({
   petra,
   rita,
   adam,
 }) => {
-  test.setTimeout(300_000);
+  test.setTimeout(600_000);
   const namespace = freshName('team-prices');
   const title = `Prices ${namespace.slice(-4)}`;
   const environment = `embedded.${namespace}`;

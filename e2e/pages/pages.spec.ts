@@ -13,6 +13,10 @@ const SCREENS = {
   desktop: { width: 1440, height: 900 },
   phone: { width: 390, height: 844 },
 };
+/** Contrast depends on the theme, and layout on the screen. So CI checks each of them once, not each pair. */
+const SCREENS_BY_THEME = process.env.AGENT_WORKLOADS_FEWER_VARIANTS
+  ? { light: { desktop: SCREENS.desktop }, dark: { phone: SCREENS.phone } }
+  : { light: SCREENS, dark: SCREENS };
 
 declare global {
   interface Window {
@@ -105,7 +109,7 @@ async function settle(page: Page): Promise<void> {
 }
 
 async function check(page: Page, shown: Shown, theme: Theme): Promise<void> {
-  for (const [screen, size] of Object.entries(SCREENS)) {
+  for (const [screen, size] of Object.entries(SCREENS_BY_THEME[theme])) {
     await page.setViewportSize(size);
     await settle(page);
     if (DOCS_IMAGES)

@@ -108,10 +108,10 @@ function chromeProgram() {
   return requireTypeScript(file, __filename).requireChrome();
 }
 
-/** Tests the whole product in Chrome. `npm run screenshots` needs only the pages. */
-async function browser(context) {
+/** Tests the whole product in Chrome. `filters` are Playwright's arguments that choose the tests. */
+async function runPlaywright(name, filters, context) {
   const chrome = await chromeProgram();
-  const settings = ownSettings('browser', context);
+  const settings = ownSettings(name, context);
   fs.rmSync(settings.dataDir, { recursive: true, force: true });
   await claimPlace(settings);
   const product = await startProduct({
@@ -125,20 +125,14 @@ async function browser(context) {
   context.onStart(product);
   try {
     return await withReport(
-      'browser',
+      name,
       context,
       (report, runCommand) =>
         runCommand(
           bin('playwright'),
           [
             ...['test', '--config', inRoot('e2e/browser/playwright.config.ts')],
-            ...(process.env.DOCS_IMAGES ? ['--project', 'pages'] : []),
-            ...(context.leftOut.includes('pages')
-              ? ['--project=journeys']
-              : []),
-            ...(context.leftOut.includes('journeys')
-              ? ['--project=pages']
-              : []),
+            ...filters,
           ],
           {
             PLAYWRIGHT_JSON_OUTPUT_NAME: report,
@@ -154,6 +148,27 @@ async function browser(context) {
     await product.stop();
     context.onStart(undefined);
   }
+}
+
+/** The tag of the test that scaffolds an environment, launches in it and approves. */
+const JOURNEY_TAG = '@smoke';
+
+const journey = context =>
+  runPlaywright(
+    'journey',
+    ['--project=journeys', `--grep=${JOURNEY_TAG}`],
+    context,
+  );
+
+function browser(context) {
+  const { leftOut, isRest } = context;
+  const filters = [];
+  // `npm run screenshots` needs only the pages.
+  if (process.env.DOCS_IMAGES || leftOut.includes('journeys'))
+    filters.push('--project=pages');
+  if (leftOut.includes('pages')) filters.push('--project=journeys');
+  if (isRest) filters.push(`--grep-invert=${JOURNEY_TAG}`);
+  return runPlaywright('browser', filters, context);
 }
 
 /** Runs the tests of the scripts with Node's own test runner. */
@@ -218,15 +233,16 @@ const STAGES = {
   tests: vitest('tests', ['!install', '!upgrade']),
   sweep,
   plugins: jest,
+  journey,
   browser,
 };
 
-/** The first two often wait for processes, so they run beside the checks. Jest comes last, because it can use all cores. */
-const SUITES = ['upgrade', 'tests', 'sweep', 'plugins'];
+/** Jest comes first, because most changes concern it. The other two often wait, so they run beside the checks. */
+const SUITES = ['plugins', 'upgrade', 'tests'];
 
 /**
- * The order of the stages. The lists of one row run at the same time. The browser's tests run alone, because they wait
- * for pages that a busy machine shows late.
+ * The order of the stages. The lists of one row run at the same time. The stage `browser` runs alone, because its three
+ * workers already keep two cores busy.
  */
 const PLAN = [
   [
@@ -238,7 +254,8 @@ const PLAN = [
 
 /** The context of a stage. Its `run` writes the output of commands to `logs/test-<stage>.log`, and `leftOut` names the projects that it skips. */
 function contextFor(name, shared) {
-  const { settings, tools, signal, leftOut = [] } = shared;
+  const { settings, tools, signal, isRest, leftOut = [] } = shared;
+  const variants = isRest ? { AGENT_WORKLOADS_FEWER_VARIANTS: '1' } : {};
   return {
     ...shared,
     leftOut: leftOut
@@ -246,7 +263,7 @@ function contextFor(name, shared) {
       .map(({ project }) => project),
     run: (command, args, env = {}, cwd = undefined) =>
       run(command, args, {
-        env: { ...tools.env, CI: '1', ...env },
+        env: { ...tools.env, CI: '1', ...variants, ...env },
         ...(cwd && { cwd }),
         logFile: join(settings.logsDir, `test-${name}.log`),
         signal,
