@@ -1,4 +1,7 @@
 # What the journeys need besides the config of `npm start`.
+backend:
+  # On a busy machine, the default of 5 seconds closes connections that a plugin is about to reuse.
+  server: { keepAliveTimeout: { minutes: 15 } }
 agentWorkloads:
   approvals:
     webhooks:

@@ -1,5 +1,7 @@
 # What the recorder and the upgrade tests need besides the config of `npm start`. Port 25299 is ExternalServer.ts.
 backend:
+  # On a busy machine, the default of 5 seconds closes connections that a plugin is about to reuse.
+  server: { keepAliveTimeout: { minutes: 15 } }
   reading:
     allow:
       - host: 127.0.0.1:25299

@@ -248,7 +248,6 @@ export async function tellStories(
   await runRefunds('missing', {}, { name: 'pending', cluster });
   await askInTemplate(people, cluster);
   await Promise.all([
-    watchPlans(people, cluster, shop),
     ...[
       createRequests,
       stopPipeline,
@@ -263,6 +262,6 @@ export async function tellStories(
     ].map(tell => tell(people, cluster)),
     ...Object.entries(STORIES).map(([name, tell]) => tell(people, name)),
   ]);
-  await makeReport(people, shop);
+  await Promise.all([watchPlans(people, cluster, shop), makeReport(people, shop)]);
   await failWebhook(people);
 }

@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { EmbeddedApi } from '../../browser/EmbeddedApi';
 import { refOf, type People } from '../../Person';
 import { PRICING_URL } from '../ExternalServer';
@@ -7,11 +6,9 @@ import { isEnded, requestOf } from '../launch';
 import { patchConfigMap } from '../pipelines';
 
 const SCHEDULE = 'plans';
-const WORKFLOWS =
-  '/apis/argoproj.io/v1alpha1/namespaces/agent-workloads-demo/workflows';
 
-/** Selects Run now and approves. Returns the name of the completed workload. */
-export async function publishPrices({ rita, adam }: People): Promise<string> {
+/** Selects Run now, approves, and waits for the run to complete. */
+export async function publishPrices({ rita, adam }: People): Promise<void> {
   const { generation } = await rita.client.getSchedule(refOf(SCHEDULE));
   const { name } = await rita.client.runSchedule(
     refOf(SCHEDULE),
@@ -21,10 +18,9 @@ export async function publishPrices({ rita, adam }: People): Promise<string> {
   await adam.decide(name, { decision: 'approve' });
   const { state, message } = await adam.until(name, isEnded);
   if (state !== 'Completed') throw new Error(`${name} failed: ${message}`);
-  return name;
 }
 
-/** Leaves a schedule whose baseline has the plans of a pricing page. */
+/** Leaves a schedule whose baseline has the plans of a pricing page. Its Workflow has a short life, so call it late. */
 export async function watchPlans(
   people: People,
   cluster: EmbeddedApi,
@@ -47,14 +43,5 @@ export async function watchPlans(
     }),
     timing: { schedule: '0 6 29 2 *', timeZone: 'Europe/Berlin' },
   });
-  const name = await publishPrices(people);
-
-  // Otherwise its Workflow would expire during the upgrade test, and change the answers.
-  const hasWorkflow = async () => {
-    const list = await cluster.get<{
-      items: { metadata: { name: string } }[];
-    }>(WORKFLOWS);
-    return list?.items.some(({ metadata }) => metadata.name.startsWith(name));
-  };
-  while (await hasWorkflow()) await sleep(5_000);
+  await publishPrices(people);
 }
