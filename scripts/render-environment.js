@@ -39,6 +39,8 @@ function main([file, folder, ...pairs]) {
     writeEnvironment,
   } = require('./lib/renderEnvironment.ts');
   const {
+    listNetworkWarnings,
+    listValueProblems,
     readExactText,
   } = require('@agent-workloads/backstage-plugin-agent-workloads-common');
   const read = readExactText(fs.readFileSync(file));
@@ -46,6 +48,11 @@ function main([file, folder, ...pairs]) {
   const values = parse(read.text, { customTags: withoutNumbers }) ?? {};
   for (const pair of pairs) withPair(values, pair);
   writeEnvironment(renderEnvironment(values), path.resolve(folder));
+  for (const warning of [
+    ...listValueProblems(values),
+    ...listNetworkWarnings(values),
+  ])
+    console.warn(`Warning: ${warning}.`);
 }
 
 if (require.main === module) {

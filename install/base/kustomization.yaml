@@ -15,3 +15,4 @@ resources:
   - admission-workloads.yaml
   - admission-workflows.yaml
   - admission-approvals.yaml
+  - admission-trial.yaml

@@ -52,6 +52,10 @@ rules:
   - apiGroups: ['']
     resources: [pods]
     verbs: [list]
+  # Whether the rules close the internet, and still allow the API server.
+  - apiGroups: [networking.k8s.io]
+    resources: [networkpolicies]
+    verbs: [list]
   # list: why pods don't start, and what happened in a run
   - apiGroups: ['']
     resources: [events]

@@ -19,6 +19,7 @@ module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
       excludedFiles: [
         ...['*.test.ts', '**/testUtils/**', '**/__testUtils__/**'],
         ...WRITERS.map(file => `src/core/${file}`),
+        'src/features/network/startTrial.ts',
       ],
       rules: {
         'no-restricted-syntax': [

@@ -169,22 +169,26 @@ spec:
         - s3TemporaryKeys
         - s3OwnAuthority
         - s3Namespaces
+        - s3Cidrs
         - s3Size
         - bucket
         - postgres
         - postgresDsn
         - postgresSecret
         - postgresNamespaces
+        - postgresCidrs
         - postgresSize
         - browserless
         - browserlessUrl
         - browserlessSecret
         - browserlessNamespaces
+        - browserlessCidrs
         - litellm
         - litellmUrl
         - modelName
         - litellmSecret
         - litellmNamespaces
+        - litellmCidrs
         - upstreamModel
         - upstreamUrl
         - upstreamSecret
@@ -193,6 +197,7 @@ spec:
         - proxyUrl
         - noProxy
         - serviceCidrs
+        - updateNetworkRules
         - '*'
       properties:
         s3:
@@ -237,10 +242,10 @@ spec:
           maxLength: 2000
         serviceCidrs:
           title: Private IP ranges that steps may connect to
-          description: Needed if the proxy, the Git server or one of your own services has a private IP address outside this cluster.
+          description: Needed if the proxy, the Git server or one of your own services has a private IP address outside this cluster. They add to the platform's ranges.
           type: array
           maxItems: 20
-          items:
+          items: &cidrItem
             type: string
             title: CIDR range
             pattern: '^([0-9]{1,3}(\.[0-9]{1,3}){3}\/[0-9]{1,2}|[0-9a-f:]+\/[0-9]{1,3})$'
@@ -248,8 +253,21 @@ spec:
         draft: *draft
       # Backstage's review finds the titles of only one `oneOf` in a list of dependencies. So each choice has a list of its
       # own, and this one only names the choices.
-      dependencies: { s3: [], postgres: [], browserless: [], litellm: [], pipeline: [] }
+      dependencies: { s3: [], postgres: [], browserless: [], litellm: [], pipeline: [], networkRules: [] }
       allOf:
+        # "Change this environment" gives this answer for an environment with the rules of an earlier version.
+        - dependencies:
+            networkRules:
+              oneOf:
+                - properties:
+                    networkRules: { enum: [legacy] }
+                    updateNetworkRules:
+                      title: Use the new network rules
+                      description: Steps without internet access then reach only DNS, the API server and this environment's services. A step that relied on open HTTPS needs internet access.
+                      type: boolean
+                      enum: [true, false]
+                      enumNames: ['Yes', 'No']
+                      default: false
         - dependencies:
             s3:
               oneOf:
@@ -280,6 +298,12 @@ spec:
                       type: boolean
                       enum: [true, false]
                       enumNames: ['Yes', 'No']
+                    s3Cidrs:
+                      title: IP ranges of the S3 server
+                      description: &cidrsHelp Only if the service runs outside this cluster. Without them, its port stays open to all public addresses.
+                      type: array
+                      maxItems: 50
+                      items: *cidrItem
                     s3Namespaces:
                       title: Namespaces of the S3 server
                       description: &namespacesHelp Only if the service runs in this cluster. The network policies then allow access to it.
@@ -306,6 +330,12 @@ spec:
                       default: existing
                       pattern: *secretPattern
                       errorMessage: *secretProblem
+                    postgresCidrs:
+                      title: IP ranges of the database
+                      description: *cidrsHelp
+                      type: array
+                      maxItems: 50
+                      items: *cidrItem
                     postgresNamespaces:
                       title: Namespaces of the database
                       description: *namespacesHelp
@@ -331,6 +361,12 @@ spec:
                       default: existing
                       pattern: *secretPattern
                       errorMessage: *secretProblem
+                    browserlessCidrs:
+                      title: IP ranges of the browser
+                      description: *cidrsHelp
+                      type: array
+                      maxItems: 50
+                      items: *cidrItem
                     browserlessNamespaces:
                       title: Namespaces of the browser
                       description: *namespacesHelp
@@ -356,6 +392,12 @@ spec:
                       default: existing
                       pattern: *secretPattern
                       errorMessage: *secretProblem
+                    litellmCidrs:
+                      title: IP ranges of the model endpoint
+                      description: *cidrsHelp
+                      type: array
+                      maxItems: 50
+                      items: *cidrItem
                     litellmNamespaces:
                       title: Namespaces of the model endpoint
                       description: *namespacesHelp
@@ -588,7 +630,7 @@ spec:
         draft: *draft
       # The form keeps the answers to a choice that people took back. They have no effect, so the review hides them.
       patternProperties:
-        '^((s3|postgres|browserless|litellm|upstream|model|repo|remove|git|change|coding|run|month)[A-Z]|(approvers|postgres|browserless|opa|allowedRepositories)$)': { ui:backstage: { review: { show: false } } }
+        '^((s3|postgres|browserless|litellm|upstream|model|repo|remove|git|change|coding|run|month)[A-Z]|(approvers|postgres|browserless|opa|allowedRepositories|networkRules)$)': { ui:backstage: { review: { show: false } } }
       dependencies:
         basis:
           oneOf:
@@ -672,7 +714,12 @@ spec:
           allowedHosts: ${{ parameters.allowedHosts }}
           proxyUrl: ${{ parameters.proxyUrl }}
           noProxy: ${{ parameters.noProxy }}
+          networkRules: ${{ "strict" if parameters.updateNetworkRules else "" }}
           serviceCidrs: ${{ parameters.serviceCidrs }}
+          s3Cidrs: ${{ parameters.s3 == "bring" and parameters.s3Cidrs or [] }}
+          postgresCidrs: ${{ parameters.postgres == "bring" and parameters.postgresCidrs or [] }}
+          browserlessCidrs: ${{ parameters.browserless == "bring" and parameters.browserlessCidrs or [] }}
+          litellmCidrs: ${{ parameters.litellm == "bring" and parameters.litellmCidrs or [] }}
           serviceNamespaces: ${{ (parameters.s3 == "bring" and parameters.s3Namespaces or []).concat(parameters.postgres == "bring" and parameters.postgresNamespaces or [], parameters.browserless == "bring" and parameters.browserlessNamespaces or [], parameters.litellm == "bring" and parameters.litellmNamespaces or [], parameters.pipeline == "change-component" and parameters.gitNamespaces or []) }}
           secrets:
             s3: ${{ parameters.s3Secret if parameters.s3 == "bring" else "" }}
@@ -748,6 +795,13 @@ spec:
         branchName: environment-${{ parameters.cluster }}-${{ parameters.namespace }}
         title: Pipeline environment ${{ parameters.namespace }}
         description: ${{ parameters.description or parameters.title }}
+    - id: trial
+      name: Test the environment
+      if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
+      action: agent-workload:environment:test
+      input:
+        cluster: ${{ parameters.cluster }}
+        namespace: ${{ parameters.namespace }}
   output:
     links:
       - title: Add a pipeline
@@ -779,6 +833,8 @@ spec:
         default: true
         if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
         content: |
+          ${{ steps.trial.output.report }}
+
           Namespace **${{ parameters.namespace }}** in cluster **${{ parameters.cluster }}** is set up. It appears in the catalog in a few seconds.
           You can add pipelines, change it or remove it from there.
           {% if steps.apply.output.lacking.length %}
@@ -795,12 +851,19 @@ spec:
         if: ${{ parameters.delivery == "pullRequest" }}
         content: |
           Nothing has been applied yet. Merge the pull request, and create the Secrets that its README lists. Wait until your GitOps tool has applied
-          the environment. Then register its `catalog-info.yaml` in the catalog.
+          the environment. Then register its `catalog-info.yaml` in the catalog, and select **Test this environment** on its page.
+          {% for warning in steps.values.output.warnings %}
+          - **Warning:** ${{ warning }}.
+          {%- endfor %}
       - title: The manifests
         default: true
         if: ${{ parameters.delivery == "show" }}
         content: |
           Nothing has been applied yet. Save this text as `environment.yaml`, and apply it with `kubectl apply --server-side -f environment.yaml`.
+          Then select **Test this environment** on its page in the catalog.
+          {% for warning in steps.values.output.warnings %}
+          - **Warning:** ${{ warning }}.
+          {%- endfor %}
 
           ````yaml
           ${{ steps.show.output.manifest }}

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ManifestOutcome } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { previewNetwork } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/network/previewNetwork';
 import {
   createApplyAction,
   createDeleteEnvironmentAction,
@@ -77,7 +78,12 @@ export function openForms(options: {
   const all = { includes: () => true };
   const context = {
     clusters: new Map([[cluster, store]]),
+    config: {
+      artifacts: { stores: [] },
+      provisioning: { sharedServices: [{ cluster, values: shared.values }] },
+    },
     namespacePermissions: {
+      assertAllowed: async () => {},
       authorize: async (_: unknown, asked: object) =>
         Object.fromEntries(Object.keys(asked).map(name => [name, all])),
     },
@@ -89,6 +95,8 @@ export function openForms(options: {
     auth: { getPluginRequestToken: async () => ({ token: '' }) },
     api: {
       getEnvironment: read,
+      previewEnvironmentNetwork: (ref, { values }) =>
+        previewNetwork(context, ref, JSON.parse(JSON.stringify(values))),
       planManifests: (_, request) => provisioner.plan(request, PETRA),
       applyManifests: (_, request) => provisioner.apply(request, PETRA),
       readManifestStatus: (_, keys) => provisioner.status(keys),

@@ -41,6 +41,11 @@ const STEPS: Record<string, Step> = {
     const { prepareBucket } = await import('./steps/prepare');
     await prepareBucket(readOptions(bucketOptions, environment), { log, stop });
   },
+  // Not part of a run either: tests an environment.
+  trial: async (environment, _folder, log, stop) => {
+    const { runTrial } = await import('./steps/trial');
+    await untilStopped(stop, runTrial(environment, log));
+  },
   // Handles the stop signal itself, because it must release the lease on its crawl.
   scraper: async (environment, folder, log, stop) => {
     const { scrape } = await import('./steps/scraper');

@@ -196,6 +196,10 @@ const portal = {
       if (!present) throw new NotFoundError('no environment');
       return present;
     },
+    previewEnvironmentNetwork: async () => ({
+      values: { networkRules: 'strict' },
+      warnings: [],
+    }),
   } as never,
 };
 

@@ -18,6 +18,7 @@ describe('the scaffolder module', () => {
       'agent-workload:launch',
       'agent-workload:pipeline:values',
       'kubernetes:manifests:show',
+      'agent-workload:environment:test',
       'agent-workload:wait',
     ]);
     await backend.stop();

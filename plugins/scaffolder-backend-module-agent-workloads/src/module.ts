@@ -17,6 +17,7 @@ import {
   createLaunchAction,
   createPipelineValuesAction,
   createShowManifestsAction,
+  createTestEnvironmentAction,
   createWaitAction,
 } from './actions';
 import { keepsFiles } from './approval';
@@ -67,6 +68,7 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
           createLaunchAction(portal),
           createPipelineValuesAction({ shared }),
           createShowManifestsAction(),
+          createTestEnvironmentAction(portal),
           createWaitAction({ ...portal, catalog }),
         );
       },

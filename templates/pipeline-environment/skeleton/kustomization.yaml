@@ -8,7 +8,7 @@ resources:
   - serviceaccount.yaml
   - rbac.yaml
 {%- set shared = values.secrets %}
-{%- if not (shared.s3 == "existing" and shared.postgres == "existing" and shared.litellm == "existing" and shared.browserless == "existing" and shared.gitRead == "existing" and shared.gitWrite == "existing" and not values.installLitellm) %}
+{%- if not (shared.s3 == "existing" and shared.postgres == "existing" and shared.litellm == "existing" and shared.browserless == "existing" and shared.gitRead == "existing" and shared.gitWrite == "existing" and not values.installLitellm) or "config:" in (values.imagePullSecrets | join) %}
   - secrets.yaml
 {%- endif %}
   - configmap.yaml
@@ -33,6 +33,7 @@ resources:
   - services/opa/opa.yaml
 {%- endif %}
   - prepare.yaml
+  - trial.yaml
 {%- if values.pipeline != "none" %}
   - workflowtemplate.yaml
 {%- endif %}

@@ -17,6 +17,10 @@ metadata:
     # Steps count as isolated only after a trial run. The label is here because a namespace's editors can't change it.
     agent-workloads.io/require-trial: 'true'
 {%- endif %}
+{%- if values.egress.exposesProxy %}
+    # A rule for a service also opens the proxy, so steps never count as isolated.
+    agent-workloads.io/exposes-proxy: 'true'
+{%- endif %}
 {%- for key, value in values.labels %}
     ${{ key | dump }}: ${{ value | dump }}
 {%- endfor %}

@@ -54,17 +54,21 @@ ${{- peers(proxy.cidrs, proxy.namespaces) }}
         - port: ${{ proxy.port }}
 {%- endif %}
 {%- endmacro %}
+{#- Two policies have them, so that a change can restore either. #}
+{%- macro recordedValues() %}
+{%- if values.networkRules == "strict" %}
+  annotations:
+    # Lets the form show which value each peer came from.
+    agent-workloads.io/network-values: '${{ { serviceNamespaces: values.serviceNamespaces, serviceCidrs: values.serviceCidrs, apiServerCidrs: values.apiServerCidrs, apiServerPorts: values.apiServerPorts, dnsPeers: values.dnsPeers, s3Cidrs: values.s3Cidrs, postgresCidrs: values.postgresCidrs, browserlessCidrs: values.browserlessCidrs, litellmCidrs: values.litellmCidrs } | dump }}'
+{%- endif %}
+{%- endmacro %}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: default-deny
   labels:
     app.kubernetes.io/part-of: agent-workloads
-{%- if values.networkRules == "strict" %}
-  annotations:
-    # Lets the form show which value each peer came from.
-    agent-workloads.io/network-values: '${{ { serviceNamespaces: values.serviceNamespaces, serviceCidrs: values.serviceCidrs, apiServerCidrs: values.apiServerCidrs, apiServerPorts: values.apiServerPorts, dnsPeers: values.dnsPeers, s3Cidrs: values.s3Cidrs, postgresCidrs: values.postgresCidrs, browserlessCidrs: values.browserlessCidrs, litellmCidrs: values.litellmCidrs } | dump }}'
-{%- endif %}
+${{- recordedValues() }}
 spec:
   podSelector: {}
   policyTypes: [Ingress, Egress]
@@ -76,6 +80,7 @@ metadata:
   name: names
   labels:
     app.kubernetes.io/part-of: agent-workloads
+${{- recordedValues() }}
 spec:
   podSelector: {}
   policyTypes: [Egress]
@@ -103,6 +108,11 @@ metadata:
   name: runs-to-api-server
   labels:
     app.kubernetes.io/part-of: agent-workloads
+{%- if values.egress.apiServer.isDiscovered %}
+  annotations:
+    # These addresses can change, so Setup asks for apiServerCidrs.
+    agent-workloads.io/discovered: 'true'
+{%- endif %}
 spec:
   podSelector:
     matchExpressions:
@@ -138,7 +148,25 @@ ${{- installed(values.s3Server, 9000) }}
 {%- else %}
 ${{- brought(values.egress.s3) }}
 {%- endif %}
-{%- if values.egress.s3Credentials %}${{ brought(values.egress.s3Credentials) }}{% endif %}
+{%- if values.egress.s3Credentials %}
+---
+# Runs and the Job exchange their service account's token for S3 credentials.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: s3-credentials
+  labels:
+    app.kubernetes.io/part-of: agent-workloads
+spec:
+  podSelector:
+    matchExpressions:
+      - key: app.kubernetes.io/name
+        operator: NotIn
+        values: [browserless, litellm, opa, pgbouncer, postgres]
+  policyTypes: [Egress]
+  egress:
+${{- brought(values.egress.s3Credentials) }}
+{%- endif %}
 ---
 # The Job makes bucket and tables.
 apiVersion: networking.k8s.io/v1
@@ -158,7 +186,6 @@ ${{- installed(values.s3Server, 9000) }}
 {%- else %}
 ${{- brought(values.egress.s3) }}
 {%- endif %}
-{%- if values.egress.s3Credentials %}${{ brought(values.egress.s3Credentials) }}{% endif %}
 {%- if values.pipeline == "change-component" %}
 ---
 # A Git server with a private address. Public ones are in steps-to-internet.
@@ -293,4 +320,41 @@ ${{- brought(values.egress.litellm) }}
 {%- if values.proxy.isForModel %}
 ${{- companyProxy() }}
 {%- endif %}
+{%- endif %}
+{%- if values.testIsolation %}
+---
+# The trial run's listener accepts everybody, so that only the egress rules of a step can keep it out.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: trial-listener
+  labels:
+    app.kubernetes.io/part-of: agent-workloads
+spec:
+  podSelector:
+    matchLabels:
+      agent-workloads.io/trial: listener
+  policyTypes: [Ingress]
+  ingress:
+    - ports:
+        - port: 6443
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: trial-to-listener
+  labels:
+    app.kubernetes.io/part-of: agent-workloads
+spec:
+  podSelector:
+    matchLabels:
+      agent-workloads.io/trial: allowed
+  policyTypes: [Egress]
+  egress:
+    - to:
+        - podSelector:
+            matchLabels:
+              agent-workloads.io/trial: listener
+      ports:
+        - port: 6443
 {%- endif %}

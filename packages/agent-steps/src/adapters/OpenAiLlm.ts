@@ -335,7 +335,7 @@ function readCompletion(completion: unknown, address: string): ModelAnswer {
 }
 
 /** An address with a query names its version there, as those of Azure do. */
-function addressOf(url: string) {
+export function addressOf(url: string) {
   const { origin, pathname, search, searchParams } = new URL(url);
   const path = pathname.replace(/\/+$/, '');
   // People paste the whole address that their provider shows.

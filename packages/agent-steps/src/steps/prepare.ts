@@ -8,6 +8,7 @@ import {
 } from '../options';
 import type { Log } from '../ports';
 import { untilStopped } from '../Stopped';
+import { checkDns, toAddress } from '../trial/connections';
 
 interface Context {
   log: Log;
@@ -42,6 +43,8 @@ export async function prepareBucket(
   options: BucketOptions,
   { log, stop }: Context,
 ): Promise<void> {
+  // This Job runs before the trial, and would otherwise wait for minutes and then blame S3.
+  await untilStopped(stop, checkDns(toAddress(options.S3_ENDPOINT).host));
   const outcome = await new S3ObjectStore({
     ...storeAccess(options),
     log,

@@ -5,7 +5,7 @@ export type {
   StartLimit,
   WakeWorkloads,
 } from './admission/admission';
-export { NotAdmittedError } from './admission/admission';
+export { NotAdmittedError, assertAdmitted } from './admission/admission';
 export type { StartLimits } from './admission/admit';
 export {
   getReadableAttempt,
@@ -159,6 +159,8 @@ export {
 export { haveSameProposal, listGateNodes } from './domain/gate/unopenedGates';
 export { loosensBudget, readBudget } from './domain/pipeline/budget';
 export { listTaskDependencies } from './domain/pipeline/depends';
+export { type IsolationProof, type NetworkSettings, computeRulesDigest, findIsolationProblem, listInternetGaps, readNetworkSettings } from './domain/network/isolation';
+export { type NetworkPolicy, allowsAddress } from './domain/network/networkPolicies';
 export { findLocalS3Service } from './domain/pipeline/findLocalS3Service';
 export { readGateSeconds } from './domain/pipeline/gateSeconds';
 export {
@@ -253,8 +255,10 @@ export type { RunArtifact } from './domain/run/RunArtifact';
 export type {
   ArgoParameter,
   ArgoTemplate,
+  Workflow,
   WorkflowTemplate,
 } from './domain/run/argo';
+export { INSTANCE_ID_LABEL } from './domain/run/buildWorkflow';
 export { buildRunEvents } from './domain/run/buildRunEvents';
 export { hasTruncatedOutput } from './domain/run/buildStepGraph';
 export { isRecord } from './domain/run/nodeShape';
@@ -322,6 +326,7 @@ export {
 export { StopRegistry } from './kube/StopRegistry';
 export { takeLastLines } from './kube/TailStream';
 export { KubeApiError, formatKubeApiError } from './kube/errors';
+export type { ApiServerEndpoints, WorkflowPod } from './kube/KubeNetworkReader';
 export { getNamespaceState } from './kube/getNamespaceState';
 export { KINDS, type KindInfo, namespacedKind } from './kube/kinds';
 export { listByLabel } from './kube/listByLabel';
@@ -393,5 +398,6 @@ export {
   addUp,
 } from './storage/usage/usage';
 export { ExtensionRegistry } from './wiring/ExtensionRegistry';
+export type { TrialRecord } from './storage/TrialStore';
 export type { CallContext, CoreServices } from './wiring/createCoreServices';
 export type { Cluster } from './wiring/edges';

@@ -6,6 +6,7 @@ import { initEmergencyStop } from './emergencyStop/feature';
 import { initInsights } from './insights/feature';
 import { initLogs } from './logs/feature';
 import { initMcp } from './mcp/feature';
+import { initNetwork } from './network/feature';
 import { initNotifications } from './notifications/feature';
 import { initPolicies } from './policies/feature';
 import { initProvisioning } from './provisioning/feature';
@@ -30,6 +31,7 @@ export function initFeatures(
   initInsights(services, extensions);
   initLogs(services, extensions);
   initMcp(services);
+  initNetwork(services, extensions);
   initNotifications(services, extensions);
   initPolicies(services, extensions);
   initProvisioning(services, extensions);

@@ -297,6 +297,44 @@ paths:
       responses:
         '200': { $ref: '#/components/responses/Requested' }
         default: { $ref: '#/components/responses/Error' }
+  /environments/{cluster}/{namespace}/network-preview:
+    parameters: *environmentPath
+    post:
+      operationId: previewEnvironmentNetwork
+      description: Returns the network rules that a new or existing environment would get, and warns about what they would block or leave open. Changes nothing, and contacts none of the endpoints.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [values]
+              additionalProperties: false
+              properties:
+                values: { type: object, additionalProperties: true, description: "Values of the environment template. The platform's values fill in the missing ones." }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/NetworkPreview' } } }
+        default: { $ref: '#/components/responses/Error' }
+  /environments/{cluster}/{namespace}/trial:
+    parameters: *environmentPath
+    get:
+      operationId: getEnvironmentTrial
+      description: Returns the environment's latest trial run, and the current state of its network rules.
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/EnvironmentTrial' } } }
+        default: { $ref: '#/components/responses/Error' }
+    post:
+      operationId: startEnvironmentTrial
+      description: Starts a trial run, which replaces one that is still running. Returns at once, so poll while the state is Running. An emergency stop refuses it with 409.
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/EnvironmentTrial' } } }
+        default: { $ref: '#/components/responses/Error' }
   /workloads:
     get:
       operationId: listWorkloads
@@ -898,6 +936,7 @@ components:
         what: { type: string, description: What should be true. }
         healthy: { type: boolean, description: Whether it is. }
         unchecked: { type: boolean, description: True if the portal could not find out. Then it is not healthy either. }
+        warning: { type: boolean, description: 'True for something that needs attention but is no failure. The line is then healthy, and `what` states the finding.' }
         reason: { type: string }
         cure: { type: array, description: 'What an administrator can do, e.g. commands.', items: { type: string } }
     Cluster:
@@ -1006,6 +1045,35 @@ components:
             dataServices: { type: array, items: { type: string }, description: 'Installed services that have data, e.g. `postgres`. The environment may not use them any more.' }
             checks: { type: array, items: { $ref: '#/components/schemas/SetupLine' }, description: What runs need there. }
             form: { $ref: '#/components/schemas/TemplateForm' }
+    EnvironmentTrial:
+      type: object
+      description: A trial run tests that steps start in an environment, reach its services and are isolated.
+      required: [state, checks, network, mayStart]
+      properties:
+        state: { type: string, enum: [NotRun, Running, Succeeded, Failed], description: The state of the latest trial run. }
+        startedAt: { type: string, format: date-time, description: When it started. }
+        checks: { type: array, items: { $ref: '#/components/schemas/SetupLine' }, description: What it found. Empty until it has ended. }
+        network: { type: array, items: { $ref: '#/components/schemas/SetupLine' }, description: 'Checks of the network rules as they are now, including whether the environment counts as isolated.' }
+        mayStart: { type: boolean, description: Whether the caller may start a trial run. }
+    NetworkPreview:
+      type: object
+      required: [values, warnings]
+      properties:
+        values:
+          type: object
+          description: The values of the environment template that depend on the cluster.
+          required: [networkRules, requireTrial, discoveredApiServer]
+          properties:
+            networkRules: { type: string, enum: [strict, legacy], description: An existing environment keeps its legacy rules unless the request asks for strict ones. }
+            requireTrial: { type: boolean, description: Whether steps count as isolated only after a trial run. }
+            discoveredApiServer:
+              type: object
+              description: The current endpoints of the API server. Empty if they are unknown.
+              required: [cidrs, ports]
+              properties:
+                cidrs: { type: array, items: { type: string }, description: One range for each address. }
+                ports: { type: array, items: { type: integer }, description: The ports on which it listens. }
+        warnings: { type: array, items: { type: string }, description: Each names a problem and the value that fixes it. }
     EnvironmentLimit:
       type: object
       required: [limit]

@@ -27,6 +27,7 @@ import type {
 } from '../core/kube/ClusterStore';
 import { withDecision } from '../core/kube/withDecision';
 import { InMemoryCache } from './InMemoryCache';
+import { InMemoryNetwork } from './InMemoryNetwork';
 import { InMemorySchedules } from './InMemorySchedules';
 import { applyJsonPatch } from './jsonPatch';
 import { TEST_PLACE } from './testSealer';
@@ -51,6 +52,7 @@ export class InMemoryClusterStore implements ClusterStore {
   readonly clusterTemplates = new InMemoryCache<WorkflowTemplate>();
   readonly environments = new InMemoryCache<ConfigMap>();
   readonly schedules: InMemorySchedules;
+  readonly network = new InMemoryNetwork();
   /** Recorded events, oldest first. */
   readonly events: Array<NewEvent & { about: string }> = [];
   /** Names of the successful writes, oldest first. */

@@ -162,6 +162,10 @@ export type LintProblem = Schemas['LintProblem'];
 export type EnvironmentView = Schemas['Environment'];
 /** An environment as it is in its cluster. @public */
 export type EnvironmentDetail = Schemas['EnvironmentDetail'];
+/** @public */
+export type EnvironmentTrial = Schemas['EnvironmentTrial'];
+/** @public */
+export type NetworkPreview = Schemas['NetworkPreview'];
 /** What a change of an environment can disturb, and a removal ends. @public */
 export type EnvironmentContent = Schemas['EnvironmentContent'];
 /** What exists, as answers of the template that makes it. @public */

@@ -445,6 +445,47 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/environments/{cluster}/{namespace}/network-preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Returns the network rules that a new or existing environment would get, and warns about what they would block or leave open. Changes nothing, and contacts none of the endpoints. */
+        post: operations["previewEnvironmentNetwork"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/environments/{cluster}/{namespace}/trial": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        /** @description Returns the environment's latest trial run, and the current state of its network rules. */
+        get: operations["getEnvironmentTrial"];
+        put?: never;
+        /** @description Starts a trial run, which replaces one that is still running. Returns at once, so poll while the state is Running. An emergency stop refuses it with 409. */
+        post: operations["startEnvironmentTrial"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/workloads": {
         parameters: {
             query?: never;
@@ -1227,6 +1268,8 @@ export interface components {
             healthy: boolean;
             /** @description True if the portal could not find out. Then it is not healthy either. */
             unchecked?: boolean;
+            /** @description True for something that needs attention but is no failure. The line is then healthy, and `what` states the finding. */
+            warning?: boolean;
             reason?: string;
             /** @description What an administrator can do, e.g. commands. */
             cure?: string[];
@@ -1368,6 +1411,46 @@ export interface components {
             /** @description What runs need there. */
             checks: components["schemas"]["SetupLine"][];
             form?: components["schemas"]["TemplateForm"];
+        };
+        /** @description A trial run tests that steps start in an environment, reach its services and are isolated. */
+        EnvironmentTrial: {
+            /**
+             * @description The state of the latest trial run.
+             * @enum {string}
+             */
+            state: "NotRun" | "Running" | "Succeeded" | "Failed";
+            /**
+             * Format: date-time
+             * @description When it started.
+             */
+            startedAt?: string;
+            /** @description What it found. Empty until it has ended. */
+            checks: components["schemas"]["SetupLine"][];
+            /** @description Checks of the network rules as they are now, including whether the environment counts as isolated. */
+            network: components["schemas"]["SetupLine"][];
+            /** @description Whether the caller may start a trial run. */
+            mayStart: boolean;
+        };
+        NetworkPreview: {
+            /** @description The values of the environment template that depend on the cluster. */
+            values: {
+                /**
+                 * @description An existing environment keeps its legacy rules unless the request asks for strict ones.
+                 * @enum {string}
+                 */
+                networkRules: "strict" | "legacy";
+                /** @description Whether steps count as isolated only after a trial run. */
+                requireTrial: boolean;
+                /** @description The current endpoints of the API server. Empty if they are unknown. */
+                discoveredApiServer: {
+                    /** @description One range for each address. */
+                    cidrs: string[];
+                    /** @description The ports on which it listens. */
+                    ports: number[];
+                };
+            };
+            /** @description Each names a problem and the value that fixes it. */
+            warnings: string[];
         };
         EnvironmentLimit: {
             /** @description A quantity of Kubernetes, e.g. `24Gi`. */
@@ -3716,6 +3799,87 @@ export interface operations {
         requestBody?: never;
         responses: {
             200: components["responses"]["Requested"];
+            default: components["responses"]["Error"];
+        };
+    };
+    previewEnvironmentNetwork: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    /** @description Values of the environment template. The platform's values fill in the missing ones. */
+                    values: {
+                        [key: string]: unknown;
+                    };
+                };
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NetworkPreview"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    getEnvironmentTrial: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EnvironmentTrial"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    startEnvironmentTrial: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EnvironmentTrial"];
+                };
+            };
             default: components["responses"]["Error"];
         };
     };

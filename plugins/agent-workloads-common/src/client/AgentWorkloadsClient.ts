@@ -20,6 +20,8 @@ import type {
   DecisionView,
   GateDossier,
   EnvironmentDetail,
+  EnvironmentTrial,
+  NetworkPreview,
   EnvironmentRemoval,
   EnvironmentView,
   Gap,
@@ -169,6 +171,24 @@ export class AgentWorkloadsClient {
     options?: RequestOptions,
   ): Promise<RequestResult> {
     const route = '/environments/{cluster}/{namespace}/prepare';
+    return this.#json('post', route, { path }, options);
+  }
+
+  /** The network rules that an environment would get with these values, and warnings about them. */
+  previewEnvironmentNetwork(path: EnvironmentRef, body: { values: Record<string, unknown> }, options?: RequestOptions): Promise<NetworkPreview> {
+    const route = '/environments/{cluster}/{namespace}/network-preview';
+    return this.#json('post', route, { path, body }, options);
+  }
+
+  /** The latest trial run of an environment, and the state of its network rules. */
+  getEnvironmentTrial(path: EnvironmentRef, options?: RequestOptions): Promise<EnvironmentTrial> {
+    const route = '/environments/{cluster}/{namespace}/trial';
+    return this.#json('get', route, { path }, options);
+  }
+
+  /** Starts a trial run, and returns without waiting for it. */
+  startEnvironmentTrial(path: EnvironmentRef, options?: RequestOptions): Promise<EnvironmentTrial> {
+    const route = '/environments/{cluster}/{namespace}/trial';
     return this.#json('post', route, { path }, options);
   }
 

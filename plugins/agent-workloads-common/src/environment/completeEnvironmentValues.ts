@@ -180,7 +180,7 @@ const SERVICES = {
   ...serviceAddresses(),
 };
 
-const FIELDS = {
+export const ENVIRONMENT_FIELDS = {
   cluster: text(DNS_LABEL),
   namespace: text(DNS_LABEL),
   title: text(),
@@ -253,10 +253,10 @@ const FIELDS = {
   }),
 };
 
-const SCHEMA = object(FIELDS);
-const NO_PIPELINE_SCHEMA = object({ ...FIELDS, ...serviceAddresses('') });
+const SCHEMA = object(ENVIRONMENT_FIELDS);
+const NO_PIPELINE_SCHEMA = object({ ...ENVIRONMENT_FIELDS, ...serviceAddresses('') });
 const CHANGE_SCHEMA = object({
-  ...FIELDS,
+  ...ENVIRONMENT_FIELDS,
   ...CHANGE_FIELDS,
   ...WITHOUT_WEB_SERVICES,
   restrictPipelines: flag.transform(() => true),

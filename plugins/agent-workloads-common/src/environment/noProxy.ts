@@ -14,6 +14,7 @@ interface Places {
   noProxy: string;
   allowedRepositories?: string;
   gitApiUrl?: string;
+  s3Identity?: { credentialsUrl: string };
 }
 
 export const hostOf = (url: string) =>
@@ -41,6 +42,8 @@ export function noProxyOf(values: Places): string {
         .filter(isInside),
       // The browser connects to the step, so it is inside too.
       hostOf(values.browserlessUrl),
+      // Argo connects to it directly, and a step's SDK should too.
+      hostOf(values.s3Identity?.credentialsUrl ?? ''),
       ...listed(allowedHosts).map(host => hostOf(`http://${host}`)),
       ...listed(noProxy).map(entry => entry.replace(/^\*/, '')),
     ]),

@@ -1,5 +1,6 @@
 import { locateEndpoint, portOf } from './endpoints';
 import type { DNS_PRESETS, NetworkValues } from './networkValues';
+import { hostOf, isInNoProxy, noProxyOf } from './noProxy';
 import type { PlatformValues } from './platformValues';
 
 export interface EgressInput
@@ -14,6 +15,8 @@ export interface EgressInput
   browserlessUrl: string;
   litellmUrl: string;
   proxyUrl: string;
+  noProxy: string;
+  allowedHosts: string;
 }
 
 /** What the network policies must allow so that a pod reaches one service. */
@@ -42,6 +45,8 @@ export interface Egress {
   browserless: Destination;
   litellm: Destination;
   proxy: Destination;
+  /** A step without internet access can reach the proxy. */
+  exposesProxy: boolean;
 }
 
 const NODE_LOCAL_DNS = '169.254.20.10/32';
@@ -52,23 +57,24 @@ const KUBE_DNS: Resolver = {
   port: 53,
 };
 
-const RESOLVERS: Record<string, Resolver> = {
-  'kube-dns': KUBE_DNS,
-  openshift: { namespace: 'openshift-dns', port: 5353 },
-  'gke-cloud-dns': { cidrs: ['169.254.169.254/32', NODE_LOCAL_DNS], port: 53 },
+const RESOLVERS: Record<string, Resolver[]> = {
+  // On GKE's Dataplane V2, the cache on each node is an ordinary pod.
+  'kube-dns': [KUBE_DNS, { namespace: 'kube-system', podLabels: { 'k8s-app': 'node-local-dns' }, port: 53 }],
+  openshift: [{ namespace: 'openshift-dns', port: 5353 }],
+  'gke-cloud-dns': [{ cidrs: ['169.254.169.254/32', NODE_LOCAL_DNS], port: 53 }],
   // The tenth address of the two service ranges that EKS chooses from.
-  'eks-auto-mode': { ...KUBE_DNS, cidrs: ['10.100.0.10/32', '172.20.0.10/32'] },
-  'aks-local-dns': {
+  'eks-auto-mode': [{ ...KUBE_DNS, cidrs: ['10.100.0.10/32', '172.20.0.10/32'] }],
+  'aks-local-dns': [{
     ...KUBE_DNS,
     cidrs: ['169.254.10.10/32', '169.254.10.11/32'],
-  },
-} satisfies Record<(typeof DNS_PRESETS)[number], Resolver>;
+  }],
+} satisfies Record<(typeof DNS_PRESETS)[number], Resolver[]>;
 
 const USUAL_API_PORTS = [443, 6443];
 
-function toResolver(peer: NetworkValues['dnsPeers'][number]): Resolver {
-  if (typeof peer === 'string') return RESOLVERS[peer] ?? KUBE_DNS;
-  return 'cidr' in peer ? { cidrs: [peer.cidr], port: peer.port } : peer;
+function toResolvers(peer: NetworkValues['dnsPeers'][number]): Resolver[] {
+  if (typeof peer === 'string') return RESOLVERS[peer] ?? [];
+  return ['cidr' in peer ? { cidrs: [peer.cidr], port: peer.port } : peer];
 }
 
 function planApiServer(values: EgressInput): Egress['apiServer'] {
@@ -105,6 +111,19 @@ function planDestination(
   };
 }
 
+function exposesProxy(values: EgressInput): boolean {
+  const { proxyUrl, litellmUrl, s3Identity } = values;
+  if (!proxyUrl) return false;
+  if (litellmUrl && !isInNoProxy(hostOf(litellmUrl), noProxyOf(values))) return true;
+  const { namespace } = locateEndpoint(proxyUrl, values);
+  return [values.s3Endpoint, s3Identity?.credentialsUrl, values.postgresDsn, values.browserlessUrl, litellmUrl].some(url => {
+    if (!url) return false;
+    return namespace
+      ? namespace === locateEndpoint(url, values).namespace
+      : portOf(url) === portOf(proxyUrl);
+  });
+}
+
 /** Decides where the pods of an environment may connect. The skeleton's `network.yaml` renders the result. */
 export function planEgress(values: EgressInput): Egress {
   const { s3Identity } = values;
@@ -119,7 +138,7 @@ export function planEgress(values: EgressInput): Egress {
           namespaces: values.serviceNamespaces,
         };
   return {
-    dns: isStrict ? values.dnsPeers.map(toResolver) : [KUBE_DNS],
+    dns: isStrict ? values.dnsPeers.flatMap(toResolvers) : [KUBE_DNS],
     apiServer: isStrict
       ? planApiServer(values)
       : {
@@ -135,5 +154,6 @@ export function planEgress(values: EgressInput): Egress {
     browserless: plan(values.browserlessUrl, values.browserlessCidrs),
     litellm: plan(values.litellmUrl, values.litellmCidrs),
     proxy: plan(values.proxyUrl, []),
+    exposesProxy: isStrict && exposesProxy(values),
   };
 }

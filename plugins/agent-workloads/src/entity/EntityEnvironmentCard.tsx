@@ -13,6 +13,7 @@ import { useEnvironment } from '../shared/hooks/useEnvironments';
 import { useTemplateLink } from '../shared/hooks/useTemplateLink';
 import { useText } from '../shared/hooks/useText';
 import { placeOfEntity } from './entityPlace';
+import { EnvironmentTrial } from './EnvironmentTrial';
 
 /** Limits, pipelines, state and version of an environment, with links to the templates that change it. */
 export const EntityEnvironmentCard = () => {
@@ -47,6 +48,8 @@ export const EntityEnvironmentCard = () => {
         >
           {environment => <Facts {...environment} />}
         </Await>
+        {/* No pods run in an environment without a bucket. */}
+        {query.data?.bucket && <EnvironmentTrial {...place} />}
       </Readable>
     </EntityInfoCard>
   );

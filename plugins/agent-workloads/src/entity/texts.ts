@@ -23,5 +23,14 @@ export const entityMessages = {
     current: 'Up to date',
     older: 'Outdated. Select “Change this environment” to update it.',
   },
+  trial: {
+    start: 'Test this environment',
+    unread: 'Couldn’t load the trial run',
+    notStarted: 'Couldn’t start the trial run',
+    NotRun: 'Not tested yet',
+    Running: 'Testing…',
+    Succeeded: 'Trial run passed',
+    Failed: 'Trial run failed',
+  },
   newest: 'Showing the latest {{max}}. See Workloads for all runs.',
 } as const;

@@ -91,6 +91,7 @@ export const ChangesField = (
           answers={answers}
           unused={unused}
           before={existing?.form.answers}
+          kept={existing?.form.values}
         />
       )}
     </Readable>

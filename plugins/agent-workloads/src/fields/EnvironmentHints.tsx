@@ -8,6 +8,7 @@ import {
 import { CommandSnippet } from '../shared/components/CommandSnippet';
 import { useText } from '../shared/hooks/useText';
 import type { Answers } from './listChanges';
+import { useNetworkWarnings } from './useNetworkWarnings';
 import { exceedsStorage, resizedServices } from './volumes';
 
 /** What people should know before they create an environment with these answers. */
@@ -15,6 +16,8 @@ export const EnvironmentHints = (props: {
   answers: Answers;
   /** Those of today. */
   before?: Answers;
+  /** The existing values that the form doesn't show. */
+  kept?: Answers;
   /** Services with data that nothing uses after the change. */
   unused: readonly string[];
 }) => {
@@ -25,7 +28,9 @@ export const EnvironmentHints = (props: {
     return (typeof text === 'string' && limitProblem(limit, text)) || [];
   });
   const resized = resizedServices(before, answers);
+  const network = useNetworkWarnings(answers, props.kept);
   const warnings = [
+    ...network,
     // What the team's own agent needs is unknown.
     ...(answers.pipeline === NO_PIPELINE ? [] : limits),
     answers.s3 === 'install' &&

@@ -53,6 +53,7 @@ export const fieldMessages = {
     refused: 'This already exists, and you don’t have permission to change it.',
     unreadable:
       'Backstage can’t read or apply this for you, but you can open a pull request. {{reason}}',
+    networkUnchecked: 'Couldn’t check the network rules. {{reason}}',
     new: 'This is new. Nothing is replaced.',
     earlier:
       'An earlier environment had this name. If the bucket name is also the same, the new environment inherits its files.',

@@ -10,7 +10,7 @@ type Reason = NonNullable<JudgedAction['reason']>;
 
 /** These only say why something was not auto-approved. At a manual gate, nothing ever is. */
 const ABOUT_AUTO_APPROVAL =
-  /^(team-.*|(action-)?confidence-.*|threshold-unknown|destructive-action|needs-person|question|sent-back|policy-updated|objected)$/;
+  /^(team-.*|(action-)?confidence-.*|threshold-unknown|destructive-action|needs-person|question|sent-back|policy-updated|objected|not-isolated)$/;
 
 /** Reasons that the page has a sentence for, if they are all that is behind the flagged actions. */
 const FLAGGED_FOR = { objected: 'objected', 'team-limit': 'limit' } as const;

@@ -7,6 +7,7 @@ export function CheckSummary({ lines }: { lines: readonly SetupLine[] }) {
   const t = useText();
   const unchecked = lines.filter(line => line.unchecked).length;
   const count = lines.filter(({ healthy }) => !healthy).length - unchecked;
+  const warnings = lines.filter(line => line.warning).length;
   return (
     <>
       {count > 0 && (
@@ -19,7 +20,8 @@ export function CheckSummary({ lines }: { lines: readonly SetupLine[] }) {
           {t('setup.unchecked', { count: unchecked })}
         </StatusLabel>
       )}
-      {count + unchecked === 0 && (
+      {warnings > 0 && <StatusLabel tone="blocked">{t('setup.warnings', { count: warnings })}</StatusLabel>}
+      {count + unchecked + warnings === 0 && (
         <StatusLabel tone="ok">{t('setup.fine')}</StatusLabel>
       )}
     </>

@@ -8,6 +8,8 @@ export const setupMessages = {
   fine: 'All checks passed',
   unchecked_one: '{{count}} check skipped',
   unchecked_other: '{{count}} checks skipped',
+  warnings_one: '{{count}} warning',
+  warnings_other: '{{count}} warnings',
   problems_one: '{{count}} check failed',
   problems_other: '{{count}} checks failed',
 } as const;

@@ -1,7 +1,9 @@
 import { InputError } from '@backstage/errors';
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import type { JsonObject } from '@backstage/types';
-import { completeEnvironmentValues } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { completeEnvironmentValues, listValueProblems, type EnvironmentValues } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { markdownText } from '../approval/markdownText';
+import { chooseNetwork, withoutReplacedLists } from '../environment/chooseNetwork';
 import { chooseServices, withoutEmpty } from '../environment/chooseServices';
 import {
   assertSamePipeline,
@@ -13,6 +15,12 @@ import type { SharedServices } from '../environment/sharedServices';
 import { clusterOf, plainly, type Portal } from '../support';
 import { NEW } from './checkBasis';
 import { examples } from './environmentValues.examples';
+
+function completeOrThrow(given: JsonObject): EnvironmentValues {
+  const completed = completeEnvironmentValues(given);
+  if ('values' in completed) return completed.values;
+  throw new InputError(`These values are not valid for an environment. ${completed.problems.join('. ')}`);
+}
 
 /** Makes the values for the skeleton of an environment from the user's answers and the shared services. */
 export const createEnvironmentValuesAction = (
@@ -56,6 +64,7 @@ export const createEnvironmentValuesAction = (
       },
       output: {
         values: z => z.record(z.unknown()).describe('For fetch:template'),
+        warnings: z => z.array(z.string()).describe('What the network rules would block or leave open, and unknown values in app-config, as Markdown'),
         basis: z =>
           z
             .string()
@@ -81,21 +90,25 @@ export const createEnvironmentValuesAction = (
                 return undefined;
               });
         if (present) assertSamePipeline(given, present);
-        const completed = completeEnvironmentValues(
-          chooseServices({
-            cluster,
-            answers: present ? withPresent(given, present) : given,
-            sources,
-            shared: options.shared.get(cluster),
-          }),
-        );
-        if ('problems' in completed)
-          throw new InputError(
-            `These values are not valid for an environment. ${completed.problems.join(
-              '. ',
-            )}`,
-          );
-        const { values } = completed;
+        const shared = options.shared.get(cluster);
+        const chosen = chooseServices({
+          cluster,
+          answers: present ? withPresent(given, present) : given,
+          sources,
+          shared: withoutReplacedLists(shared, given, present),
+        });
+        const network = await chooseNetwork(options, ctx, {
+          values: completeOrThrow(chosen),
+          wantsStrictRules: given.networkRules === 'strict',
+          present,
+        });
+        const values = completeOrThrow({ ...chosen, ...network.values });
+        const warnings = [
+          ...listValueProblems(shared ?? {}).map(problem => `In agentWorkloads.provisioning.sharedServices, ${problem}`),
+          ...network.warnings,
+        ];
+        for (const warning of warnings) ctx.logger.warn(warning);
+        ctx.output('warnings', warnings.map(markdownText));
         if (present && !basis) assertStays(values, present);
         if (basis !== undefined)
           ctx.output('basis', basis || (present?.basis ?? NEW));

@@ -6,4 +6,5 @@ export * from './environmentValues';
 export * from './launch';
 export * from './pipelineValues';
 export * from './showManifests';
+export * from './testEnvironment';
 export * from './wait';

@@ -42,6 +42,7 @@ import { isFailedPatchTest, translateError } from './errors';
 import { ExecutorLogFilter } from './ExecutorLogFilter';
 import { KubeApi } from './KubeApi';
 import type { KubeHttp } from './KubeHttp';
+import { KubeNetworkReader, type NetworkReader } from './KubeNetworkReader';
 import { KubeScheduleStore, type ScheduleStore } from './KubeScheduleStore';
 import { KINDS, buildResourcePath } from './kinds';
 import { TailStream } from './TailStream';
@@ -91,6 +92,7 @@ export class KubeClusterStore {
   readonly environments: ObjectCache<ConfigMap>;
   /** Workloads run without it: clusters with an older installation have no schedules. */
   readonly schedules: ScheduleStore;
+  readonly network: NetworkReader;
 
   readonly #options: ClusterStoreOptions;
   readonly #http: KubeHttp;
@@ -115,6 +117,7 @@ export class KubeClusterStore {
       options.clock,
       options.logger,
     );
+    this.network = new KubeNetworkReader(options.http);
     this.name = options.name;
     const watches = new ClusterWatches(options);
     this.#watches = watches;

@@ -1,8 +1,7 @@
+import { WORKFLOW_LABEL } from '../domain/network/networkPolicies';
 import { translateError } from './errors';
 import type { KubeHttp } from './KubeHttp';
 import { KINDS, buildResourcePath } from './kinds';
-
-const WORKFLOW_LABEL = 'workflows.argoproj.io/workflow';
 
 /** Argo shows a step as failed while its pod still runs, so only the pods tell. */
 export async function listPodOwners(

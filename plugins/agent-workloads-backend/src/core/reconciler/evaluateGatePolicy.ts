@@ -29,6 +29,7 @@ import { readSelection, applySelection } from '../domain/gate/selection';
 import { canRunWithoutPeople } from '../domain/actions/actionRecords';
 import { truncate, getErrorMessage } from '../domain/text';
 import type { PipelineKey } from '../policy/findPolicy';
+import { checkIsolation, withIsolationReason } from './checkIsolation';
 import type { ReconcilerPorts } from './ports';
 import { findObjectedActions } from './trackObjections';
 import type { TeamRulesInput } from './applyTeamRules';
@@ -75,12 +76,14 @@ export async function evaluateGatePolicy(
     pipelineKey,
     gate.record,
   );
+  const isolationProblem = await checkIsolation(ports, run, gate.nodeId);
   const input = buildPolicyInput({
     observed,
     run,
     gate: gate.record,
     ...check,
     approvedBefore,
+    isolationProblem,
   });
   const baseReport = { ...base, inputDigest: computeDigest(input) };
   const evaluate = async (policyInput: PolicyInput) => {
@@ -92,7 +95,7 @@ export async function evaluateGatePolicy(
       policy.evaluate(policyInput, { signal }),
       pipelinePolicies.evaluate(pipelineKey, policyInput, { signal }),
     ]);
-    return { platform, pipelineVerdict };
+    return { platform: withIsolationReason(platform, isolationProblem), pipelineVerdict };
   };
   try {
     const verdicts = await evaluate(input);

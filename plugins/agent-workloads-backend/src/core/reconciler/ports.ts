@@ -5,6 +5,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import type { ObjectionStore } from '../storage/ObjectionStore';
+import type { TrialStore } from '../storage/TrialStore';
 import type { Clock } from '../runtime/Clock';
 import type { DomainSettings } from '../domain/workload/settings';
 import type { History } from '../storage/history/History';
@@ -31,6 +32,7 @@ export interface ReconcilerPorts {
   gateEvaluations: GateEvaluationStore;
   autoApprovals: AutoApprovalStore;
   objections: ObjectionStore;
+  trials: TrialStore;
   /** Undefined if the config has no S3. Gates then show artifact keys without checksums. */
   artifacts: ArtifactStore | undefined;
   execution: ExecutionServices;

@@ -33,6 +33,7 @@ import { AutoApprovalStore } from '../storage/AutoApprovalStore';
 import { GateEvaluationStore } from '../policy/GateEvaluationStore';
 import { DatabaseHistory } from '../storage/history/DatabaseHistory';
 import { ObjectionStore } from '../storage/ObjectionStore';
+import { TrialStore } from '../storage/TrialStore';
 import { PolicyChangeStore } from '../policy/PolicyChangeStore';
 import { RevocationLog } from '../kube/RevocationLog';
 import { StopRegistry } from '../kube/StopRegistry';
@@ -157,6 +158,7 @@ function withStores(base: ReturnType<typeof withSettings>) {
     policyChanges: new PolicyChangeStore(db),
     revocations: new RevocationLog(base.connections),
     stops: new StopRegistry(base),
+    trials: new TrialStore(db),
     usage: new UsageCollector({ ...base, store: usageStore }),
   };
 }

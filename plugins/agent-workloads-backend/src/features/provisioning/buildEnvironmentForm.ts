@@ -24,25 +24,25 @@ const SERVICES = [
     name: 's3',
     install: 'installS3',
     address: 's3Endpoint',
-    beside: ['s3Region', 's3TemporaryKeys', 's3OwnAuthority'],
+    beside: ['s3Region', 's3TemporaryKeys', 's3OwnAuthority', 's3Cidrs'],
   },
   {
     name: 'postgres',
     install: 'installPostgres',
     address: 'postgresDsn',
-    beside: [],
+    beside: ['postgresCidrs'],
   },
   {
     name: 'browserless',
     install: 'installBrowserless',
     address: 'browserlessUrl',
-    beside: [],
+    beside: ['browserlessCidrs'],
   },
   {
     name: 'litellm',
     install: 'installLitellm',
     address: 'litellmUrl',
-    beside: ['modelName'],
+    beside: ['modelName', 'litellmCidrs'],
   },
 ] as const;
 
@@ -64,6 +64,26 @@ const getUnsharedValue = (
   JSON.stringify(values[name]) === JSON.stringify(shared[name])
     ? undefined
     : values[name];
+
+/** The team's part of a list. With the legacy rules, it replaced the platform's instead of adding to it. */
+function getOwnEntries(values: ExtractedValues, shared: SharedValues, name: 'serviceCidrs' | 'serviceNamespaces'): string[] | undefined {
+  const platform = [shared[name] ?? []].flat();
+  const entries = values[name] ?? [];
+  const isReplaced =
+    values.networkRules === 'legacy' && JSON.stringify(entries) !== JSON.stringify(platform);
+  return isReplaced ? entries : entries.filter(entry => !platform.includes(entry));
+}
+
+/** Strict rules follow the platform's current values for the cluster, so that a change repairs them. */
+function selectClusterValues(values: ExtractedValues, shared: SharedValues) {
+  if (values.networkRules === 'legacy')
+    return { apiServerCidrs: getUnsharedValue(values, shared, 'apiServerCidrs') };
+  return Object.fromEntries(
+    (['apiServerCidrs', 'apiServerPorts', 'dnsPeers'] as const)
+      .filter(name => shared[name] === undefined)
+      .map(name => [name, values[name]]),
+  );
+}
 
 /** Environments store the address of a model without `/v1`. */
 const normalizeAddress = (address: unknown) =>
@@ -210,7 +230,9 @@ function buildFormAnswers(
     allowedHosts: getUnsharedValue(values, shared, 'allowedHosts'),
     proxyUrl: getUnsharedValue(values, shared, 'proxyUrl'),
     noProxy: getUnsharedValue(values, shared, 'noProxy'),
-    serviceCidrs: getUnsharedValue(values, shared, 'serviceCidrs'),
+    serviceCidrs: getOwnEntries(values, shared, 'serviceCidrs'),
+    // Makes the form offer the new rules.
+    networkRules: values.networkRules === 'legacy' ? 'legacy' : undefined,
   };
   if (values.installS3)
     answers.s3 = values.s3Server === 'versitygw' ? 'versitygw' : 'install';
@@ -229,9 +251,7 @@ function buildFormAnswers(
 
   // The objects have a single list of namespaces, into which the template merges the form's lists. So any service's
   // field can hold them.
-  let namespaces = getUnsharedValue(values, shared, 'serviceNamespaces') as
-    | string[]
-    | undefined;
+  let namespaces = getOwnEntries(values, shared, 'serviceNamespaces');
   const isChange = values.pipeline === CHANGE_PIPELINE;
   if (isChange) {
     Object.assign(answers, {
@@ -309,8 +329,8 @@ function buildHiddenValues(
     ),
     serviceNamespaces: showsNamespaces
       ? undefined
-      : getUnsharedValue(values, shared, 'serviceNamespaces'),
-    apiServerCidrs: getUnsharedValue(values, shared, 'apiServerCidrs'),
+      : getOwnEntries(values, shared, 'serviceNamespaces'),
+    ...selectClusterValues(values, shared),
     portalNamespace: values.portalNamespace,
     secretsBeforeGate: values.secretsBeforeGate,
     quota: withoutEmpty({ loadBalancers, nodePorts }),

@@ -7,10 +7,9 @@ import {
 import { parse } from 'yaml';
 import { readBudget, isRecord } from '../../core';
 import { ARGO_CONFIGMAP, listArgoSecretKeys } from './argoSecrets';
+import { extractNetworkValues } from './extractNetworkValues';
 import type { Manifest } from './manifests';
 
-/** Every environment can connect to these. */
-const DEFAULT_EGRESS_CIDRS = ['0.0.0.0/0', '::/0', '169.254.20.10/32'];
 const IMAGES = [
   'postgres',
   'pgbouncer',
@@ -35,7 +34,6 @@ export type ExtractedValues = Partial<
 /** The parts of specs that an environment sets. The API server has checked their types. */
 interface Spec {
   hard?: Record<string, string>;
-  egress?: Array<{ to?: Peer[] }>;
   template?: { spec?: { containers?: Array<{ image?: string }> } };
   volumeClaimTemplates?: Array<{
     spec: {
@@ -45,12 +43,6 @@ interface Spec {
   }>;
   arguments?: { parameters?: Array<{ name: string; value?: string }> };
 }
-interface Peer {
-  ipBlock?: { cidr: string };
-  namespaceSelector?: { matchLabels?: Record<string, string> };
-}
-
-const unique = (items: readonly string[]) => [...new Set(items)];
 
 /**
  * Reads an environment's objects back as values for `templates/pipeline-environment/skeleton`. The objects are the
@@ -164,7 +156,7 @@ export function extractEnvironmentValues(
       gitRead: getSource('agent-workloads-git-read'),
       gitWrite: getSource('agent-workloads-git-write'),
     },
-    ...readEgressTargets(
+    ...extractNetworkValues(
       objects.filter(({ kind }) => kind === 'NetworkPolicy'),
     ),
     portalNamespace: getSubjectNamespace(
@@ -219,30 +211,6 @@ function parseLitellmModels(config: string | undefined) {
     model: litellm_params.model,
     apiBase: litellm_params.api_base ?? '',
   }));
-}
-
-function readEgressTargets(policies: readonly Manifest[]) {
-  const getPeers = ({ spec }: Manifest) =>
-    ((spec as Spec).egress ?? []).flatMap(({ to = [] }) => to);
-  const cidrs = (some: readonly Manifest[]) =>
-    some
-      .flatMap(getPeers)
-      .flatMap(({ ipBlock }) => ipBlock?.cidr ?? [])
-      .filter(cidr => !DEFAULT_EGRESS_CIDRS.includes(cidr));
-  const isForApi = ({ metadata }: Manifest) =>
-    metadata.name === 'runs-to-api-server';
-  const namespaces = policies
-    .flatMap(getPeers)
-    .flatMap(
-      ({ namespaceSelector }) =>
-        namespaceSelector?.matchLabels?.['kubernetes.io/metadata.name'] ?? [],
-    )
-    .filter(name => name !== 'kube-system');
-  return {
-    apiServerCidrs: unique(cidrs(policies.filter(isForApi))),
-    serviceCidrs: unique(cidrs(policies.filter(policy => !isForApi(policy)))),
-    serviceNamespaces: unique(namespaces),
-  };
 }
 
 function getSubjectNamespace(

@@ -44,6 +44,9 @@ type UserContext = CoreServices & {
   credentials: BackstageCredentials<BackstageUserPrincipal>;
 };
 
+/** The WorkflowTemplate that tests an environment. It is no pipeline: whoever can change it can fake its result. */
+export const TRIAL_TEMPLATE = 'agent-workloads-trial';
+
 // Each operation checks permissions before it reads anything from a cluster.
 
 export async function planManifests(
@@ -198,13 +201,14 @@ function getProvisioning(
 interface ManifestTarget {
   apiVersion: unknown;
   kind: unknown;
+  name: unknown;
   namespace: string;
 }
 
 function getRequiredPermission(
   targets: readonly ManifestTarget[],
 ): NamespacePermission {
-  return containsOnlyPipelines(targets)
+  return containsOnlyPipelines(targets) && targets.every(({ name }) => name !== TRIAL_TEMPLATE)
     ? agentWorkloadPipelineApplyPermission
     : agentWorkloadManifestApplyPermission;
 }
@@ -231,6 +235,7 @@ function listManifestTargets({
     return {
       apiVersion,
       kind,
+      name: meta.name,
       namespace: typeof target === 'string' && target ? target : NO_NAMESPACE,
     };
   });
@@ -243,7 +248,7 @@ function toManifestTarget({
   name,
 }: ObjectKey): ManifestTarget {
   const target = kind === 'Namespace' ? name : namespace;
-  return { apiVersion, kind, namespace: target || NO_NAMESPACE };
+  return { apiVersion, kind, name, namespace: target || NO_NAMESPACE };
 }
 
 /** The environments whose owner a request sets or changes. The request has not been validated yet. */

@@ -3,6 +3,12 @@ import type { ApiServerFetch, SetupProblem } from '../../core';
 
 const SYSTEM_NAMESPACE = 'agent-workloads-system';
 
+/** Earlier releases of `install/` can't list these. Each has what doesn't work then. */
+const OPTIONAL_RESOURCES: Record<string, string> = {
+  pods: "an emergency stop can't confirm that they have ended",
+  networkpolicies: 'new environments never count as isolated',
+};
+
 interface ResourceAttributes {
   verb: string;
   group: string;
@@ -46,7 +52,7 @@ export async function chooseNamespaces(
     PORTAL_RIGHTS.environment,
     '',
   );
-  return missing.every(isForEmergencyStop) ? [] : [contextNamespace];
+  return missing.every(isOptional) ? [] : [contextNamespace];
 }
 
 /** Reports the permissions that the backend's account lacks, with the binding that grants them. */
@@ -85,13 +91,15 @@ export async function checkRbac(options: {
   for (const { where, namespace, rights, cure } of scopes) {
     const missing = await findMissingPermissions(apiFetch, rights, namespace);
     const hasNone = missing.length === rights.length && rights.length > 1;
-    if (missing.length > 0 && missing.every(isForEmergencyStop))
-      problems.push({
-        what: `${user} can't list pods ${where}, so an emergency stop can't confirm that they have ended.`,
-        cure: [`${kubectl} apply --server-side -k install`],
-        isOptional: true,
-      });
-    else if (missing.length > 0)
+    if (missing.every(isOptional))
+      problems.push(
+        ...missing.map(({ resource }): SetupProblem => ({
+          what: `${user} can't list ${resource} ${where}, so ${OPTIONAL_RESOURCES[resource]}.`,
+          cure: [`${kubectl} apply --server-side -k install`],
+          isOptional: true,
+        })),
+      );
+    else
       problems.push({
         what: hasNone
           ? `${user} has none of the backend's permissions ${where}.`
@@ -104,9 +112,8 @@ export async function checkRbac(options: {
   return problems;
 }
 
-/** Earlier releases of `install/` lack this permission, and everything else works without it. */
-function isForEmergencyStop({ resource, subresource }: ResourceAttributes) {
-  return resource === 'pods' && !subresource;
+function isOptional({ resource, subresource }: ResourceAttributes) {
+  return resource in OPTIONAL_RESOURCES && !subresource;
 }
 
 /** Returns the kubectl option for a subject. */

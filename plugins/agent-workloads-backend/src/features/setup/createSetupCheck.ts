@@ -22,6 +22,7 @@ import {
   skippedCheck,
   toCheckResults,
 } from '../provisioning';
+import { checkNetworkSetup, checkSharedValues } from '../network';
 import { checkChangePipeline } from './checkChangePipeline';
 import { checkCluster } from './checkCluster';
 import { checkPipelinePolicies } from './checkPipelinePolicies';
@@ -172,6 +173,7 @@ async function checkConnection(
         healthy: !store.writeProblem,
         ...(store.writeProblem && { reason: store.writeProblem }),
       },
+      ...checkSharedValues(services, store.name),
       ...(await checkEnvironments(services, cluster)),
       ...(await checkPipelinePolicies(store, MAX_ENVIRONMENTS)),
     ];
@@ -219,15 +221,15 @@ async function checkEnvironments(
         account && environments.get({ namespace, name })
           ? checkEnvironment(account, namespace, store)
           : [],
+        checkNetworkSetup(services, store, namespace),
       ]);
-      const problems = checks.flat().filter(({ healthy }) => !healthy);
-      if (problems.length > 0)
-        return problems.map(line => ({
-          ...line,
-          what: `${namespace}: ${line.what}`,
-        }));
+      const findings = checks
+        .flat()
+        .filter(({ healthy, warning }) => !healthy || warning)
+        .map(line => ({ ...line, what: `${namespace}: ${line.what}` }));
+      if (findings.some(({ healthy }) => !healthy)) return findings;
       const has = account ? 'has what runs need' : 'has files';
-      return [{ what: `The environment ${namespace} ${has}`, healthy: true }];
+      return [{ what: `The environment ${namespace} ${has}`, healthy: true }, ...findings];
     });
   // Without a provisioner account, the reason is the same for all environments.
   const unchecked = account ? [] : checkEnvironment(undefined, '', store);

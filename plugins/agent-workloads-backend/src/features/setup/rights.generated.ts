@@ -280,6 +280,13 @@ export const PORTAL_RIGHTS = {
       "name": ""
     },
     {
+      "verb": "list",
+      "group": "networking.k8s.io",
+      "resource": "networkpolicies",
+      "subresource": "",
+      "name": ""
+    },
+    {
       "verb": "get",
       "group": "",
       "resource": "events",

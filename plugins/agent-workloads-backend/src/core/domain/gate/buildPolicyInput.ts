@@ -40,6 +40,8 @@ export function buildPolicyInput(options: {
   requestOutputs?: RequestContent['outputs'];
   /** Whether approvers have approved a run with the same steps. */
   approvedBefore: boolean;
+  /** Set if a model's step may have reached the internet in spite of its labels. */
+  isolationProblem: string | undefined;
 }): PolicyInput {
   const {
     observed,
@@ -107,7 +109,7 @@ export function buildPolicyInput(options: {
       requester: gate.terms.requester,
     }),
     ...(observed.usage && { usage: observed.usage }),
-    modelReadsInternet: canModelReadInternet(run, gate.nodeId),
+    modelReadsInternet: options.isolationProblem !== undefined || canModelReadInternet(run, gate.nodeId),
     cluster: observed.cluster,
     now: toLocalTime(observed.now, observed.settings.timeZone),
   };

@@ -168,13 +168,18 @@ function getUpstreamOutputs(
   );
 }
 
-/** True if content from the internet may have influenced what a model proposed before the gate. */
-export function canModelReadInternet(run: Run, nodeId: string): boolean {
-  const before = [...listUpstreamNodes(run, nodeId)].flatMap(id => {
+/** The templates of the steps that ran before a gate. */
+export function listUpstreamTemplates(run: Run, nodeId: string): string[] {
+  return [...listUpstreamNodes(run, nodeId)].flatMap(id => {
     const { templateName, templateRef, phase } = run.nodes[id] ?? {};
     if (phase === 'Skipped' || phase === 'Omitted') return [];
     return templateName ?? templateRef?.template ?? '';
   });
+}
+
+/** True if content from the internet may have influenced what a model proposed before the gate. */
+export function canModelReadInternet(run: Run, nodeId: string): boolean {
+  const before = listUpstreamTemplates(run, nodeId);
   const { internet, model } = run.networkAccess;
   return (
     before.some(name => internet.has(name)) &&

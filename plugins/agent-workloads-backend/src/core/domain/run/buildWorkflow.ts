@@ -20,7 +20,7 @@ import type { DomainSettings } from '../workload/settings';
 import { applySpecDefaults, type DefaultedSpec } from '../workload/spec';
 
 /** An Argo controller with an `instanceID` only handles Workflows with this label. Authors set it on the pipeline. */
-const INSTANCE_ID_LABEL = 'workflows.argoproj.io/controller-instanceid';
+export const INSTANCE_ID_LABEL = 'workflows.argoproj.io/controller-instanceid';
 
 export interface BuildWorkflowOptions {
   workload: AgentWorkload;

@@ -1,10 +1,12 @@
 import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { PodLabels } from '../network/networkPolicies';
 import type { Workflow } from './argo';
 
 /** Names of the templates whose pods may reach the internet or a model, outside the environment. */
 export interface NetworkAccess {
   internet: ReadonlySet<string>;
   model: ReadonlySet<string>;
+  podLabels: ReadonlyArray<{ template: string; labels: PodLabels }>;
 }
 
 /** Reads the labels of the pods, because the environment's network policies select pods by them. */
@@ -18,16 +20,18 @@ export function readNetworkAccess({ spec, status }: Workflow): NetworkAccess {
     ...(pipeline.templates ?? []),
     ...Object.values(status?.storedTemplates ?? {}),
   ];
+  const podLabels = templates.map(({ name, metadata }) => ({
+    template: name,
+    labels: { ...shared, ...getLabels(metadata) },
+  }));
   const templatesWithLabel = (label: string) =>
     new Set(
-      templates
-        .filter(
-          ({ metadata }) =>
-            ({ ...shared, ...getLabels(metadata) }[label] === 'true'),
-        )
-        .map(({ name }) => name),
+      podLabels
+        .filter(({ labels }) => labels[label] === 'true')
+        .map(({ template }) => template),
     );
   return {
+    podLabels: podLabels.filter(({ labels }) => Object.keys(labels).length > 0),
     internet: templatesWithLabel(LABELS.reachesInternet),
     model: templatesWithLabel(LABELS.reachesModel),
   };

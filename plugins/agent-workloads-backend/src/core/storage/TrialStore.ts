@@ -1,0 +1,53 @@
+import type { Knex } from 'knex';
+import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { IsolationProof } from '../domain/network/isolation';
+
+const TABLE = 'environment_trials';
+
+export interface TrialRecord {
+  /** Counts the writes, from 1. */
+  version: number;
+  startedAt: string;
+  /** Set until the trial has ended. */
+  running?: {
+    workflow: { name: string; uid: string };
+    steps: string[];
+    /** Undefined if the rules couldn't be read. */
+    rulesDigest?: string;
+  };
+  checks: SetupLine[];
+  /** Outlasts later trials that can't tell. */
+  proof?: IsolationProof;
+}
+
+/** The latest trial run of each environment. It is kept outside the cluster, where a namespace's editors can't write. */
+export class TrialStore {
+  readonly #db: Knex;
+
+  constructor(db: Knex) {
+    this.#db = db;
+  }
+
+  async get(namespaceUid: string): Promise<TrialRecord | undefined> {
+    const row = await this.#db(TABLE)
+      .where({ namespace_uid: namespaceUid })
+      .first<{ record: string } | undefined>('record');
+    return row && JSON.parse(row.record);
+  }
+
+  /** Returns false if somebody else has written this version first. */
+  async save(namespaceUid: string, record: TrialRecord): Promise<boolean> {
+    const { version } = record;
+    const written = await this.#db(TABLE)
+      .insert({
+        namespace_uid: namespaceUid,
+        version,
+        record: JSON.stringify(record),
+      })
+      .onConflict('namespace_uid')
+      .merge()
+      .where(`${TABLE}.version`, version - 1)
+      .returning('version');
+    return written.length > 0;
+  }
+}

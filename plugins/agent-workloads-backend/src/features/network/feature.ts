@@ -1,0 +1,50 @@
+import type { Request } from 'express';
+import type { CoreServices, ExtensionRegistry, NamespaceRef } from '../../core';
+import { checkSharedValues } from './checkNetworkSetup';
+import { createApiServerMonitor } from './createApiServerMonitor';
+import { previewNetwork } from './previewNetwork';
+import { TrialFollower } from './TrialFollower';
+import { getEnvironmentTrial, startEnvironmentTrial } from './trialOperations';
+
+const PATH = '/environments/:cluster/:namespace';
+
+function toRef({ params }: Request): NamespaceRef {
+  const { cluster = '', namespace = '' } = params;
+  return { cluster, namespace };
+}
+
+/** Checks the network rules of environments, and tests environments with trial runs. */
+export function initNetwork(
+  services: CoreServices,
+  extensions: ExtensionRegistry,
+): void {
+  for (const { cluster } of services.config.provisioning.sharedServices)
+    for (const { what, reason } of checkSharedValues(services, cluster))
+      services.logger.warn(what, { cluster, reason });
+
+  const follower = new TrialFollower(services);
+  extensions.addService(follower);
+  extensions.addClusterController(store => createApiServerMonitor(services, store));
+  extensions.addRoutes((router, { read, mutate }) => {
+    router.post(
+      `${PATH}/network-preview`,
+      read((req, caller) =>
+        previewNetwork({ ...services, ...caller }, toRef(req), req.body.values),
+      ),
+    );
+    router.get(
+      `${PATH}/trial`,
+      read((req, caller) =>
+        getEnvironmentTrial({ ...services, ...caller }, toRef(req)),
+      ),
+    );
+    router.post(
+      `${PATH}/trial`,
+      mutate(req => ({
+        eventId: 'environment-trial',
+        act: caller =>
+          startEnvironmentTrial({ ...services, ...caller }, toRef(req), follower),
+      })),
+    );
+  });
+}

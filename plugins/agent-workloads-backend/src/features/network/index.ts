@@ -1,0 +1,1 @@
+export { checkNetworkSetup, checkSharedValues } from './checkNetworkSetup';

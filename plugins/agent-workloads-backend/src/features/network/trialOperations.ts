@@ -1,0 +1,103 @@
+import {
+  agentWorkloadEnvironmentReadPermission,
+  agentWorkloadManifestApplyPermission,
+  type EnvironmentTrial,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { NotFoundError } from '@backstage/errors';
+import {
+  assertNamespacesAllowed,
+  findEnvironment,
+  findStoreWarning,
+  getClusterOrThrow,
+  type CallContext,
+  type NamespaceRef,
+  type TrialRecord,
+} from '../../core';
+import { checkNetwork, ISOLATION_UNTESTED, warning } from './checkNetwork';
+import {
+  getSharedValues,
+  readEnvironmentNetwork,
+  type EnvironmentNetwork,
+} from './readEnvironmentNetwork';
+import { refreshTrial } from './refreshTrial';
+import { startTrial } from './startTrial';
+import type { TrialFollower } from './TrialFollower';
+
+async function openEnvironment(context: CallContext, ref: NamespaceRef) {
+  const { cluster, namespace } = ref;
+  const store = getClusterOrThrow(context.clusters, cluster);
+  const { visible, testable } = await context.namespacePermissions.authorize(
+    context.credentials,
+    {
+      visible: agentWorkloadEnvironmentReadPermission,
+      testable: agentWorkloadManifestApplyPermission,
+    },
+  );
+  if (!visible.includes(ref) || !findEnvironment(store, namespace))
+    throw new NotFoundError(
+      `There is no environment ${cluster}/${namespace}, or you don't have permission to view it`,
+    );
+  const environment = await readEnvironmentNetwork(store, namespace);
+  return { environment, testable };
+}
+
+function getState(record: TrialRecord | undefined): EnvironmentTrial['state'] {
+  if (!record) return 'NotRun';
+  if (record.running) return 'Running';
+  return record.checks.every(({ healthy }) => healthy) ? 'Succeeded' : 'Failed';
+}
+
+function toTrialView(
+  context: CallContext,
+  environment: EnvironmentNetwork,
+  record: TrialRecord | undefined,
+): Omit<EnvironmentTrial, 'mayStart'> {
+  const { store, namespace } = environment;
+  const state = getState(record);
+  const network =
+    getSharedValues(context, store.name).testIsolation === false &&
+    !environment.settings.requiresTrial
+      ? [ISOLATION_UNTESTED]
+      : checkNetwork(environment, record?.proof);
+  // A trial has tried the store, so it knows better.
+  const storeWarning =
+    state === 'NotRun' &&
+    findStoreWarning(context.config, {
+      cluster: store.name,
+      namespace,
+      s3Endpoint: findEnvironment(store, namespace)?.data?.s3_endpoint,
+    });
+  if (storeWarning) network.push(warning('Gates may not open', storeWarning));
+  return {
+    state,
+    startedAt: record?.startedAt,
+    checks: record?.checks ?? [],
+    network,
+  };
+}
+
+export async function getEnvironmentTrial(
+  context: CallContext,
+  ref: NamespaceRef,
+): Promise<EnvironmentTrial> {
+  const { environment, testable } = await openEnvironment(context, ref);
+  const record = await refreshTrial(context, environment);
+  return {
+    ...toTrialView(context, environment, record),
+    mayStart: testable.includes(ref),
+  };
+}
+
+/** Replaces a trial that still runs, because the environment may have changed since it started. */
+export async function startEnvironmentTrial(
+  context: CallContext,
+  ref: NamespaceRef,
+  follower: TrialFollower,
+): Promise<EnvironmentTrial> {
+  const { environment, testable } = await openEnvironment(context, ref);
+  assertNamespacesAllowed([ref], testable, agentWorkloadManifestApplyPermission);
+  const previous = await refreshTrial(context, environment);
+  const record = await startTrial(context, environment, previous);
+  if (record?.running) follower.follow(environment);
+  return { ...toTrialView(context, environment, record), mayStart: true };
+}

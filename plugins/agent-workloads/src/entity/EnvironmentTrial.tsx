@@ -1,0 +1,55 @@
+import Button from '@material-ui/core/Button';
+import type { EnvironmentRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { CheckList } from '../setup/CheckList';
+import { Await } from '../shared/components/Await';
+import { ButtonRow } from '../shared/components/ButtonRow';
+import { Failure } from '../shared/components/Failure';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import { RelativeTime } from '../shared/components/Times';
+import { useLiveQuery, useQueryClient, useServerMutation } from '../shared/hooks/useServerQuery';
+import { useText } from '../shared/hooks/useText';
+
+const TONES = { NotRun: 'idle', Running: 'running', Succeeded: 'ok', Failed: 'failed' } as const;
+
+/** What the latest trial run found, whether steps are isolated, and a button that tests again. */
+export function EnvironmentTrial({ cluster, namespace }: EnvironmentRef) {
+  const t = useText();
+  const client = useQueryClient();
+  const key = ['trial', cluster, namespace];
+  const query = useLiveQuery(
+    key,
+    (api, options) => api.getEnvironmentTrial({ cluster, namespace }, options),
+    { isAffectedBy: () => false, isWaiting: ({ state }) => state === 'Running' },
+  );
+  const start = useServerMutation(async api => {
+    client.setQueryData(key, await api.startEnvironmentTrial({ cluster, namespace }));
+  });
+  return (
+    <Await query={query} failed={t('entity.trial.unread')} skeleton={56}>
+      {({ state, startedAt, checks, network, mayStart }) => (
+        <>
+          <ButtonRow style={{ margin: '16px 0 8px' }}>
+            <span role="status">
+              <StatusLabel tone={TONES[state]}>{t(`entity.trial.${state}`)}</StatusLabel>
+            </span>
+            {startedAt && <RelativeTime at={startedAt} />}
+            {mayStart && (
+              <Button
+                size="small"
+                variant="outlined"
+                disabled={start.isPending || state === 'Running'}
+                onClick={() => start.mutate()}
+              >
+                {t('entity.trial.start')}
+              </Button>
+            )}
+          </ButtonRow>
+          {start.error && <Failure title={t('entity.trial.notStarted')} error={start.error} />}
+          {state !== 'Running' && (
+            <CheckList lines={[...checks.filter(({ healthy }) => !healthy), ...network]} />
+          )}
+        </>
+      )}
+    </Await>
+  );
+}

@@ -1,0 +1,54 @@
+import { CHANGE_PIPELINE } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
+import { useText } from '../shared/hooks/useText';
+import { placeIn } from './fieldProps';
+import type { Answers } from './listChanges';
+
+const ADDRESSES = {
+  s3: 's3Endpoint',
+  postgres: 'postgresDsn',
+  browserless: 'browserlessUrl',
+  litellm: 'litellmUrl',
+};
+
+/** The answers that affect the network rules, as the template passes them on. The backend adds the platform's. */
+function toNetworkValues(answers: Answers, kept: Answers): Answers {
+  const namespaces = [
+    kept.serviceNamespaces,
+    answers.pipeline === CHANGE_PIPELINE && answers.gitNamespaces,
+  ];
+  const values: Record<string, unknown> = {
+    pipeline: answers.pipeline,
+    networkRules: answers.updateNetworkRules ? 'strict' : undefined,
+    apiServerCidrs: kept.apiServerCidrs,
+    serviceCidrs: answers.serviceCidrs,
+    allowedRepositories: answers.allowedRepositories,
+    allowedHosts: answers.allowedHosts || undefined,
+    proxyUrl: answers.proxyUrl || undefined,
+    noProxy: answers.noProxy || undefined,
+    installS3: answers.s3 === 'install' || answers.s3 === 'versitygw',
+  };
+  for (const [service, address] of Object.entries(ADDRESSES)) {
+    if (answers[service] === 'shared') continue;
+    const isOwn = answers[service] === 'bring';
+    values[address] = isOwn ? answers[address] : '';
+    values[`${service}Cidrs`] = answers[`${service}Cidrs`] ?? [];
+    if (isOwn) namespaces.push(answers[`${service}Namespaces`]);
+  }
+  return { ...values, serviceNamespaces: namespaces.flat().filter(Boolean) };
+}
+
+/** What the network rules would block or leave open. `kept` has an existing environment's values that the form doesn't show. */
+export function useNetworkWarnings(answers: Answers, kept: Answers = {}): string[] {
+  const t = useText();
+  const { cluster = '', namespace = '' } = placeIn(answers);
+  const values = toNetworkValues(answers, kept);
+  const { data, error } = useServerQuery(
+    ['network-preview', cluster, namespace, values],
+    (api, options) => api.previewEnvironmentNetwork({ cluster, namespace }, { values }, options),
+    { enabled: cluster !== '' && namespace !== '' },
+  );
+  return error
+    ? [t('fields.changes.networkUnchecked', { reason: error.message })]
+    : (data?.warnings ?? []).map(warning => `${warning}.`);
+}

@@ -1,0 +1,43 @@
+import { makeStyles } from '@material-ui/core/styles';
+import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { CommandSnippet } from '../shared/components/CommandSnippet';
+import { DividedList } from '../shared/components/DividedList';
+import { RefText } from '../shared/components/RefText';
+import { StatusLabel } from '../shared/components/StatusLabel';
+
+const useStyles = makeStyles(theme => ({
+  more: { margin: theme.spacing(0.5, 0, 0, 3.5), overflowWrap: 'anywhere' },
+  command: { marginTop: theme.spacing(1) },
+}));
+
+const toneOf = ({ healthy, unchecked, warning }: Omit<SetupLine, 'what'>) => {
+  if (unchecked) return 'idle';
+  if (warning) return 'blocked';
+  return healthy ? 'ok' : 'failed';
+};
+
+/** The results of checks, each with its reason and the commands that fix it. */
+export function CheckList({ lines }: { lines: readonly SetupLine[] }) {
+  const classes = useStyles();
+  return (
+    <DividedList>
+      {lines.map(({ what, reason, cure = [], ...line }, place) => (
+        <li key={place}>
+          <StatusLabel tone={toneOf(line)} plain sentence>
+            {what}
+          </StatusLabel>
+          {reason && (
+            <div className={classes.more}>
+              <RefText text={reason} />
+            </div>
+          )}
+          {cure.length > 0 && (
+            <div className={`${classes.more} ${classes.command}`}>
+              <CommandSnippet commands={cure} />
+            </div>
+          )}
+        </li>
+      ))}
+    </DividedList>
+  );
+}
