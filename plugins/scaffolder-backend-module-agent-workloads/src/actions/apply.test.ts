@@ -540,6 +540,19 @@ describe('with the version that the author saw', () => {
     },
   );
 
+  it('makes no part of a new environment whose plan is refused', async () => {
+    const calls = backend();
+    present();
+    const error = { name: 'InputError', message: 'no default StorageClass' };
+    server.use(
+      rest.post(`${BASE}/clusters/embedded/manifests/plan`, (_req, res, ctx) =>
+        res(ctx.status(400), ctx.json({ error })),
+      ),
+    );
+    await expect(applyTo('new')).rejects.toThrow(error.message);
+    expect(calls.apply).toEqual([]);
+  });
+
   it('goes on with what an earlier try of the same task made', async () => {
     const checkpoints = new Map();
     const first = backend({ apply: [{}, { outcome: 'failed' }] });

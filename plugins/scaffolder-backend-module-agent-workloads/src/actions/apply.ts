@@ -142,7 +142,10 @@ export const createApplyAction = (options: Portal & { pace?: Pace }) =>
               { basis },
               `the environment ${place.namespace}`,
               () => readPresent(options, ctx, place),
-              () => claim(ctx, options, cluster, request),
+              () =>
+                claim(ctx, options, cluster, request).catch(error => {
+                  throw located(error, sources);
+                }),
             );
           const objects = await applyManifests(ctx, {
             ...options,
@@ -181,6 +184,12 @@ async function claim(
   cluster: string,
   { namespace, manifests }: ManifestRequest,
 ): Promise<void> {
+  // Throws if the rest is refused, such as for a missing StorageClass, so that no half-made environment stays.
+  await portal.api.planManifests(
+    cluster,
+    { namespace, manifests },
+    await asInitiator(portal, ctx),
+  );
   const needed = manifests.filter(({ kind, metadata }) =>
     kind === 'ConfigMap'
       ? toJsonObject(metadata).name === ENVIRONMENT_CONFIGMAP

@@ -475,6 +475,73 @@ it('says of objects that it may not read that it may not', async () => {
   expect(states.map(({ state }) => state)).toEqual(['Ready', 'Waiting']);
 });
 
+describe('the volume of a StatefulSet', () => {
+  const aDatabase = (storageClassName?: string) =>
+    object('StatefulSet', 'postgres', {
+      apiVersion: 'apps/v1',
+      spec: {
+        volumeClaimTemplates: [
+          { metadata: { name: 'data' }, spec: { storageClassName } },
+        ],
+      },
+    });
+  const aVolume = (spec: object) =>
+    object('PersistentVolume', 'disk', { spec });
+  const existing = (kind: string, name: string) =>
+    object(kind, name, { metadata: { name, namespace } });
+  const annotations = { 'storageclass.kubernetes.io/is-default-class': 'true' };
+
+  it.each([
+    [undefined, /no default StorageClass.*one of: gp2/],
+    ['fast', /no StorageClass fast.*one of: gp2/],
+  ])('stops everything without the class %s', async (name, message) => {
+    objects.put(object('StorageClass', 'gp2'));
+    objects.put(
+      aVolume({
+        storageClassName: name,
+        claimRef: { namespace: 'other', name: 'data-postgres-0' },
+      }),
+    );
+    await expect(apply(aNamespace, aDatabase(name))).rejects.toThrow(message);
+    expect(objects.calls).toEqual([]);
+  });
+
+  it.each([
+    [
+      'the default class',
+      undefined,
+      object('StorageClass', 'gp2', { metadata: { name: 'gp2', annotations } }),
+    ],
+    ['a named class', 'fast', object('StorageClass', 'fast')],
+    ['a static volume', undefined, aVolume({})],
+    [
+      'a static volume with a class',
+      'manual',
+      aVolume({ storageClassName: 'manual' }),
+    ],
+    [
+      'an existing claim',
+      'gone',
+      existing('PersistentVolumeClaim', 'data-postgres-0'),
+    ],
+    ['an earlier apply', 'gone', existing('StatefulSet', 'postgres')],
+  ])('can come from %s', async (_, name, source) => {
+    objects.put(source);
+    expect((await apply(aNamespace, aDatabase(name))).complete).toBe(true);
+  });
+
+  it.each(['StorageClass', 'PersistentVolume'])(
+    'gets only a warning without permission to list each %s',
+    async kind => {
+      objects.fail('list', kind, refusal(403, 'no'));
+      const manifests = [aNamespace, aDatabase()];
+      const plan = await provisioner().plan({ manifests, namespace }, BY);
+      expect(plan.complete).toBe(true);
+      expect(plan.objects[1]?.message).toContain(kind);
+    },
+  );
+});
+
 describe('what is not ready yet', () => {
   const place = { namespace, uid: 'u' };
   const postgres = {
@@ -545,6 +612,73 @@ describe('what is not ready yet', () => {
         data: { accesskey: 'YQ==', secretkey: 'YQ==', a: 'YQ==' },
       });
     expect(await status()).toMatchObject([{ state: 'Waiting' }]);
+  });
+
+  it('gives up on a missing pull Secret only if the image needs it', async () => {
+    const template = { spec: { imagePullSecrets: [{ name: 'registry' }] } };
+    objects.put({ ...postgres, spec: { ...postgres.spec, template } });
+    const pod = objects.put({
+      ...object('Pod', 'postgres-0'),
+      metadata: place,
+    });
+    await clock.advance(61_000);
+    expect(await provisioner().status([key])).toMatchObject([
+      { state: 'Waiting' },
+    ]);
+    const state = { waiting: { reason: 'ImagePullBackOff' } };
+    objects.put({ ...pod, status: { containerStatuses: [{ state }] } });
+    expect(await provisioner().status([key])).toMatchObject([
+      {
+        state: 'Failed',
+        message: expect.stringContaining('pull Secret registry does not exist'),
+      },
+    ]);
+  });
+
+  const REFUSED =
+    'pods "postgres-0" is forbidden: unable to validate against any security context constraint';
+
+  it.each([
+    ['Failed', REFUSED, 40, 1],
+    ['Waiting', REFUSED, 5, 1],
+    ['Waiting', REFUSED, 40, 120],
+    ['Waiting', 'pods "postgres-0" is forbidden: exceeded quota: a', 40, 1],
+  ])(
+    'is %s after "%s", %d s after its creation and %d s ago',
+    async (state, message, after, ago) => {
+      objects.put(postgres);
+      await clock.advance(after * 1000);
+      const lastTimestamp = clock.now().toISOString();
+      objects.put({
+        ...object('Event', 'refused', { message, lastTimestamp }),
+        metadata: place,
+      });
+      await clock.advance(ago * 1000);
+      expect(await provisioner().status([key])).toMatchObject([{ state }]);
+    },
+  );
+
+  it('gives up on a Deployment whose pods stay refused', async () => {
+    const kind = 'Deployment';
+    const conditions = [
+      { type: 'ReplicaFailure', status: 'True', message: REFUSED },
+      {
+        type: 'Progressing',
+        status: 'True',
+        lastUpdateTime: clock.now().toISOString(),
+      },
+    ];
+    objects.put({
+      ...postgres,
+      kind,
+      status: { observedGeneration: 1, conditions },
+    });
+    const status = () => provisioner().status([{ ...key, kind }]);
+    expect(await status()).toMatchObject([{ state: 'Waiting' }]);
+    await clock.advance(31_000);
+    expect(await status()).toMatchObject([
+      { state: 'Failed', message: expect.stringContaining('omitUserIds') },
+    ]);
   });
 
   it('is told without a reason by an account that may not look', async () => {

@@ -18,6 +18,9 @@ import {
 } from '../../core';
 import { isManualEditManager } from './fieldManagers';
 import { fillSecret, withMissingValues } from './fillSecret';
+import { findAdmissionRefusal } from './findAdmissionRefusal';
+import { findMissingPullSecrets } from './findMissingPullSecrets';
+import { isPullFailing } from './findPodBlocker';
 import { getManifestNamespace, type Manifest } from './manifests';
 import {
   canDryRun,
@@ -102,19 +105,20 @@ export class Provisioner {
     const outcomes: ManifestOutcome[] = [];
     const checkable = applyPlan.items.filter(item => canDryRun(item, access));
     for (const item of applyPlan.items) {
-      outcomes.push(
-        checkable.includes(item)
-          ? (
-              await captureOutcome(item, tryKubeCall, () =>
-                this.#dryRun(item, applyPlan),
-              )
-            ).outcome
-          : {
-              ...item.key,
-              outcome: 'created',
-              message: describeSkippedDryRun(item, access),
-            },
-      );
+      const outcome: ManifestOutcome = checkable.includes(item)
+        ? (
+            await captureOutcome(item, tryKubeCall, () =>
+              this.#dryRun(item, applyPlan),
+            )
+          ).outcome
+        : {
+            ...item.key,
+            outcome: 'created',
+            message: describeSkippedDryRun(item, access),
+          };
+      if (item.warning && outcome.outcome !== 'failed')
+        outcome.message = item.warning;
+      outcomes.push(outcome);
     }
     const options = { limits: config, access, dryRun: true };
     return toManifestResult([
@@ -207,10 +211,16 @@ export class Provisioner {
     }));
     if ('failure' in reading) return undefined;
     const { pods, warnings, secrets } = reading.value;
+    const now = this.#options.clock.now();
+    const refusal = findAdmissionRefusal(object, reading.value, now);
+    if (refusal) return { state: 'Failed', message: refusal };
     const missing = findMissingSecrets(
       { namespace, secrets },
       listRequiredSecrets(object),
     );
+    // A public or cached image needs no pull Secret.
+    if (pods.some(({ status = {} }) => isPullFailing(status)))
+      missing.push(...findMissingPullSecrets({ namespace, secrets }, [object]));
     if (missing.length === 0) {
       const message = diagnoseNotReady(pods, warnings);
       return message ? { message } : undefined;
@@ -218,8 +228,7 @@ export class Provisioner {
     const since = Math.max(
       ...pods.map(({ metadata }) => Date.parse(metadata.creationTimestamp)),
     );
-    const isLate =
-      this.#options.clock.now().getTime() - since > MISSING_SECRET_GRACE_MS;
+    const isLate = now.getTime() - since > MISSING_SECRET_GRACE_MS;
     return {
       message: missing.map(formatCheckResult).join('\n'),
       ...(pods.length > 0 && isLate && { state: 'Failed' }),

@@ -9,6 +9,7 @@ import {
   type KindInfo,
   type ProvisioningConfig,
 } from '../../core';
+import { checkStorageClasses } from './checkStorageClasses';
 import { sortByApplyOrder } from './environmentKinds';
 import {
   type BackendUsers,
@@ -71,13 +72,20 @@ export async function buildApplyPlan(
       ...checkKindServed(manifest, path, kind),
       ...(await checkRoleExists(manifest, path, objects)),
     );
-    if (kind)
-      items.push({
-        manifest,
-        key: toObjectKey(manifest),
-        kind,
-        secret: secret.plan,
+    if (!kind) continue;
+    const item = {
+      manifest,
+      key: toObjectKey(manifest),
+      kind,
+      secret: secret.plan,
+    };
+    const storage = await checkStorageClasses(objects, item);
+    if (storage?.isCertain)
+      problems.push({
+        path: formatKindAndName(item.key),
+        message: storage.message,
       });
+    items.push({ ...item, warning: storage?.message });
   }
   throwIfProblems(problems);
   return {

@@ -96,6 +96,15 @@ it('names parts of the template that somebody has deleted', async () => {
   );
 });
 
+it('names a missing pull Secret', async () => {
+  const { objects, problems } = anEnvironment();
+  const template = { spec: { imagePullSecrets: [{ name: 'registry' }] } };
+  objects.put({ ...jobOf(objects), spec: { template } });
+  expect(await problems()).toMatchObject([
+    { cure: [expect.stringContaining('secret docker-registry registry')] },
+  ]);
+});
+
 it('compares the keys of the object store with those that Argo reads', async () => {
   const { objects, problems } = anEnvironment();
   const change = (kind: string, name: string, data: object) => {

@@ -92,7 +92,7 @@ function describeMissingClass(
     : 'default StorageClass';
   const names = classes.map(({ metadata }) => metadata.name).join(', ');
   const fix = names
-    ? `Set the value storageClass to one of: ${names}`
+    ? `An administrator can set storageClass in agentWorkloads.provisioning.sharedServices[].values to one of: ${names}`
     : 'Ask an administrator to create one';
   return `The cluster has no ${missing}, so it can't create a volume. ${fix}`;
 }

@@ -32,6 +32,14 @@ export function findPodBlocker(status: ObjectStatus): BlockedStep | undefined {
     .find(Boolean);
 }
 
+/** True if the node can't pull an image of the pod. */
+export function isPullFailing(status: ObjectStatus): boolean {
+  const { initContainerStatuses = [], containerStatuses = [] } = status;
+  return [...initContainerStatuses, ...containerStatuses].some(({ state }) =>
+    ['ErrImagePull', 'ImagePullBackOff'].includes(state?.waiting?.reason ?? ''),
+  );
+}
+
 /** Why a container is waiting. Prefers its last termination message, which is more informative. */
 function formatWaitingReason({ state, lastState }: ContainerStatus): string {
   const { reason, message } = state?.waiting ?? {};
