@@ -59,7 +59,10 @@ ${{- peers(proxy.cidrs, proxy.namespaces) }}
 {%- if values.networkRules == "strict" %}
   annotations:
     # Lets the form show which value each peer came from.
-    agent-workloads.io/network-values: '${{ { serviceNamespaces: values.serviceNamespaces, serviceCidrs: values.serviceCidrs, apiServerCidrs: values.apiServerCidrs, apiServerPorts: values.apiServerPorts, dnsPeers: values.dnsPeers, s3Cidrs: values.s3Cidrs, postgresCidrs: values.postgresCidrs, browserlessCidrs: values.browserlessCidrs, litellmCidrs: values.litellmCidrs } | dump }}'
+    agent-workloads.io/network-values: '{"dnsPeers":${{ values.dnsPeers | dump }}
+{%- for name in ["serviceNamespaces", "serviceCidrs", "apiServerCidrs", "apiServerPorts", "s3Cidrs", "postgresCidrs", "browserlessCidrs", "litellmCidrs"] %}
+{%- if values[name].length %},"${{ name }}":${{ values[name] | dump }}{% endif %}
+{%- endfor %}}'
 {%- endif %}
 {%- endmacro %}
 apiVersion: networking.k8s.io/v1

@@ -11,12 +11,12 @@ interface Peer {
   namespaceSelector?: { matchLabels?: Record<string, string> };
 }
 
-const texts = z.array(z.string());
+const texts = z.array(z.string()).default([]);
 const recordedValues = z.object({
   serviceNamespaces: texts,
   serviceCidrs: texts,
   apiServerCidrs: texts,
-  apiServerPorts: z.array(z.number()),
+  apiServerPorts: z.array(z.number()).default([]),
   dnsPeers: z.array(
     z.union([
       z.string(),
