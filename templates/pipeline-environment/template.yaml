@@ -146,6 +146,7 @@ spec:
       required: [s3, litellm]
       # What a choice asks for stands right below it.
       ui:order:
+        - updateNetworkRules
         - gitProvider
         - allowedRepositories
         - gitApiUrl
@@ -197,7 +198,6 @@ spec:
         - proxyUrl
         - noProxy
         - serviceCidrs
-        - updateNetworkRules
         - '*'
       properties:
         s3:

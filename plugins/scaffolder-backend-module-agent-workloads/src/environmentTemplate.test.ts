@@ -510,6 +510,7 @@ describe('templates/pipeline-environment', () => {
       'publish:github',
       'catalog:register',
       'publish:github:pull-request',
+      'agent-workload:environment:test',
     ]);
   });
 });
@@ -592,7 +593,7 @@ describe('an environment that exists', () => {
     const text = JSON.stringify(manifests.map(({ object }) => object));
     expect(text).toContain('prepare-bucket');
     expect(text).not.toMatch(
-      /WorkflowTemplate|postgres_dsn|browserless_url|models\.example|"name":"[^"]*(postgres|browser|litellm|model)/,
+      /io\/pipeline"|postgres_dsn|browserless_url|models\.example|"name":"[^"]*(postgres|browser|litellm|model)/,
     );
   });
 

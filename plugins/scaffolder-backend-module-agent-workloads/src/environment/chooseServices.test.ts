@@ -31,6 +31,17 @@ describe('chooseServices', () => {
     });
   });
 
+  it('adds a team’s ranges to the platform’s, and lets no answer set the platform’s rules', () => {
+    const rules = {
+      labels: { a: 'b' },
+      portalUser: 'mallory',
+      testIsolation: false,
+    };
+    const values = choose({}, { ...rules, serviceCidrs: ['10.30.0.0/24'] });
+    expect(values.serviceCidrs).toEqual(['10.1.0.0/16', '10.30.0.0/24']);
+    expect(Object.keys(values).filter(key => key in rules)).toEqual([]);
+  });
+
   it('takes nothing of the platform’s service when one is brought', () => {
     const values = choose(
       { s3: 'bring', litellm: 'bring' },

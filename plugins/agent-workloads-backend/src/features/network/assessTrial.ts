@@ -1,8 +1,10 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  findPendingCause,
   findPodStartProblem,
   formatBlockedStep,
   truncate,
+  type KubeEvent,
   type Workflow,
   type WorkflowPod,
 } from '../../core';
@@ -11,8 +13,8 @@ import {
 const PICKUP_TIMEOUT_MS = 45_000;
 /** Long enough for a cluster to add a node and pull the image. */
 export const TRIAL_TIMEOUT_SECONDS = 600;
-/** A pod that waits for another reason than capacity won't start by waiting longer. */
-const BLOCKED_TIMEOUT_MS = 45_000;
+/** Covers one retry of the kubelet. Only a pod that waits for capacity gets longer. */
+const BLOCKED_TIMEOUT_MS = 20_000;
 const WAITS_FOR_CAPACITY = /exceeded quota|Unschedulable/;
 const STEP_LABEL = 'agent-workloads.io/trial';
 
@@ -44,6 +46,8 @@ const VALUE_HINTS: ReadonlyArray<readonly [RegExp, string]> = [
 export interface TrialFacts {
   workflow: Workflow;
   pods: readonly WorkflowPod[];
+  /** About the pods that are pending. */
+  events: readonly KubeEvent[];
   /** The names of the WorkflowTemplate's templates. */
   steps: readonly string[];
   ageMs: number;
@@ -87,7 +91,8 @@ function findContainerFailure({ status }: WorkflowPod): string | undefined {
       : undefined;
   const { message, reason, exitCode } = container.state.terminated;
   const text =
-    message?.trim() || `The container ended with exit code ${exitCode} (${reason})`;
+    message?.trim() ||
+    `The container ended with exit code ${exitCode} (${reason})`;
   if (container.name !== 'main')
     return `Argo's executor failed: ${text}. Check s3Endpoint, bucket and the S3 credentials, or apply the environment again`;
   return text.startsWith('Usage:')
@@ -120,12 +125,23 @@ function readStep(facts: TrialFacts, step: string): StepState {
   );
   const { message = '', phase, startedAt = '' } = node ?? {};
   const waitedMs =
-    facts.ageMs - (Date.parse(startedAt) - Date.parse(metadata.creationTimestamp));
+    facts.ageMs -
+    (Date.parse(startedAt) - Date.parse(metadata.creationTimestamp));
   const isStuck =
     isOver(facts) ||
-    phase !== 'Pending' ||
+    phase === 'Error' ||
+    phase === 'Failed' ||
     (waitedMs > BLOCKED_TIMEOUT_MS && !WAITS_FOR_CAPACITY.test(message));
-  const reason = isStuck && explainRefusal(message);
+  if (!isStuck) return { kind: 'waiting' };
+  // Argo doesn't report a volume that can't be mounted, such as a missing Secret for S3.
+  const cause = findPendingCause(
+    facts.events.filter(
+      ({ involvedObject, reason }) =>
+        involvedObject?.name === pod?.metadata.name &&
+        (isOver(facts) || reason !== 'FailedScheduling'),
+    ),
+  );
+  const reason = explainRefusal(message) ?? (cause && formatBlockedStep(cause));
   return reason ? { kind: 'unstarted', reason } : { kind: 'waiting' };
 }
 

@@ -46,7 +46,8 @@ async function checkTrialFile(
       { signal: AbortSignal.timeout(READ_TIMEOUT_MS) },
     );
     const isSame =
-      contentLength === workflowUid.length && (await text(body)) === workflowUid;
+      contentLength === workflowUid.length &&
+      (await text(body)) === workflowUid;
     body.destroy();
     return isSame
       ? { what, healthy: true }
@@ -74,9 +75,21 @@ async function observeTrial(
   });
   if (admission.result === 'refuse')
     return { checks: [failedCheck(FINISHES, admission.message)] };
+  const pods = await store.network.listWorkflowPods(workflow.metadata);
+  const pending = pods
+    .filter(({ status }) => status?.phase === 'Pending')
+    .map(({ metadata: { name } }) => ({ kind: 'Pod', name }));
   const outcome = assessTrial({
     workflow,
-    pods: await store.network.listWorkflowPods(workflow.metadata),
+    pods,
+    events:
+      pending.length > 0
+        ? await store.listEvents(
+            namespace,
+            pending,
+            AbortSignal.timeout(READ_TIMEOUT_MS),
+          )
+        : [],
     steps: running.steps,
     ageMs: services.clock.now().getTime() - Date.parse(startedAt),
   });
@@ -93,7 +106,10 @@ function updateProof(
 ): IsolationProof | undefined {
   if (isEnforced === false) return undefined;
   const rulesDigest = running?.rulesDigest;
-  return isEnforced && since && rulesDigest && rulesDigest !== proof?.rulesDigest
+  return isEnforced &&
+    since &&
+    rulesDigest &&
+    rulesDigest !== proof?.rulesDigest
     ? { rulesDigest, since }
     : proof;
 }

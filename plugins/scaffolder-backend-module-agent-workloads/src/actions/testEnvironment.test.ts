@@ -1,0 +1,56 @@
+import { registerMswTestHooks } from '@backstage/backend-test-utils';
+import { rest } from 'msw';
+import { setupServer } from 'msw/node';
+import { aContext, BASE, portal } from '../__testUtils__';
+import { createTestEnvironmentAction } from './testEnvironment';
+
+const server = setupServer();
+registerMswTestHooks(server);
+const action = createTestEnvironmentAction(portal);
+
+async function runWith(status: number, body: object) {
+  server.use(
+    rest.all(`${BASE}/environments/embedded/team-a/trial`, (_, res, ctx) =>
+      res(ctx.status(status), ctx.json(body)),
+    ),
+  );
+  const { context, outputs } = aContext<Parameters<typeof action.handler>[0]>({
+    input: { cluster: 'embedded', namespace: 'team-a' },
+  });
+  await action.handler(context);
+  return outputs;
+}
+
+describe('agent-workload:environment:test', () => {
+  it('reports failures first and as plain text, without failing the task', async () => {
+    const checks = [
+      { what: 'Argo starts', healthy: true },
+      { what: 'S3', healthy: false, reason: 'It said\n# ![x](y)' },
+    ];
+    const { passed, report } = await runWith(200, {
+      state: 'Failed',
+      checks,
+      network: [],
+    });
+    expect(passed).toBe(false);
+    expect(String(report).split('\n')).toEqual([
+      expect.stringContaining('The trial run failed'),
+      '',
+      expect.stringMatching(/^- \*\*Failed: S3.\*\* It said # \\?!\\\[x/),
+      '- Passed: Argo starts',
+    ]);
+  });
+
+  it('says why a trial was refused', async () => {
+    const error = {
+      name: 'ConflictError',
+      message: 'An emergency stop is in force',
+    };
+    expect(
+      await runWith(409, { error, response: { statusCode: 409 } }),
+    ).toEqual({
+      passed: false,
+      report: expect.stringMatching(/wasn't tested.*emergency stop/),
+    });
+  });
+});
