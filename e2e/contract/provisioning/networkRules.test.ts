@@ -1,8 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { listNetworkWarnings, listValueProblems } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { listInternetGaps, readNetworkSettings } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/network/isolation';
-import { allowsAddress, type NetworkPolicy } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/network/networkPolicies';
-import { objectsOf, renderEnvironment } from '../../../scripts/lib/renderEnvironment';
+import {
+  listNetworkWarnings,
+  listValueProblems,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  listInternetGaps,
+  readNetworkSettings,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/network/isolation';
+import {
+  allowsAddress,
+  type NetworkPolicy,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/network/networkPolicies';
+import {
+  objectsOf,
+  renderEnvironment,
+} from '../../../scripts/lib/renderEnvironment';
 
 // These tests only read rendered manifests. They connect to none of the addresses.
 const VALUES = {
@@ -33,7 +45,9 @@ function render(values: object) {
   const objects = objectsOf(renderEnvironment({ ...VALUES, ...values }));
   return {
     settings: readNetworkSettings(objects[0]?.metadata.labels),
-    policies: objects.filter(({ kind }) => kind === 'NetworkPolicy') as unknown as NetworkPolicy[],
+    policies: objects.filter(
+      ({ kind }) => kind === 'NetworkPolicy',
+    ) as unknown as NetworkPolicy[],
   };
 }
 
@@ -61,35 +75,68 @@ it.each([
   ['plain', '172.20.0.10', 53, { dnsPeers: ['eks-auto-mode'] }, true],
   ['plain', '169.254.10.11', 53, { dnsPeers: ['aks-local-dns'] }, true],
   ['plain', '10.3.0.10', 53, { dnsPeers: [{ cidr: '10.3.0.10/32' }] }, true],
-  ['plain', '169.254.170.23', 80, { s3Identity: { credentialsUrl: 'http://169.254.170.23/v1/credentials' } }, true],
+  [
+    'plain',
+    '169.254.170.23',
+    80,
+    { s3Identity: { credentialsUrl: 'http://169.254.170.23/v1/credentials' } },
+    true,
+  ],
   ['plain', '10.7.0.1', 443, { networkRules: undefined }, true],
-] as const)('a %s step reaches %s port %d with %j: %s', (step, address, port, values, expected) => {
-  expect(allowsAddress(render(values).policies, STEPS[step], { address, port })).toBe(expected);
-});
+] as const)(
+  'a %s step reaches %s port %d with %j: %s',
+  (step, address, port, values, expected) => {
+    expect(
+      allowsAddress(render(values).policies, STEPS[step], { address, port }),
+    ).toBe(expected);
+  },
+);
 
 it("keeps the proxy's namespace out of the rules for services", () => {
-  const { policies } = render({ proxyUrl: 'http://squid.egress.svc:3128', serviceNamespaces: ['models', 'egress'] });
-  const withProxy = policies.filter(({ spec }) => JSON.stringify(spec).includes('name":"egress"'));
-  expect(withProxy.map(({ metadata }) => metadata.name)).toEqual(['steps-to-internet']);
+  const { policies } = render({
+    proxyUrl: 'http://squid.egress.svc:3128',
+    serviceNamespaces: ['models', 'egress'],
+  });
+  const withProxy = policies.filter(({ spec }) =>
+    JSON.stringify(spec).includes('name":"egress"'),
+  );
+  expect(withProxy.map(({ metadata }) => metadata.name)).toEqual([
+    'steps-to-internet',
+  ]);
 });
 
 describe('the form and the environment’s page', () => {
-  it.each([{}, { installS3: true, installPostgres: true, installBrowserless: true, installLitellm: true }])(
-    'find nothing open with %j',
-    values => {
-      expect(listNetworkWarnings({ ...VALUES, ...values })).toEqual([]);
-      expect(listInternetGaps(render(values))).toEqual([]);
+  it.each([
+    {},
+    {
+      installS3: true,
+      installPostgres: true,
+      installBrowserless: true,
+      installLitellm: true,
     },
-  );
+  ])('find nothing open with %j', values => {
+    expect(listNetworkWarnings({ ...VALUES, ...values })).toEqual([]);
+    expect(listInternetGaps(render(values))).toEqual([]);
+  });
 
   it.each([
     ['s3Cidrs', { s3Cidrs: [] }],
     ['litellmCidrs', { litellmUrl: 'https://models.example' }],
     ['postgresCidrs', { postgresDsn: 'postgresql://db.example/x' }],
     ['apiServerCidrs', { discoveredApiServer: undefined }],
-    ['s3Identity.cidrs', { s3Identity: { credentialsUrl: 'https://sts.example' } }],
+    [
+      's3Identity.cidrs',
+      { s3Identity: { credentialsUrl: 'https://sts.example' } },
+    ],
     ['noProxy', { proxyUrl: 'http://squid.models.svc:3128' }],
-    ['noProxy', { ...PROXY, litellmUrl: 'https://models.example', litellmCidrs: ['192.0.2.0/24'] }],
+    [
+      'noProxy',
+      {
+        ...PROXY,
+        litellmUrl: 'https://models.example',
+        litellmCidrs: ['192.0.2.0/24'],
+      },
+    ],
   ])('both name %s if the internet is open with %j', (name, values) => {
     const expected = [expect.stringContaining(name)];
     expect(listNetworkWarnings({ ...VALUES, ...values })).toEqual(expected);
@@ -103,7 +150,9 @@ it.each([
   ['https://s3.example/team-a', /Argo uses only https:\/\/s3.example of/],
   ['https://files.s3.eu-west-1.amazonaws.com', /includes a bucket/],
 ])('warns about the S3 endpoint %s', (s3Endpoint, warning) => {
-  expect(listNetworkWarnings({ ...VALUES, s3Endpoint })).toEqual([expect.stringMatching(warning)]);
+  expect(listNetworkWarnings({ ...VALUES, s3Endpoint })).toEqual([
+    expect.stringMatching(warning),
+  ]);
 });
 
 it('reports unknown and invalid values of the platform', () => {

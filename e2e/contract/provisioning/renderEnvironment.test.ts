@@ -262,7 +262,7 @@ describe('the skeleton of environments', () => {
         apiServerCidrs: ['10.96.0.1/32'],
       }).get('network.yaml') ?? '';
     expect(text).toContain('- port: 9001');
-    expect(text).toContain('kubernetes.io/metadata.name: shared');
+    expect(text).toContain('kubernetes.io/metadata.name: "shared"');
     expect(text).toContain('cidr: 10.1.2.0/24');
     expect(text).toContain('cidr: 10.96.0.1/32');
     expect(renderEnvironment(LEAST).get('network.yaml')).not.toContain(
