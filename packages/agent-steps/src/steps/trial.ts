@@ -19,14 +19,19 @@ const SERVICES: Record<string, () => Promise<Check>> = {
 };
 
 /** One check of an environment's trial run. Each has its own pod, with the labels of the steps that use the service. */
-export async function runTrial(environment: Environment, log: Log): Promise<void> {
+export async function runTrial(
+  environment: Environment,
+  log: Log,
+): Promise<void> {
   const { CHECK: name = '', KUBERNETES_SERVICE_HOST: isPod } = environment;
   if (name === 'listener') return listen();
   if (name === 'blocked') return checkBlocked(environment);
   if (name === 'allowed') return checkAllowed(environment);
   const load = SERVICES[name];
   if (!load)
-    throw new StepError(`This image has no check "${name}". Update agentImage.`);
+    throw new StepError(
+      `This image has no check "${name}". Update agentImage.`,
+    );
   const [check] = await Promise.all([load(), isPod && pause(SETTLE_MS)]);
   return check(environment, log);
 }

@@ -15,7 +15,10 @@ const browserOptions = screenshotOptions.pick({
 });
 
 /** Loads a page that this pod serves, because the browser must also be able to connect back to a step. */
-export async function checkBrowser(environment: Environment, log: Log): Promise<void> {
+export async function checkBrowser(
+  environment: Environment,
+  log: Log,
+): Promise<void> {
   const options = readOptions(browserOptions, environment);
   const fix = 'that serviceNamespaces or browserlessCidrs covers it';
   await checkConnection(
@@ -33,7 +36,10 @@ export async function checkBrowser(environment: Environment, log: Log): Promise<
     log,
   );
   try {
-    const result = await browser.render(`http://${host}/`, { maxLength: 100, waitMs: 0 });
+    const result = await browser.render(`http://${host}/`, {
+      maxLength: 100,
+      waitMs: 0,
+    });
     if (result.kind !== 'rendered')
       throw new StepError(
         `The browser couldn't load a page from the step. Check the Secret agent-workloads-browserless, that the browser can connect to pods, and ${fix}. ${result.message}`,

@@ -45,16 +45,25 @@ export async function expectSoon(
 export async function connectOnce(address: Address): Promise<void> {
   const socket = connect(address);
   try {
-    await withDeadline(once(socket, 'connect'), CONNECT_TIMEOUT_MS, 'No answer');
+    await withDeadline(
+      once(socket, 'connect'),
+      CONNECT_TIMEOUT_MS,
+      'No answer',
+    );
   } finally {
     socket.destroy();
   }
 }
 
-export function checkConnection(name: string, address: Address, fix: string): Promise<void> {
+export function checkConnection(
+  name: string,
+  address: Address,
+  fix: string,
+): Promise<void> {
   return expectSoon(
     () => connectOnce(address),
-    cause => `Steps can't connect to ${name} at ${address.host}, port ${address.port} (${cause}). ${fix}.`,
+    cause =>
+      `Steps can't connect to ${name} at ${address.host}, port ${address.port} (${cause}). ${fix}.`,
   );
 }
 
@@ -63,9 +72,11 @@ export async function checkDns(host: string): Promise<void> {
   if (isIP(host)) return;
   await expectSoon(
     () =>
-      withDeadline(lookup(host), LOOKUP_TIMEOUT_MS, 'No answer').catch(error => {
-        if (error.code !== 'ENOTFOUND') throw error;
-      }),
+      withDeadline(lookup(host), LOOKUP_TIMEOUT_MS, 'No answer').catch(
+        error => {
+          if (error.code !== 'ENOTFOUND') throw error;
+        },
+      ),
     cause =>
       `DNS doesn't answer (${cause}). Check that the cluster's resolver runs, and that the cluster's value dnsPeers names it.`,
   );

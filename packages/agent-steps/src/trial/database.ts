@@ -10,7 +10,10 @@ const databaseOptions = prepareOptions.pick({
   POSTGRES_PASSWORD: true,
 });
 
-export async function checkDatabase(environment: Environment, log: Log): Promise<void> {
+export async function checkDatabase(
+  environment: Environment,
+  log: Log,
+): Promise<void> {
   const options = readOptions(databaseOptions, environment);
   await checkConnection(
     'PostgreSQL',
@@ -22,7 +25,9 @@ export async function checkDatabase(environment: Environment, log: Log): Promise
     await pool.query('SELECT 1');
   } catch (error) {
     throw new StepError(
-      `PostgreSQL refused a query (${describeError(error)}). Check postgresDsn and the Secret agent-workloads-postgres.`,
+      `PostgreSQL refused a query (${describeError(
+        error,
+      )}). Check postgresDsn and the Secret agent-workloads-postgres.`,
     );
   } finally {
     await pool.end();

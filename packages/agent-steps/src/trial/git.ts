@@ -1,5 +1,10 @@
 import { z } from 'zod';
-import { companyProxy, readOptions, scraperOptions, type Environment } from '../options';
+import {
+  companyProxy,
+  readOptions,
+  scraperOptions,
+  type Environment,
+} from '../options';
 import { checkConnection, toAddress } from './connections';
 
 const gitOptions = scraperOptions
@@ -13,10 +18,19 @@ export async function checkGit(environment: Environment): Promise<void> {
   const origins = options.ALLOWED_REPOSITORIES.split(',')
     .filter(url => url.startsWith('http'))
     .map(url => new URL(url).origin);
-  const fix = 'and that serviceNamespaces or serviceCidrs covers a private address';
+  const fix =
+    'and that serviceNamespaces or serviceCidrs covers a private address';
   for (const server of [...new Set(origins)].map(toAddress)) {
     await (proxy?.leadsTo(server.host)
-      ? checkConnection('the proxy', toAddress(proxy.url), `Check proxyUrl, ${fix}`)
-      : checkConnection('the Git server', server, `Check allowedRepositories, ${fix}`));
+      ? checkConnection(
+          'the proxy',
+          toAddress(proxy.url),
+          `Check proxyUrl, ${fix}`,
+        )
+      : checkConnection(
+          'the Git server',
+          server,
+          `Check allowedRepositories, ${fix}`,
+        ));
   }
 }

@@ -2,7 +2,12 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { z } from 'zod';
 import { readOptions, type Environment } from '../options';
-import { checkConnection, connectOnce, expectSoon, type Address } from './connections';
+import {
+  checkConnection,
+  connectOnce,
+  expectSoon,
+  type Address,
+} from './connections';
 
 /** A rule that opens the API server's usual port to every address must fail the test too. */
 const PORT = 6443;

@@ -1,6 +1,11 @@
 import { fetch, ProxyAgent } from 'undici';
 import { addressOf } from '../adapters/OpenAiLlm';
-import { companyProxy, modelReadingOptions, readOptions, type Environment } from '../options';
+import {
+  companyProxy,
+  modelReadingOptions,
+  readOptions,
+  type Environment,
+} from '../options';
 import { StepError } from '../StepError';
 import { expectSoon, toAddress } from './connections';
 
@@ -19,7 +24,9 @@ export async function checkModel(environment: Environment): Promise<void> {
   const { host } = toAddress(options.LITELLM_URL);
   const configured = companyProxy(options);
   const proxy = configured?.leadsTo(host) ? configured : undefined;
-  const url = `${addressOf(options.LITELLM_URL).baseURL}/models${new URL(options.LITELLM_URL).search}`;
+  const url = `${addressOf(options.LITELLM_URL).baseURL}/models${
+    new URL(options.LITELLM_URL).search
+  }`;
   const fix = proxy
     ? 'Check litellmUrl and proxyUrl, and that serviceCidrs covers the proxy'
     : 'Check litellmUrl, and that serviceNamespaces or litellmCidrs covers it';

@@ -1,7 +1,13 @@
 import { writeFile } from 'node:fs/promises';
 import { z } from 'zod';
 import { S3ObjectStore } from '../adapters/S3ObjectStore';
-import { bucketOptions, identifier, readOptions, storeAccess, type Environment } from '../options';
+import {
+  bucketOptions,
+  identifier,
+  readOptions,
+  storeAccess,
+  type Environment,
+} from '../options';
 import type { Log } from '../ports';
 import { checkConnection, checkDns, toAddress } from './connections';
 
@@ -15,9 +21,13 @@ const storageOptions = bucketOptions.extend({
 });
 
 /** Checks what every step needs. It writes to S3 itself and through Argo, because each has its own settings. */
-export async function checkStorage(environment: Environment, log: Log): Promise<void> {
+export async function checkStorage(
+  environment: Environment,
+  log: Log,
+): Promise<void> {
   const options = readOptions(storageOptions, environment);
-  const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } = options;
+  const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port } =
+    options;
   if (host) {
     await checkDns('kubernetes.default.svc');
     await checkConnection(
@@ -31,7 +41,11 @@ export async function checkStorage(environment: Environment, log: Log): Promise<
     toAddress(options.S3_ENDPOINT),
     'Check s3Endpoint, and that serviceNamespaces or s3Cidrs covers it',
   );
-  await new S3ObjectStore({ ...storeAccess(options), patienceSeconds: 10, log }).put(
+  await new S3ObjectStore({
+    ...storeAccess(options),
+    patienceSeconds: 10,
+    log,
+  }).put(
     `agent-workloads-trial/${options.NAMESPACE}/step.txt`,
     Buffer.from(options.WORKFLOW_UID),
     { contentType: 'text/plain' },

@@ -159,8 +159,18 @@ export {
 export { haveSameProposal, listGateNodes } from './domain/gate/unopenedGates';
 export { loosensBudget, readBudget } from './domain/pipeline/budget';
 export { listTaskDependencies } from './domain/pipeline/depends';
-export { type IsolationProof, type NetworkSettings, computeRulesDigest, findIsolationProblem, listInternetGaps, readNetworkSettings } from './domain/network/isolation';
-export { type NetworkPolicy, allowsAddress } from './domain/network/networkPolicies';
+export {
+  type IsolationProof,
+  type NetworkSettings,
+  computeRulesDigest,
+  findIsolationProblem,
+  listInternetGaps,
+  readNetworkSettings,
+} from './domain/network/isolation';
+export {
+  type NetworkPolicy,
+  allowsAddress,
+} from './domain/network/networkPolicies';
 export { findLocalS3Service } from './domain/pipeline/findLocalS3Service';
 export { readGateSeconds } from './domain/pipeline/gateSeconds';
 export {

@@ -175,19 +175,29 @@ export class AgentWorkloadsClient {
   }
 
   /** The network rules that an environment would get with these values, and warnings about them. */
-  previewEnvironmentNetwork(path: EnvironmentRef, body: { values: Record<string, unknown> }, options?: RequestOptions): Promise<NetworkPreview> {
+  previewEnvironmentNetwork(
+    path: EnvironmentRef,
+    body: { values: Record<string, unknown> },
+    options?: RequestOptions,
+  ): Promise<NetworkPreview> {
     const route = '/environments/{cluster}/{namespace}/network-preview';
     return this.#json('post', route, { path, body }, options);
   }
 
   /** The latest trial run of an environment, and the state of its network rules. */
-  getEnvironmentTrial(path: EnvironmentRef, options?: RequestOptions): Promise<EnvironmentTrial> {
+  getEnvironmentTrial(
+    path: EnvironmentRef,
+    options?: RequestOptions,
+  ): Promise<EnvironmentTrial> {
     const route = '/environments/{cluster}/{namespace}/trial';
     return this.#json('get', route, { path }, options);
   }
 
   /** Starts a trial run, and returns without waiting for it. */
-  startEnvironmentTrial(path: EnvironmentRef, options?: RequestOptions): Promise<EnvironmentTrial> {
+  startEnvironmentTrial(
+    path: EnvironmentRef,
+    options?: RequestOptions,
+  ): Promise<EnvironmentTrial> {
     const route = '/environments/{cluster}/{namespace}/trial';
     return this.#json('post', route, { path }, options);
   }

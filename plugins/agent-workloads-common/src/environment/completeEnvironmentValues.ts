@@ -254,7 +254,10 @@ export const ENVIRONMENT_FIELDS = {
 };
 
 const SCHEMA = object(ENVIRONMENT_FIELDS);
-const NO_PIPELINE_SCHEMA = object({ ...ENVIRONMENT_FIELDS, ...serviceAddresses('') });
+const NO_PIPELINE_SCHEMA = object({
+  ...ENVIRONMENT_FIELDS,
+  ...serviceAddresses(''),
+});
 const CHANGE_SCHEMA = object({
   ...ENVIRONMENT_FIELDS,
   ...CHANGE_FIELDS,

@@ -1,7 +1,13 @@
 import { TEMPLATE_VERSION } from './templateVersion.generated';
 
 export { CHANGE_PIPELINE, type ChangeEnvironmentValues } from './changeValues';
-export { completeEnvironmentValues, ENVIRONMENT_IMAGES, NO_PIPELINE, type EnvironmentService, type EnvironmentValues } from './completeEnvironmentValues';
+export {
+  completeEnvironmentValues,
+  ENVIRONMENT_IMAGES,
+  NO_PIPELINE,
+  type EnvironmentService,
+  type EnvironmentValues,
+} from './completeEnvironmentValues';
 export * from './listNetworkWarnings';
 export * from './listValueProblems';
 export * from './templateVersion.generated';

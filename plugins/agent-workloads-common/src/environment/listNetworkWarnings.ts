@@ -5,9 +5,19 @@ import { NETWORK_FIELDS } from './networkValues';
 import { hostOf } from './noProxy';
 import { planEgress, type Destination } from './planEgress';
 import { PLATFORM_FIELDS } from './platformValues';
-import { flag, hosts, object, proxyExceptions, text, url } from './valueSchemas';
+import {
+  flag,
+  hosts,
+  object,
+  proxyExceptions,
+  text,
+  url,
+} from './valueSchemas';
 
-const endpoint = url(['http:', 'https:', 'ws:', 'wss:', 'postgres:', 'postgresql:'], '');
+const endpoint = url(
+  ['http:', 'https:', 'ws:', 'wss:', 'postgres:', 'postgresql:'],
+  '',
+);
 
 /** A form has these values before it has all the others. */
 const SCHEMA = object({
@@ -39,7 +49,8 @@ const SCHEMA = object({
     s3Endpoint: values.installS3 ? '' : values.s3Endpoint,
     s3Identity: values.installS3 || isChange ? undefined : values.s3Identity,
     postgresDsn: values.installPostgres || isChange ? '' : values.postgresDsn,
-    browserlessUrl: values.installBrowserless || isChange ? '' : values.browserlessUrl,
+    browserlessUrl:
+      values.installBrowserless || isChange ? '' : values.browserlessUrl,
     litellmUrl: values.installLitellm ? '' : values.litellmUrl,
     allowedRepositories: isChange ? values.allowedRepositories : '',
   };
@@ -49,17 +60,25 @@ type Values = z.output<typeof SCHEMA>;
 
 const LOOPBACK = /^(localhost|127(\.\d+){3}|::1)$/;
 
-function findBlockedEndpoint(name: string, address: string, values: Values): string[] {
+function findBlockedEndpoint(
+  name: string,
+  address: string,
+  values: Values,
+): string[] {
   const host = hostOf(address);
   if (!host) return [];
   if (LOOPBACK.test(host))
     // Without isolation, steps may be processes on the backend's machine.
     return values.testIsolation
-      ? [`In a pod, ${host} is the pod itself, so steps won't reach ${name}. Use an address that works in the cluster`]
+      ? [
+          `In a pod, ${host} is the pod itself, so steps won't reach ${name}. Use an address that works in the cluster`,
+        ]
       : [];
   const { namespace } = locateEndpoint(address, values);
   return namespace && !values.serviceNamespaces.includes(namespace)
-    ? [`The network rules would block ${name} at ${host}. Add ${namespace} to its namespaces (serviceNamespaces)`]
+    ? [
+        `The network rules would block ${name} at ${host}. Add ${namespace} to its namespaces (serviceNamespaces)`,
+      ]
     : [];
 }
 
@@ -67,12 +86,18 @@ function listOpenRules(values: Values, services: readonly Service[]): string[] {
   const { apiServer, exposesProxy } = planEgress(values);
   const warnings = services.flatMap(([name, address, destination, value]) =>
     address && destination?.isPublic
-      ? `The IP ranges of ${name} at ${hostOf(address)} are unknown, so steps without internet access can reach every public address on port ${destination.port}. If its address is private and not in serviceCidrs, it is blocked. Enter its ranges (${value}) to fix both`
+      ? `The IP ranges of ${name} at ${hostOf(
+          address,
+        )} are unknown, so steps without internet access can reach every public address on port ${
+          destination.port
+        }. If its address is private and not in serviceCidrs, it is blocked. Enter its ranges (${value}) to fix both`
       : [],
   );
   if (apiServer.cidrs.length === 0)
     warnings.push(
-      `The API server's addresses are unknown, so every step can reach every address on port ${apiServer.ports.join(' and ')}. Set apiServerCidrs in the cluster's values`,
+      `The API server's addresses are unknown, so every step can reach every address on port ${apiServer.ports.join(
+        ' and ',
+      )}. Set apiServerCidrs in the cluster's values`,
     );
   if (exposesProxy)
     warnings.push(
@@ -90,11 +115,18 @@ function findMisreadEndpoint({ s3Endpoint }: Values): string[] {
       `Argo uses only ${origin} of the S3 endpoint, but the steps use all of ${s3Endpoint}. Remove the rest, and enter the bucket in its own field`,
     ];
   return /^(?!bucket\.vpce-).+\.s3[.-].*amazonaws\.com$/.test(hostname)
-    ? [`The S3 endpoint ${hostname} includes a bucket, which Argo and the steps would add again. Use the region's endpoint, such as https://s3.eu-central-1.amazonaws.com`]
+    ? [
+        `The S3 endpoint ${hostname} includes a bucket, which Argo and the steps would add again. Use the region's endpoint, such as https://s3.eu-central-1.amazonaws.com`,
+      ]
     : [];
 }
 
-type Service = [name: string, address: string, destination?: Destination, value?: string];
+type Service = [
+  name: string,
+  address: string,
+  destination?: Destination,
+  value?: string,
+];
 
 /**
  * What an environment's network rules would block or leave open. Invalid values get no warnings, because
@@ -107,20 +139,38 @@ export function listNetworkWarnings(given: unknown): string[] {
   const egress = planEgress(values);
   const services: Service[] = [
     ['the S3 store', values.s3Endpoint, egress.s3, 's3Cidrs'],
-    ['the S3 credentials endpoint', values.s3Identity?.credentialsUrl ?? '', egress.s3Credentials, 's3Identity.cidrs'],
+    [
+      'the S3 credentials endpoint',
+      values.s3Identity?.credentialsUrl ?? '',
+      egress.s3Credentials,
+      's3Identity.cidrs',
+    ],
     ['the database', values.postgresDsn, egress.postgres, 'postgresCidrs'],
-    ['the browser', values.browserlessUrl, egress.browserless, 'browserlessCidrs'],
+    [
+      'the browser',
+      values.browserlessUrl,
+      egress.browserless,
+      'browserlessCidrs',
+    ],
     ['the model', values.litellmUrl, egress.litellm, 'litellmCidrs'],
     ['the proxy', values.proxyUrl],
-    ...splitUrls(values.allowedRepositories).map((address): Service => ['the Git server', address]),
-    ...splitUrls(values.allowedHosts).map((host): Service => ['the private host', `http://${host}`]),
+    ...splitUrls(values.allowedRepositories).map(
+      (address): Service => ['the Git server', address],
+    ),
+    ...splitUrls(values.allowedHosts).map(
+      (host): Service => ['the private host', `http://${host}`],
+    ),
   ];
   const warnings = [
     ...findMisreadEndpoint(values),
-    ...services.flatMap(([name, address]) => findBlockedEndpoint(name, address, values)),
+    ...services.flatMap(([name, address]) =>
+      findBlockedEndpoint(name, address, values),
+    ),
     ...(values.networkRules === 'strict'
       ? listOpenRules(values, services)
-      : ['The environment keeps the network rules of an earlier version, which can leave HTTPS open to every step. The new rules (networkRules: strict) close it']),
+      : [
+          'The environment keeps the network rules of an earlier version, which can leave HTTPS open to every step. The new rules (networkRules: strict) close it',
+        ]),
   ];
   return [...new Set(warnings)];
 }

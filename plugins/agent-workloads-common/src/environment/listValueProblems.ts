@@ -18,12 +18,16 @@ function listDropped(given: unknown, parsed: unknown, path: string): string[] {
     );
   if (!isRecord(given) || !isRecord(parsed)) return [];
   return Object.entries(given).flatMap(([key, value]) =>
-    key in parsed ? listDropped(value, parsed[key], `${path}.${key}`) : `${path}.${key}`,
+    key in parsed
+      ? listDropped(value, parsed[key], `${path}.${key}`)
+      : `${path}.${key}`,
   );
 }
 
 /** The unknown and the invalid keys in a part of an environment's values. @internal */
-export function listValueProblems(values: Readonly<Record<string, unknown>>): string[] {
+export function listValueProblems(
+  values: Readonly<Record<string, unknown>>,
+): string[] {
   return Object.entries(values).flatMap(([key, value]) => {
     const result = SCHEMAS.get(key)?.safeParse(value);
     if (!result) return describeUnknown(key);

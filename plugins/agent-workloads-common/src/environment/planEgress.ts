@@ -59,15 +59,28 @@ const KUBE_DNS: Resolver = {
 
 const RESOLVERS: Record<string, Resolver[]> = {
   // On GKE's Dataplane V2, the cache on each node is an ordinary pod.
-  'kube-dns': [KUBE_DNS, { namespace: 'kube-system', podLabels: { 'k8s-app': 'node-local-dns' }, port: 53 }],
+  'kube-dns': [
+    KUBE_DNS,
+    {
+      namespace: 'kube-system',
+      podLabels: { 'k8s-app': 'node-local-dns' },
+      port: 53,
+    },
+  ],
   openshift: [{ namespace: 'openshift-dns', port: 5353 }],
-  'gke-cloud-dns': [{ cidrs: ['169.254.169.254/32', NODE_LOCAL_DNS], port: 53 }],
+  'gke-cloud-dns': [
+    { cidrs: ['169.254.169.254/32', NODE_LOCAL_DNS], port: 53 },
+  ],
   // The tenth address of the two service ranges that EKS chooses from.
-  'eks-auto-mode': [{ ...KUBE_DNS, cidrs: ['10.100.0.10/32', '172.20.0.10/32'] }],
-  'aks-local-dns': [{
-    ...KUBE_DNS,
-    cidrs: ['169.254.10.10/32', '169.254.10.11/32'],
-  }],
+  'eks-auto-mode': [
+    { ...KUBE_DNS, cidrs: ['10.100.0.10/32', '172.20.0.10/32'] },
+  ],
+  'aks-local-dns': [
+    {
+      ...KUBE_DNS,
+      cidrs: ['169.254.10.10/32', '169.254.10.11/32'],
+    },
+  ],
 } satisfies Record<(typeof DNS_PRESETS)[number], Resolver[]>;
 
 const USUAL_API_PORTS = [443, 6443];
@@ -114,9 +127,16 @@ function planDestination(
 function exposesProxy(values: EgressInput): boolean {
   const { proxyUrl, litellmUrl, s3Identity } = values;
   if (!proxyUrl) return false;
-  if (litellmUrl && !isInNoProxy(hostOf(litellmUrl), noProxyOf(values))) return true;
+  if (litellmUrl && !isInNoProxy(hostOf(litellmUrl), noProxyOf(values)))
+    return true;
   const { namespace } = locateEndpoint(proxyUrl, values);
-  return [values.s3Endpoint, s3Identity?.credentialsUrl, values.postgresDsn, values.browserlessUrl, litellmUrl].some(url => {
+  return [
+    values.s3Endpoint,
+    s3Identity?.credentialsUrl,
+    values.postgresDsn,
+    values.browserlessUrl,
+    litellmUrl,
+  ].some(url => {
     if (!url) return false;
     return namespace
       ? namespace === locateEndpoint(url, values).namespace

@@ -6,10 +6,19 @@ import { ButtonRow } from '../shared/components/ButtonRow';
 import { Failure } from '../shared/components/Failure';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { RelativeTime } from '../shared/components/Times';
-import { useLiveQuery, useQueryClient, useServerMutation } from '../shared/hooks/useServerQuery';
+import {
+  useLiveQuery,
+  useQueryClient,
+  useServerMutation,
+} from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
 
-const TONES = { NotRun: 'idle', Running: 'running', Succeeded: 'ok', Failed: 'failed' } as const;
+const TONES = {
+  NotRun: 'idle',
+  Running: 'running',
+  Succeeded: 'ok',
+  Failed: 'failed',
+} as const;
 
 /** What the latest trial run found, whether steps are isolated, and a button that tests again. */
 export function EnvironmentTrial({ cluster, namespace }: EnvironmentRef) {
@@ -19,10 +28,16 @@ export function EnvironmentTrial({ cluster, namespace }: EnvironmentRef) {
   const query = useLiveQuery(
     key,
     (api, options) => api.getEnvironmentTrial({ cluster, namespace }, options),
-    { isAffectedBy: () => false, isWaiting: ({ state }) => state === 'Running' },
+    {
+      isAffectedBy: () => false,
+      isWaiting: ({ state }) => state === 'Running',
+    },
   );
   const start = useServerMutation(async api => {
-    client.setQueryData(key, await api.startEnvironmentTrial({ cluster, namespace }));
+    client.setQueryData(
+      key,
+      await api.startEnvironmentTrial({ cluster, namespace }),
+    );
   });
   return (
     <Await query={query} failed={t('entity.trial.unread')} skeleton={56}>
@@ -30,7 +45,9 @@ export function EnvironmentTrial({ cluster, namespace }: EnvironmentRef) {
         <>
           <ButtonRow style={{ margin: '16px 0 8px' }}>
             <span role="status">
-              <StatusLabel tone={TONES[state]}>{t(`entity.trial.${state}`)}</StatusLabel>
+              <StatusLabel tone={TONES[state]}>
+                {t(`entity.trial.${state}`)}
+              </StatusLabel>
             </span>
             {startedAt && <RelativeTime at={startedAt} />}
             {mayStart && (
@@ -44,9 +61,13 @@ export function EnvironmentTrial({ cluster, namespace }: EnvironmentRef) {
               </Button>
             )}
           </ButtonRow>
-          {start.error && <Failure title={t('entity.trial.notStarted')} error={start.error} />}
+          {start.error && (
+            <Failure title={t('entity.trial.notStarted')} error={start.error} />
+          )}
           {state !== 'Running' && (
-            <CheckList lines={[...checks.filter(({ healthy }) => !healthy), ...network]} />
+            <CheckList
+              lines={[...checks.filter(({ healthy }) => !healthy), ...network]}
+            />
           )}
         </>
       )}

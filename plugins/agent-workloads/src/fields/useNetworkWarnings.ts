@@ -39,13 +39,21 @@ function toNetworkValues(answers: Answers, kept: Answers): Answers {
 }
 
 /** What the network rules would block or leave open. `kept` has an existing environment's values that the form doesn't show. */
-export function useNetworkWarnings(answers: Answers, kept: Answers = {}): string[] {
+export function useNetworkWarnings(
+  answers: Answers,
+  kept: Answers = {},
+): string[] {
   const t = useText();
   const { cluster = '', namespace = '' } = placeIn(answers);
   const values = toNetworkValues(answers, kept);
   const { data, error } = useServerQuery(
     ['network-preview', cluster, namespace, values],
-    (api, options) => api.previewEnvironmentNetwork({ cluster, namespace }, { values }, options),
+    (api, options) =>
+      api.previewEnvironmentNetwork(
+        { cluster, namespace },
+        { values },
+        options,
+      ),
     { enabled: cluster !== '' && namespace !== '' },
   );
   return error

@@ -20,7 +20,11 @@ export function CheckSummary({ lines }: { lines: readonly SetupLine[] }) {
           {t('setup.unchecked', { count: unchecked })}
         </StatusLabel>
       )}
-      {warnings > 0 && <StatusLabel tone="blocked">{t('setup.warnings', { count: warnings })}</StatusLabel>}
+      {warnings > 0 && (
+        <StatusLabel tone="blocked">
+          {t('setup.warnings', { count: warnings })}
+        </StatusLabel>
+      )}
       {count + unchecked + warnings === 0 && (
         <StatusLabel tone="ok">{t('setup.fine')}</StatusLabel>
       )}

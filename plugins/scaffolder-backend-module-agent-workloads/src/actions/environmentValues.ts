@@ -1,9 +1,16 @@
 import { InputError } from '@backstage/errors';
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import type { JsonObject } from '@backstage/types';
-import { completeEnvironmentValues, listValueProblems, type EnvironmentValues } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  completeEnvironmentValues,
+  listValueProblems,
+  type EnvironmentValues,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { markdownText } from '../approval/markdownText';
-import { chooseNetwork, withoutReplacedLists } from '../environment/chooseNetwork';
+import {
+  chooseNetwork,
+  withoutReplacedLists,
+} from '../environment/chooseNetwork';
 import { chooseServices, withoutEmpty } from '../environment/chooseServices';
 import {
   assertSamePipeline,
@@ -19,7 +26,11 @@ import { examples } from './environmentValues.examples';
 function completeOrThrow(given: JsonObject): EnvironmentValues {
   const completed = completeEnvironmentValues(given);
   if ('values' in completed) return completed.values;
-  throw new InputError(`These values are not valid for an environment. ${completed.problems.join('. ')}`);
+  throw new InputError(
+    `These values are not valid for an environment. ${completed.problems.join(
+      '. ',
+    )}`,
+  );
 }
 
 /** Makes the values for the skeleton of an environment from the user's answers and the shared services. */
@@ -64,7 +75,12 @@ export const createEnvironmentValuesAction = (
       },
       output: {
         values: z => z.record(z.unknown()).describe('For fetch:template'),
-        warnings: z => z.array(z.string()).describe('What the network rules would block or leave open, and unknown values in app-config, as Markdown'),
+        warnings: z =>
+          z
+            .array(z.string())
+            .describe(
+              'What the network rules would block or leave open, and unknown values in app-config, as Markdown',
+            ),
         basis: z =>
           z
             .string()
@@ -104,7 +120,10 @@ export const createEnvironmentValuesAction = (
         });
         const values = completeOrThrow({ ...chosen, ...network.values });
         const warnings = [
-          ...listValueProblems(shared ?? {}).map(problem => `In agentWorkloads.provisioning.sharedServices, ${problem}`),
+          ...listValueProblems(shared ?? {}).map(
+            problem =>
+              `In agentWorkloads.provisioning.sharedServices, ${problem}`,
+          ),
           ...network.warnings,
         ];
         for (const warning of warnings) ctx.logger.warn(warning);

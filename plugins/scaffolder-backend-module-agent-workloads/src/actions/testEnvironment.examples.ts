@@ -1,6 +1,15 @@
 import { examplesOf } from '../support';
 
 export const examples = examplesOf(
-  { id: 'trial', name: 'Test the environment', action: 'agent-workload:environment:test' },
-  { 'Test an environment after applying it': { cluster: 'embedded', namespace: 'team-a' } },
+  {
+    id: 'trial',
+    name: 'Test the environment',
+    action: 'agent-workload:environment:test',
+  },
+  {
+    'Test an environment after applying it': {
+      cluster: 'embedded',
+      namespace: 'team-a',
+    },
+  },
 );

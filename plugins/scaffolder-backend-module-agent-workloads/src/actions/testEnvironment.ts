@@ -1,8 +1,23 @@
 import { NotFoundError, assertError } from '@backstage/errors';
-import { createTemplateAction, type ActionContext } from '@backstage/plugin-scaffolder-node';
-import type { EnvironmentRef, EnvironmentTrial, SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  createTemplateAction,
+  type ActionContext,
+} from '@backstage/plugin-scaffolder-node';
+import type {
+  EnvironmentRef,
+  EnvironmentTrial,
+  SetupLine,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { markdownText } from '../approval/markdownText';
-import { asInitiator, clusterInput, clusterOf, plainly, poll, type Pace, type Portal } from '../support';
+import {
+  asInitiator,
+  clusterInput,
+  clusterOf,
+  plainly,
+  poll,
+  type Pace,
+  type Portal,
+} from '../support';
 import { examples } from './testEnvironment.examples';
 
 /** The backend's caches need a moment to find a new environment. */
@@ -18,20 +33,28 @@ async function runTrial(
   ref: EnvironmentRef,
 ): Promise<EnvironmentTrial> {
   const start = async () =>
-    portal.api.startEnvironmentTrial(ref, await asInitiator(portal, ctx)).catch(error => {
-      if (NotFoundError.is(error)) return undefined;
-      throw error;
-    });
+    portal.api
+      .startEnvironmentTrial(ref, await asInitiator(portal, ctx))
+      .catch(error => {
+        if (NotFoundError.is(error)) return undefined;
+        throw error;
+      });
   if (!(await poll(start, ctx, { seconds: DISCOVERY_SECONDS, pace: PACE })))
     throw new Error(
       `Backstage doesn't see the environment ${ref.namespace}. Check namespaceSelector or namespaces of the cluster in app-config, and that you may view it`,
     );
   ctx.logger.info('The trial run has started. It usually takes a minute.');
   const readEnded = async () => {
-    const trial = await portal.api.getEnvironmentTrial(ref, await asInitiator(portal, ctx));
+    const trial = await portal.api.getEnvironmentTrial(
+      ref,
+      await asInitiator(portal, ctx),
+    );
     return trial.state === 'Running' ? undefined : trial;
   };
-  const trial = await poll(readEnded, ctx, { seconds: TRIAL_SECONDS, pace: PACE });
+  const trial = await poll(readEnded, ctx, {
+    seconds: TRIAL_SECONDS,
+    pace: PACE,
+  });
   if (!trial) throw new Error("It didn't end in time");
   return trial;
 }
@@ -44,7 +67,8 @@ function formatLine({ what, healthy, warning, reason }: SetupLine): string {
 }
 
 function formatTrial({ state, checks, network }: EnvironmentTrial): string {
-  const rank = ({ healthy, warning }: SetupLine) => Number(healthy) + Number(healthy && !warning);
+  const rank = ({ healthy, warning }: SetupLine) =>
+    Number(healthy) + Number(healthy && !warning);
   const lines = [...checks, ...network].sort((a, b) => rank(a) - rank(b));
   const headline =
     state === 'Succeeded'
@@ -63,16 +87,21 @@ export const createTestEnvironmentAction = (portal: Portal) =>
     schema: {
       input: {
         ...clusterInput,
-        namespace: z => z.string().min(1).max(63).describe("The environment's namespace"),
+        namespace: z =>
+          z.string().min(1).max(63).describe("The environment's namespace"),
       },
       output: {
         passed: z => z.boolean().describe('Whether the trial run passed'),
-        report: z => z.string().describe('The result of each check, as Markdown'),
+        report: z =>
+          z.string().describe('The result of each check, as Markdown'),
       },
     },
     handler: ctx =>
       plainly(ctx.signal, 'The environment stays as it is.', async () => {
-        const ref = { cluster: clusterOf(ctx.input), namespace: ctx.input.namespace };
+        const ref = {
+          cluster: clusterOf(ctx.input),
+          namespace: ctx.input.namespace,
+        };
         try {
           const trial = await runTrial(portal, ctx, ref);
           for (const { what, reason } of [...trial.checks, ...trial.network])
@@ -86,7 +115,9 @@ export const createTestEnvironmentAction = (portal: Portal) =>
           ctx.output('passed', false);
           ctx.output(
             'report',
-            `**The environment wasn't tested.** ${markdownText(error.message)}\n\nTo try again, ${REPEAT}.`,
+            `**The environment wasn't tested.** ${markdownText(
+              error.message,
+            )}\n\nTo try again, ${REPEAT}.`,
           );
         }
       }),

@@ -1,7 +1,11 @@
 import { assertError } from '@backstage/errors';
 import type { ActionContext } from '@backstage/plugin-scaffolder-node';
 import type { JsonObject } from '@backstage/types';
-import type { EnvironmentValues, NetworkPreview, TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  EnvironmentValues,
+  NetworkPreview,
+  TemplateForm,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { asInitiator, type Portal } from '../support';
 
 const hasLegacyRules = (present: TemplateForm | undefined) =>
@@ -16,10 +20,12 @@ export function withoutReplacedLists(
   given: JsonObject,
   present: TemplateForm | undefined,
 ): JsonObject | undefined {
-  if (!hasLegacyRules(present) || given.networkRules === 'strict') return shared;
+  if (!hasLegacyRules(present) || given.networkRules === 'strict')
+    return shared;
   const names = Object.keys({ ...present?.answers, ...present?.values });
   const kept = { ...shared };
-  if (given.serviceCidrs && names.includes('serviceCidrs')) delete kept.serviceCidrs;
+  if (given.serviceCidrs && names.includes('serviceCidrs'))
+    delete kept.serviceCidrs;
   if (
     (given.serviceNamespaces || present?.values?.serviceNamespaces) &&
     names.some(name => name.endsWith('Namespaces'))
@@ -63,7 +69,9 @@ export async function chooseNetwork(
         requireTrial: true,
         discoveredApiServer: { cidrs: [], ports: [] },
       },
-      warnings: [`The network rules couldn't be checked against the cluster: ${error.message}`],
+      warnings: [
+        `The network rules couldn't be checked against the cluster: ${error.message}`,
+      ],
     };
   }
 }

@@ -7,10 +7,18 @@ import { shareReads } from '../runtime/shareReads';
 import { translateError } from './errors';
 import { KubeApi } from './KubeApi';
 import type { KubeHttp } from './KubeHttp';
-import { buildResourcePath, KINDS, namespacedKind, type KindInfo } from './kinds';
+import {
+  buildResourcePath,
+  KINDS,
+  namespacedKind,
+  type KindInfo,
+} from './kinds';
 import type { Namespace, ObjectRef } from './storedObjects';
 
-const NETWORK_POLICIES = namespacedKind('networking.k8s.io/v1', 'NetworkPolicy');
+const NETWORK_POLICIES = namespacedKind(
+  'networking.k8s.io/v1',
+  'NetworkPolicy',
+);
 const ENDPOINT_SLICES = namespacedKind('discovery.k8s.io/v1', 'EndpointSlice');
 
 export interface ApiServerEndpoints {
@@ -68,7 +76,9 @@ export class KubeNetworkReader {
       name: 'kubernetes',
     });
     return {
-      addresses: (slice?.endpoints ?? []).flatMap(each => each.addresses).sort(),
+      addresses: (slice?.endpoints ?? [])
+        .flatMap(each => each.addresses)
+        .sort(),
       ports: (slice?.ports ?? []).map(({ port }) => port),
     };
   }

@@ -1,5 +1,8 @@
 import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { canModelReadInternet, listUpstreamTemplates } from '../domain/gate/evidence';
+import {
+  canModelReadInternet,
+  listUpstreamTemplates,
+} from '../domain/gate/evidence';
 import {
   findIsolationProblem,
   readNetworkSettings,
@@ -19,7 +22,10 @@ export async function checkIsolation(
 ): Promise<string | undefined> {
   const { model, podLabels } = run.networkAccess;
   const templates = listUpstreamTemplates(run, nodeId);
-  if (!templates.some(name => model.has(name)) || canModelReadInternet(run, nodeId))
+  if (
+    !templates.some(name => model.has(name)) ||
+    canModelReadInternet(run, nodeId)
+  )
     return undefined;
   try {
     const namespace = await network.readNamespace(run.namespace);
@@ -37,7 +43,9 @@ export async function checkIsolation(
       { createdAt: run.createdAt, steps },
     );
   } catch (error) {
-    return `The environment's isolation couldn't be checked: ${getErrorMessage(error)}`;
+    return `The environment's isolation couldn't be checked: ${getErrorMessage(
+      error,
+    )}`;
   }
 }
 

@@ -95,7 +95,10 @@ export async function evaluateGatePolicy(
       policy.evaluate(policyInput, { signal }),
       pipelinePolicies.evaluate(pipelineKey, policyInput, { signal }),
     ]);
-    return { platform: withIsolationReason(platform, isolationProblem), pipelineVerdict };
+    return {
+      platform: withIsolationReason(platform, isolationProblem),
+      pipelineVerdict,
+    };
   };
   try {
     const verdicts = await evaluate(input);

@@ -39,7 +39,9 @@ export function findBlockedApiServer({
   const fix = settings.hasStrictRules
     ? 'Correct apiServerCidrs and apiServerPorts in the cluster\'s values, and select "Change this environment"'
     : UPDATE_RULES;
-  return `The API server is at ${blocked.join(', ')}, which the environment's network rules don't allow. Runs hang if the cluster enforces them. ${fix}`;
+  return `The API server is at ${blocked.join(
+    ', ',
+  )}, which the environment's network rules don't allow. Runs hang if the cluster enforces them. ${fix}`;
 }
 
 function checkApiServer(rules: Rules): SetupLine[] {
@@ -76,7 +78,8 @@ function checkIsolation(
     ];
   if ('problem' in policies) return [skippedCheck(policies.problem, ISOLATED)];
   const facts = { settings, policies: policies.value, proof };
-  const problem = listInternetGaps(facts).join('. ') || findIsolationProblem(facts);
+  const problem =
+    listInternetGaps(facts).join('. ') || findIsolationProblem(facts);
   if (!problem) return [{ what: ISOLATED, healthy: true }];
   const effect = settings.requiresTrial
     ? 'Until then, the policy is told that every step can reach the internet'

@@ -10,7 +10,10 @@ import {
 } from '../../core';
 import { skippedCheck } from '../provisioning';
 import { checkNetwork, warning } from './checkNetwork';
-import { getSharedValues, readEnvironmentNetwork } from './readEnvironmentNetwork';
+import {
+  getSharedValues,
+  readEnvironmentNetwork,
+} from './readEnvironmentNetwork';
 
 /** Unknown and invalid keys in the platform's values for a cluster. */
 export function checkSharedValues(
@@ -18,7 +21,10 @@ export function checkSharedValues(
   cluster: string,
 ): SetupLine[] {
   return listValueProblems(getSharedValues(services, cluster)).map(problem =>
-    warning('A value in agentWorkloads.provisioning.sharedServices needs correcting', problem),
+    warning(
+      'A value in agentWorkloads.provisioning.sharedServices needs correcting',
+      problem,
+    ),
   );
 }
 

@@ -30,17 +30,28 @@ async function reportIfBlocked(
   const problem = findBlockedApiServer(environment);
   if (!problem) return;
   const cluster = store.name;
-  logger.error('Network rules block the API server', { cluster, namespace, problem });
+  logger.error('Network rules block the API server', {
+    cluster,
+    namespace,
+    problem,
+  });
   const owner = annotations?.[ANNOTATIONS.owner];
   if (!owner) return;
   await notifications.send({
     recipients: { type: 'entity', entityRef: owner },
     payload: {
-      scope: buildNotificationScope('api-server', namespaceUid, shortDigest(problem)),
+      scope: buildNotificationScope(
+        'api-server',
+        namespaceUid,
+        shortDigest(problem),
+      ),
       severity: 'high',
       title: `Runs in ${namespace} can't reach the Kubernetes API server`,
       description: problem,
-      link: `/catalog/default/resource/${inventoryEntityName(cluster, namespace)}`,
+      link: `/catalog/default/resource/${inventoryEntityName(
+        cluster,
+        namespace,
+      )}`,
     },
   });
 }
@@ -55,7 +66,9 @@ export function createApiServerMonitor(
   let stopPolling: (() => void) | undefined;
 
   async function check() {
-    const environments = store.environments.list().filter(({ data }) => data?.bucket);
+    const environments = store.environments
+      .list()
+      .filter(({ data }) => data?.bucket);
     if (environments.length === 0) return;
     // Setup reports it if the backend may not read them.
     const reading = await tryRead(store.network.readApiServerEndpoints());

@@ -24,7 +24,9 @@ export function initNetwork(
 
   const follower = new TrialFollower(services);
   extensions.addService(follower);
-  extensions.addClusterController(store => createApiServerMonitor(services, store));
+  extensions.addClusterController(store =>
+    createApiServerMonitor(services, store),
+  );
   extensions.addRoutes((router, { read, mutate }) => {
     router.post(
       `${PATH}/network-preview`,
@@ -43,7 +45,11 @@ export function initNetwork(
       mutate(req => ({
         eventId: 'environment-trial',
         act: caller =>
-          startEnvironmentTrial({ ...services, ...caller }, toRef(req), follower),
+          startEnvironmentTrial(
+            { ...services, ...caller },
+            toRef(req),
+            follower,
+          ),
       })),
     );
   });

@@ -57,7 +57,9 @@ export async function previewNetwork(
   const values = {
     ...chooseRules(namespace?.metadata.labels, given, shared),
     discoveredApiServer: {
-      cidrs: addresses.map(address => `${address}/${isIPv6(address) ? 128 : 32}`),
+      cidrs: addresses.map(
+        address => `${address}/${isIPv6(address) ? 128 : 32}`,
+      ),
       ports,
     },
   };

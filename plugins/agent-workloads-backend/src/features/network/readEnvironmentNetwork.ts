@@ -47,7 +47,9 @@ export async function readEnvironmentNetwork(
     tryRead(store.network.readApiServerEndpoints()),
   ]);
   if (!found)
-    throw new NotFoundError(`There is no environment ${store.name}/${namespace}`);
+    throw new NotFoundError(
+      `There is no environment ${store.name}/${namespace}`,
+    );
   const { uid: namespaceUid, labels } = found.metadata;
   const settings = readNetworkSettings(labels);
   return { store, namespace, namespaceUid, settings, policies, apiServer };

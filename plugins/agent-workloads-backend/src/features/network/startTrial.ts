@@ -1,5 +1,9 @@
 import { randomBytes } from 'node:crypto';
-import { ANNOTATIONS, ARGO_API_VERSION, LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  ANNOTATIONS,
+  ARGO_API_VERSION,
+  LABELS,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   assertAdmitted,
   computeRulesDigest,
@@ -43,7 +47,10 @@ async function submitTrial(
   { admit }: CoreServices,
   { store, namespace, policies }: EnvironmentNetwork,
 ): Promise<Pick<TrialRecord, 'running' | 'checks'>> {
-  const template = await store.readTemplate({ namespace, name: TRIAL_TEMPLATE });
+  const template = await store.readTemplate({
+    namespace,
+    name: TRIAL_TEMPLATE,
+  });
   if (!template) {
     const reason = `The environment has no WorkflowTemplate ${TRIAL_TEMPLATE}. Select "Change this environment", or render and apply its manifests again`;
     return { checks: [failedCheck(STARTS, reason)] };
@@ -53,7 +60,9 @@ async function submitTrial(
     target: { cluster: store.name, namespace, pipeline: TRIAL_TEMPLATE },
   });
   try {
-    const { metadata } = await store.createWorkflow(buildTrialWorkflow(template));
+    const { metadata } = await store.createWorkflow(
+      buildTrialWorkflow(template),
+    );
     return {
       checks: [],
       running: {

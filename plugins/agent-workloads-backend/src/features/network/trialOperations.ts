@@ -95,7 +95,11 @@ export async function startEnvironmentTrial(
   follower: TrialFollower,
 ): Promise<EnvironmentTrial> {
   const { environment, testable } = await openEnvironment(context, ref);
-  assertNamespacesAllowed([ref], testable, agentWorkloadManifestApplyPermission);
+  assertNamespacesAllowed(
+    [ref],
+    testable,
+    agentWorkloadManifestApplyPermission,
+  );
   const previous = await refreshTrial(context, environment);
   const record = await startTrial(context, environment, previous);
   if (record?.running) follower.follow(environment);

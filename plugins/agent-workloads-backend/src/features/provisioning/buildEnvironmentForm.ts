@@ -66,18 +66,27 @@ const getUnsharedValue = (
     : values[name];
 
 /** The team's part of a list. With the legacy rules, it replaced the platform's instead of adding to it. */
-function getOwnEntries(values: ExtractedValues, shared: SharedValues, name: 'serviceCidrs' | 'serviceNamespaces'): string[] | undefined {
+function getOwnEntries(
+  values: ExtractedValues,
+  shared: SharedValues,
+  name: 'serviceCidrs' | 'serviceNamespaces',
+): string[] | undefined {
   const platform = [shared[name] ?? []].flat();
   const entries = values[name] ?? [];
   const isReplaced =
-    values.networkRules === 'legacy' && JSON.stringify(entries) !== JSON.stringify(platform);
-  return isReplaced ? entries : entries.filter(entry => !platform.includes(entry));
+    values.networkRules === 'legacy' &&
+    JSON.stringify(entries) !== JSON.stringify(platform);
+  return isReplaced
+    ? entries
+    : entries.filter(entry => !platform.includes(entry));
 }
 
 /** Strict rules follow the platform's current values for the cluster, so that a change repairs them. */
 function selectClusterValues(values: ExtractedValues, shared: SharedValues) {
   if (values.networkRules === 'legacy')
-    return { apiServerCidrs: getUnsharedValue(values, shared, 'apiServerCidrs') };
+    return {
+      apiServerCidrs: getUnsharedValue(values, shared, 'apiServerCidrs'),
+    };
   return Object.fromEntries(
     (['apiServerCidrs', 'apiServerPorts', 'dnsPeers'] as const)
       .filter(name => shared[name] === undefined)

@@ -31,12 +31,19 @@ const recordedValues = z.object({
 });
 
 type NetworkValues = Partial<
-  Pick<EnvironmentValues, keyof z.output<typeof recordedValues> | 'networkRules'>
+  Pick<
+    EnvironmentValues,
+    keyof z.output<typeof recordedValues> | 'networkRules'
+  >
 >;
 
 function readRecordedValues({ metadata }: Manifest): NetworkValues[] {
   try {
-    return [recordedValues.parse(JSON.parse(metadata.annotations?.[VALUES_ANNOTATION] ?? ''))];
+    return [
+      recordedValues.parse(
+        JSON.parse(metadata.annotations?.[VALUES_ANNOTATION] ?? ''),
+      ),
+    ];
   } catch {
     // The peers themselves are read instead, and the form reports a manual edit.
     return [];
@@ -45,24 +52,34 @@ function readRecordedValues({ metadata }: Manifest): NetworkValues[] {
 
 function readPeers(policies: readonly Manifest[]) {
   const peers = policies
-    .flatMap(({ spec }) => (spec as { egress?: Array<{ to?: Peer[] }> }).egress ?? [])
+    .flatMap(
+      ({ spec }) => (spec as { egress?: Array<{ to?: Peer[] }> }).egress ?? [],
+    )
     .flatMap(({ to = [] }) => to);
   const cidrs = peers
     .flatMap(({ ipBlock }) => ipBlock?.cidr ?? [])
     .filter(cidr => !DEFAULT_EGRESS_CIDRS.includes(cidr));
   const namespaces = peers
-    .flatMap(({ namespaceSelector }) => namespaceSelector?.matchLabels?.['kubernetes.io/metadata.name'] ?? [])
+    .flatMap(
+      ({ namespaceSelector }) =>
+        namespaceSelector?.matchLabels?.['kubernetes.io/metadata.name'] ?? [],
+    )
     .filter(name => name !== 'kube-system');
   return { cidrs: [...new Set(cidrs)], namespaces: [...new Set(namespaces)] };
 }
 
 /** Strict rules record their values, because a peer doesn't show which value it came from. Legacy rules have only three. */
-export function extractNetworkValues(policies: readonly Manifest[]): NetworkValues {
+export function extractNetworkValues(
+  policies: readonly Manifest[],
+): NetworkValues {
   const [recorded] = policies.flatMap(readRecordedValues);
   if (recorded) return { ...recorded, networkRules: 'strict' };
-  const isForApi = ({ metadata }: Manifest) => metadata.name === 'runs-to-api-server';
+  const isForApi = ({ metadata }: Manifest) =>
+    metadata.name === 'runs-to-api-server';
   const services = readPeers(
-    policies.filter(policy => !isForApi(policy) && policy.metadata.name !== 's3-credentials'),
+    policies.filter(
+      policy => !isForApi(policy) && policy.metadata.name !== 's3-credentials',
+    ),
   );
   return {
     networkRules: 'legacy',

@@ -208,7 +208,8 @@ interface ManifestTarget {
 function getRequiredPermission(
   targets: readonly ManifestTarget[],
 ): NamespacePermission {
-  return containsOnlyPipelines(targets) && targets.every(({ name }) => name !== TRIAL_TEMPLATE)
+  return containsOnlyPipelines(targets) &&
+    targets.every(({ name }) => name !== TRIAL_TEMPLATE)
     ? agentWorkloadPipelineApplyPermission
     : agentWorkloadManifestApplyPermission;
 }

@@ -229,7 +229,10 @@ async function checkEnvironments(
         .map(line => ({ ...line, what: `${namespace}: ${line.what}` }));
       if (findings.some(({ healthy }) => !healthy)) return findings;
       const has = account ? 'has what runs need' : 'has files';
-      return [{ what: `The environment ${namespace} ${has}`, healthy: true }, ...findings];
+      return [
+        { what: `The environment ${namespace} ${has}`, healthy: true },
+        ...findings,
+      ];
     });
   // Without a provisioner account, the reason is the same for all environments.
   const unchecked = account ? [] : checkEnvironment(undefined, '', store);

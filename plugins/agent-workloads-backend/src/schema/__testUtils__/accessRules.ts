@@ -111,7 +111,9 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
   getEnvironment: anyone(['environment.read']),
   deleteEnvironment: users(['environment.delete']),
   prepareEnvironment: users(['manifest.apply']),
-  previewEnvironmentNetwork: anyone(['environment.read'], { body: { values: {} } }),
+  previewEnvironmentNetwork: anyone(['environment.read'], {
+    body: { values: {} },
+  }),
   getEnvironmentTrial: anyone(['environment.read']),
   startEnvironmentTrial: users(['environment.read', 'manifest.apply']),
   planManifests: users(['manifest.apply'], manifests),

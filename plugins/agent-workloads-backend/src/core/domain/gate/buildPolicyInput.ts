@@ -109,7 +109,9 @@ export function buildPolicyInput(options: {
       requester: gate.terms.requester,
     }),
     ...(observed.usage && { usage: observed.usage }),
-    modelReadsInternet: options.isolationProblem !== undefined || canModelReadInternet(run, gate.nodeId),
+    modelReadsInternet:
+      options.isolationProblem !== undefined ||
+      canModelReadInternet(run, gate.nodeId),
     cluster: observed.cluster,
     now: toLocalTime(observed.now, observed.settings.timeZone),
   };

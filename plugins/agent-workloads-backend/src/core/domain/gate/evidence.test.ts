@@ -11,7 +11,11 @@ function runWithModelStep(phase: ArgoNode['phase']): Run {
   return {
     ...run,
     nodes: { ...run.nodes, [dom.id]: { ...dom, phase } },
-    networkAccess: { internet: new Set(['scraper']), model: new Set(['dom']), podLabels: [] },
+    networkAccess: {
+      internet: new Set(['scraper']),
+      model: new Set(['dom']),
+      podLabels: [],
+    },
   };
 }
 

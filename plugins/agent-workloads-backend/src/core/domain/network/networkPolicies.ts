@@ -5,12 +5,20 @@ export type PodLabels = Readonly<Record<string, unknown>>;
 
 interface LabelSelector {
   matchLabels?: Record<string, string>;
-  matchExpressions?: Array<{ key: string; operator: string; values?: string[] }>;
+  matchExpressions?: Array<{
+    key: string;
+    operator: string;
+    values?: string[];
+  }>;
 }
 
 interface EgressRule {
   to?: Array<{ ipBlock?: { cidr: string; except?: string[] } }>;
-  ports?: Array<{ port?: number | string; endPort?: number; protocol?: string }>;
+  ports?: Array<{
+    port?: number | string;
+    endPort?: number;
+    protocol?: string;
+  }>;
 }
 
 /** The fields of a NetworkPolicy that decide where pods can connect. */
@@ -31,7 +39,9 @@ function selects(
   labels: PodLabels,
 ): boolean {
   return (
-    Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
+    Object.entries(matchLabels).every(
+      ([key, value]) => labels[key] === value,
+    ) &&
     matchExpressions.every(({ key, operator, values = [] }) => {
       if (operator === 'Exists') return key in labels;
       if (operator === 'DoesNotExist') return !(key in labels);
