@@ -40,3 +40,4 @@ export {
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/actions/legacyForm';
 export { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/actions/TemplateForm';
 export { serveTestBackend } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/serveTestBackend';
+export type { TestBackendOptions } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/createTestBackend';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { KubeConfig } from '@kubernetes/client-node';
 import { parse } from 'yaml';
 import { EmbeddedCluster, type EmbeddedOptions } from '../EmbeddedCluster';
-import { KubeHttp, type Clock } from './backend';
+import { KubeHttp, type TestBackendOptions } from './backend';
 import { connect } from './connect';
 import type { PortalTarget } from './PortalTarget';
 import { startOperator } from './startOperator';
@@ -14,7 +14,7 @@ const CRDS = join(__dirname, '../../../plugins/agent-workloads-common/crds');
 
 /** Starts an embedded cluster, and a portal that reconciles one empty namespace of it. */
 export async function openEmbeddedPortal(
-  options: EmbeddedOptions & { clock?: Clock },
+  options: EmbeddedOptions & Pick<TestBackendOptions, 'clock' | 'config'>,
 ): Promise<PortalTarget> {
   const cluster = new EmbeddedCluster();
   const folder = await mkdtemp(join(tmpdir(), 'contract-control-'));
@@ -40,6 +40,7 @@ export async function openEmbeddedPortal(
     instance: 'control',
     approves: () => undefined,
     clock: options.clock,
+    config: options.config,
   });
   return {
     ...portal,

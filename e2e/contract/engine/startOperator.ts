@@ -4,6 +4,7 @@ import {
   systemClock,
   type Clock,
   type ClusterConnection,
+  type TestBackendOptions,
 } from './backend';
 import { eventually } from '../kubernetes/TestCluster';
 
@@ -17,10 +18,12 @@ export async function startOperator(
     instance: string;
     approves(gate: string): boolean | undefined;
     clock?: Clock;
+    config?: TestBackendOptions['config'];
   },
 ) {
   const backend = await serveTestBackend({
     clock: options.clock ?? systemClock,
+    config: options.config,
     // The other Leases stay in memory. Next to each test's new database, an old restore marker would mean a loss.
     connection: { store, resolver, lease, apiFetch },
     policy: {
