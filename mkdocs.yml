@@ -37,9 +37,11 @@ nav:
       - how-to/review-the-week.md
   - Install and operate:
       - how-to/own-cluster.md
+      - how-to/managed-clusters.md
       - how-to/add-to-backstage.md
       - how-to/red-hat-developer-hub.md
       - how-to/run-in-production.md
+      - how-to/rbac-plugin.md
       - how-to/provisioning.md
       - how-to/corporate-proxy.md
       - how-to/back-up-and-restore.md
@@ -66,6 +68,7 @@ nav:
       - reference/local-environment.md
       - reference/installation.md
       - reference/provisioning.md
+      - reference/network.md
       - reference/monitoring.md
       - reference/troubleshooting.md
       - reference/security.md

@@ -2,7 +2,7 @@
 # Makes a kubeconfig for an account of the portal:
 #   portal-kubeconfig.sh CONTEXT FILE [DURATION] [portal|provisioner]
 # CONTEXT is an administrator's. The token lies beside FILE, readable by you only, and ends after DURATION (default 24h;
-# a cluster may shorten it). Running this again renews it: a portal that runs reads it within a minute.
+# EKS allows 24h, GKE 48h). Running this again renews it: a portal that runs reads it within a minute.
 # The provisioner's goes to clusters[].provisioner.kubeconfig in the portal's config; both need files of their own.
 set -euo pipefail
 if [ $# -lt 2 ]; then

@@ -1,5 +1,5 @@
 # Who writes as the portal is the variable `portal`, the first of each policy: `request.userInfo.username in [...]`. An
-# overlay for a portal with another account patches all at once (docs/how-to/own-cluster.md). It is no parameter resource on
+# overlay for a portal with another account patches all at once (as ../identities does). It is no parameter resource on
 # purpose: an API server loses ConfigMap parameters when such policies are removed and installed again, and then refuses
 # everything until it is restarted (seen with 1.34).
 #

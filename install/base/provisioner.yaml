@@ -8,7 +8,7 @@ kind: ServiceAccount
 metadata:
   name: agent-workloads-provisioner
   namespace: agent-workloads-system
-# A portal that runs in this cluster mounts a token of it by a projected volume; no pod gets one by accident.
+# No pod runs as this account. The backend gets its token from a Secret: docs/how-to/add-agents.md.
 automountServiceAccountToken: false
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -37,6 +37,10 @@ rules:
   # Checks that volumes will get a StorageClass, because a StatefulSet can't be given one later.
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
+    verbs: [list]
+  # Static volumes need no StorageClass.
+  - apiGroups: ['']
+    resources: [persistentvolumes]
     verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -101,9 +105,8 @@ rules:
     resources: [workflows]
     verbs: [list]
 ---
-# Holds the account to environments, whatever roles it has. An overlay for a provisioner with another account patches the
-# condition, and the names of accounts in the last rule; `portal` comes first as in the other policies, for the overlay
-# that patches them all.
+# Holds the account to environments, whatever roles it has. ../identities replaces the names in it. Overlays
+# patch these lists by position, so `portal` stays the first variable, and new entries go last.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -132,6 +135,16 @@ spec:
       expression: request.resource.group == '' && request.resource.resource == 'namespaces'
     - name: isBinding
       expression: request.resource.group == 'rbac.authorization.k8s.io' && request.resource.resource == 'rolebindings'
+    - name: portalUser
+      expression: "'system:serviceaccount:agent-workloads-system:agent-workloads-portal'"
+    - name: provisionerUser
+      expression: "'system:serviceaccount:agent-workloads-system:agent-workloads-provisioner'"
+    # The user names of a binding's subjects. A group has none.
+    - name: boundUsers
+      expression: >-
+        object.subjects.map(s, s.kind == 'ServiceAccount' ?
+        'system:serviceaccount:' + s.?namespace.orValue(request.namespace) + ':' + s.name :
+        s.kind == 'User' ? string(s.name) : '')
   validations:
     - expression: '!variables.portal'
       reason: Forbidden
@@ -165,12 +178,12 @@ spec:
         'the provisioner works only in namespaces that are labelled ' + variables.label + '=true'
     # Whoever has these roles could end a gate, or read what the portal may read: nobody gets them, this account neither.
     - expression: >-
-        !variables.isBinding || object == null || !has(object.subjects) || object.subjects.all(s,
-        s.kind == 'ServiceAccount' && has(s.namespace) && s.namespace == 'agent-workloads-system' ?
-        (s.name == 'agent-workloads-portal' && object.roleRef.name in ['agent-workloads-portal-environment', 'agent-workloads-portal-object-store']) ||
-        (s.name == 'agent-workloads-provisioner' && object.roleRef.name == 'agent-workloads-provisioner-environment') :
-        !(object.roleRef.name in ['agent-workloads-portal-environment', 'agent-workloads-portal-object-store',
-        'agent-workloads-provisioner-environment']))
+        !variables.isBinding || object == null || !has(object.subjects) || variables.boundUsers.all(user,
+        object.roleRef.name in ['agent-workloads-portal-environment', 'agent-workloads-portal-object-store'] ?
+        user == variables.portalUser :
+        object.roleRef.name == 'agent-workloads-provisioner-environment' ? user == variables.provisionerUser :
+        user != variables.portalUser && user != variables.provisionerUser &&
+        !user.startsWith('system:serviceaccount:agent-workloads-system:'))
       reason: Forbidden
       message: >-
         the provisioner binds the portal's roles to the portal, its own to itself, and no other role to either

@@ -95,6 +95,8 @@ agentWorkloads:
     - name: cluster
       # The portal is its ServiceAccount, so no token has to be renewed.
       inCluster: true
+      # To create environments from Backstage: docs/how-to/run-in-production.md#enable-provisioning.
+      # provisioner: { tokenFile: /provisioner/token }
   namespaceSelector: agent-workloads.io/environment=true
   # What no pipeline and no workload may undercut.
   approvalFloor:

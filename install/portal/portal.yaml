@@ -63,6 +63,7 @@ spec:
           volumeMounts:
             - { name: config, mountPath: /config, readOnly: true }
             - { name: ca, mountPath: /ca, readOnly: true }
+            - { name: provisioner, mountPath: /provisioner, readOnly: true }
             - { name: tmp, mountPath: /tmp }
       volumes:
         - name: config
@@ -70,6 +71,11 @@ spec:
         # The authorities of your company, for NODE_EXTRA_CA_CERTS.
         - name: ca
           configMap: { name: agent-workloads-ca, optional: true }
+        # The provisioner's token. A projected volume could only hold a token of the pod's own account.
+        - name: provisioner
+          secret:
+            secretName: agent-workloads-provisioner-token
+            optional: true
         - name: tmp
           emptyDir: {}
 ---

@@ -31,6 +31,8 @@ backstage:
                   fieldRef: { fieldPath: metadata.namespace }
     - { name: people, configMap: { name: agent-workloads-portal } }
     - { name: ca, configMap: { name: agent-workloads-ca, optional: true } }
+    - name: provisioner
+      secret: { secretName: agent-workloads-provisioner-token, optional: true }
     - { name: tmp, emptyDir: {} }
   extraVolumeMounts:
     - name: account
@@ -38,6 +40,7 @@ backstage:
       readOnly: true
     - { name: people, mountPath: /config, readOnly: true }
     - { name: ca, mountPath: /ca, readOnly: true }
+    - { name: provisioner, mountPath: /provisioner, readOnly: true }
     - { name: tmp, mountPath: /tmp }
   startupProbe:
     httpGet: { path: /.backstage/health/v1/readiness, port: 7007 }
@@ -51,6 +54,7 @@ backstage:
     limits: { memory: 2Gi, ephemeral-storage: 1Gi }
   podSecurityContext:
     runAsNonRoot: true
+    # On OpenShift, remove these two IDs.
     runAsUser: 65532
     runAsGroup: 65532
     seccompProfile: { type: RuntimeDefault }

@@ -83,6 +83,7 @@ const EVERYWHERE = [
   'get rbac.authorization.k8s.io/clusterroles agent-workloads-viewer',
   'get rbac.authorization.k8s.io/clusterroles agent-workloads-workflow',
   'get rbac.authorization.k8s.io/rolebindings',
+  'list /persistentvolumes',
   'list storage.k8s.io/storageclasses',
   'patch /namespaces',
   'patch rbac.authorization.k8s.io/rolebindings',

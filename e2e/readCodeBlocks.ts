@@ -1,0 +1,10 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** The code blocks of one language on a page in docs/, so that tests run what readers copy. */
+export function readCodeBlocks(page: string, language: string): string[] {
+  const text = readFileSync(join(__dirname, '../docs', page), 'utf8');
+  return [...text.matchAll(/^```(\w+)\n([^]*?)^```$/gm)]
+    .filter(([, name]) => name === language)
+    .map(([, , code = '']) => code);
+}

@@ -1,0 +1,64 @@
+# Makes the backend and the provisioner Kubernetes users, such as cloud identities, in every binding and admission policy.
+# Their names come from the ConfigMap agent-workloads-identities of your overlay. Guide: docs/how-to/managed-clusters.md.
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+patches:
+  - target:
+      kind: (Cluster)?RoleBinding
+      name: agent-workloads-(provisioner|portal(-api-server|-cluster-templates|-everywhere|-object-store)?)
+    patch: |
+      - op: replace
+        path: /subjects
+        value: [{ apiGroup: rbac.authorization.k8s.io, kind: User, name: '' }]
+replacements:
+  - source:
+      kind: ConfigMap
+      name: agent-workloads-identities
+      fieldPath: data.portalUser
+    targets:
+      - select: { kind: ClusterRoleBinding, name: agent-workloads-portal }
+        fieldPaths: [subjects.0.name]
+      - select:
+          {
+            kind: ClusterRoleBinding,
+            name: agent-workloads-portal-cluster-templates,
+          }
+        fieldPaths: [subjects.0.name]
+      - select:
+          { kind: ClusterRoleBinding, name: agent-workloads-portal-everywhere }
+        fieldPaths: [subjects.0.name]
+      - select: { kind: RoleBinding, name: agent-workloads-portal }
+        fieldPaths: [subjects.0.name]
+      - select: { kind: RoleBinding, name: agent-workloads-portal-api-server }
+        fieldPaths: [subjects.0.name]
+      - select: { kind: RoleBinding, name: agent-workloads-portal-object-store }
+        fieldPaths: [subjects.0.name]
+      # In each of these expressions, the name is the first quoted string.
+      - select:
+          kind: ValidatingAdmissionPolicy
+          labelSelector: app.kubernetes.io/part-of=agent-workloads
+        fieldPaths:
+          - spec.variables.[name=portal].expression
+        options: { delimiter: "'", index: 1 }
+      - select:
+          kind: ValidatingAdmissionPolicy
+          name: agent-workloads-provisioner
+        fieldPaths:
+          - spec.variables.[name=portalUser].expression
+        options: { delimiter: "'", index: 1 }
+  - source:
+      kind: ConfigMap
+      name: agent-workloads-identities
+      fieldPath: data.provisionerUser
+    targets:
+      - select: { kind: ClusterRoleBinding, name: agent-workloads-provisioner }
+        fieldPaths: [subjects.0.name]
+      - select: { kind: RoleBinding, name: agent-workloads-provisioner }
+        fieldPaths: [subjects.0.name]
+      - select:
+          kind: ValidatingAdmissionPolicy
+          name: agent-workloads-provisioner
+        fieldPaths:
+          - spec.matchConditions.[name=provisioner].expression
+          - spec.variables.[name=provisionerUser].expression
+        options: { delimiter: "'", index: 1 }
