@@ -41,3 +41,10 @@ export {
 export { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/actions/TemplateForm';
 export { serveTestBackend } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/serveTestBackend';
 export type { TestBackendOptions } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/createTestBackend';
+export {
+  listInternetGaps,
+  readNetworkSettings,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/network/isolation';
+export type { NetworkPolicy } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/network/networkPolicies';
+export { allowsAddress } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/network/allowsAddress';
+export { previewNetwork } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/network/previewNetwork';

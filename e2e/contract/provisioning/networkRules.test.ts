@@ -4,13 +4,11 @@ import {
   listValueProblems,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  allowsAddress,
   listInternetGaps,
   readNetworkSettings,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/network/isolation';
-import {
-  allowsAddress,
   type NetworkPolicy,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/network/networkPolicies';
+} from '../engine/backend';
 import {
   objectsOf,
   renderEnvironment,
@@ -107,7 +105,7 @@ it("keeps the proxy's namespace out of the rules for services", () => {
 
 describe('the form and the environment’s page', () => {
   it.each([
-    {},
+    { serviceCidrs: ['10.0.0.0/8', 'fd00::/8'] },
     {
       installS3: true,
       installPostgres: true,

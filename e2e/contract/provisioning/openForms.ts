@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { ManifestOutcome } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { previewNetwork } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/network/previewNetwork';
 import {
   createApplyAction,
   createDeleteEnvironmentAction,
@@ -17,6 +16,7 @@ import {
   getEnvironment,
   createProvisioning,
   PLATFORM_MANAGER,
+  previewNetwork,
   systemClock,
   type ClusterConnection,
   type ClusterObjects,

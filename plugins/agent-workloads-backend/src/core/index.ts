@@ -169,7 +169,9 @@ export {
 } from './domain/network/isolation';
 export {
   type NetworkPolicy,
-  allowsAddress,
+  type EgressRule,
+  type PodLabels,
+  listEgressPolicies,
 } from './domain/network/networkPolicies';
 export { findLocalS3Service } from './domain/pipeline/findLocalS3Service';
 export { readGateSeconds } from './domain/pipeline/gateSeconds';

@@ -6,12 +6,8 @@ import { ButtonRow } from '../shared/components/ButtonRow';
 import { Failure } from '../shared/components/Failure';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { RelativeTime } from '../shared/components/Times';
-import {
-  useLiveQuery,
-  useQueryClient,
-  useServerMutation,
-} from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
+import { useEnvironmentTrial } from './useEnvironmentTrial';
 
 const TONES = {
   NotRun: 'idle',
@@ -21,24 +17,9 @@ const TONES = {
 } as const;
 
 /** What the latest trial run found, whether steps are isolated, and a button that tests again. */
-export function EnvironmentTrial({ cluster, namespace }: EnvironmentRef) {
+export function EnvironmentTrial(environment: EnvironmentRef) {
   const t = useText();
-  const client = useQueryClient();
-  const key = ['trial', cluster, namespace];
-  const query = useLiveQuery(
-    key,
-    (api, options) => api.getEnvironmentTrial({ cluster, namespace }, options),
-    {
-      isAffectedBy: () => false,
-      isWaiting: ({ state }) => state === 'Running',
-    },
-  );
-  const start = useServerMutation(async api => {
-    client.setQueryData(
-      key,
-      await api.startEnvironmentTrial({ cluster, namespace }),
-    );
-  });
+  const { query, start } = useEnvironmentTrial(environment);
   return (
     <Await query={query} failed={t('entity.trial.unread')} skeleton={56}>
       {({ state, startedAt, checks, network, mayStart }) => (

@@ -1,11 +1,11 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  allowsAddress,
   findIsolationProblem,
   listInternetGaps,
   type IsolationProof,
 } from '../../core';
 import { skippedCheck } from '../provisioning';
+import { allowsAddress } from './allowsAddress';
 import type { EnvironmentNetwork } from './readEnvironmentNetwork';
 
 const API_SERVER = 'The network rules allow the API server';

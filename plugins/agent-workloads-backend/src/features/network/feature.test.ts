@@ -226,9 +226,10 @@ describe('a trial run', () => {
     const manifests = [
       aTemplate({ metadata: { name: 'agent-workloads-trial' } }),
     ];
-    await post(`/clusters/${api.store.name}/manifests/apply`, {
+    const { body } = await post(`/clusters/${api.store.name}/manifests/apply`, {
       manifests,
     }).expect(403);
+    expect(body.error.message).toContain('agentworkload.manifest.apply');
   });
 });
 

@@ -1,4 +1,3 @@
-import { BlockList, isIPv6 } from 'node:net';
 import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 export type PodLabels = Readonly<Record<string, unknown>>;
@@ -12,7 +11,7 @@ interface LabelSelector {
   }>;
 }
 
-interface EgressRule {
+export interface EgressRule {
   to?: Array<{ ipBlock?: { cidr: string; except?: string[] } }>;
   ports?: Array<{
     port?: number | string;
@@ -63,57 +62,14 @@ export function listEgressPolicies(
   );
 }
 
-const getFamily = (address: string) => (isIPv6(address) ? 'ipv6' : 'ipv4');
-
-function contains(cidr: string, address: string): boolean {
-  const [network = '', prefix] = cidr.split('/');
-  // BlockList would map an IPv4 address into ::/0.
-  if (getFamily(network) !== getFamily(address)) return false;
-  const range = new BlockList();
-  range.addSubnet(network, Number(prefix), getFamily(network));
-  return range.check(address, getFamily(address));
-}
-
-/** Whether a step may open a TCP connection to an address that is not a pod's. */
-export function allowsAddress(
-  policies: readonly NetworkPolicy[],
-  labels: PodLabels,
-  target: { address: string; port: number },
-): boolean {
-  const hasAddress = ({ to = [] }: EgressRule) =>
-    to.length === 0 ||
-    to.some(
-      ({ ipBlock }) =>
-        ipBlock &&
-        contains(ipBlock.cidr, target.address) &&
-        !ipBlock.except?.some(cidr => contains(cidr, target.address)),
-    );
-  const hasPort = ({ ports = [] }: EgressRule) =>
-    ports.length === 0 ||
-    ports.some(
-      ({ port, endPort = port, protocol = 'TCP' }) =>
-        protocol === 'TCP' &&
-        (port === undefined ||
-          (Number(port) <= target.port && target.port <= Number(endPort))),
-    );
-  const limiting = listEgressPolicies(policies, labels);
-  return (
-    limiting.length === 0 ||
-    limiting.some(({ spec }) =>
-      spec.egress?.some(rule => hasAddress(rule) && hasPort(rule)),
-    )
-  );
-}
+const LARGE_PRIVATE_RANGE =
+  /^((10|127)\..*\/8|2[45]\d\..*\/[4-8]|f[c-f]\w\w:.*\/([6-9]|1\d))$/i;
 
 /** True for a public range that is larger than any one service's. */
 function isInternet(cidr: string): boolean {
-  const [network = '', length] = cidr.split('/');
-  const prefix = Number(length);
-  const isInside = (range: string) =>
-    contains(range, network) && prefix >= Number(range.split('/')[1]);
+  const prefix = Number(cidr.split('/')[1]);
   return (
-    prefix <= (isIPv6(network) ? 16 : 8) &&
-    !['10.0.0.0/8', '127.0.0.0/8', '240.0.0.0/4', 'fc00::/6'].some(isInside)
+    prefix <= (cidr.includes(':') ? 16 : 8) && !LARGE_PRIVATE_RANGE.test(cidr)
   );
 }
 
