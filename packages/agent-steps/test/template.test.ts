@@ -305,6 +305,8 @@ describe('the visual-analysis template', () => {
         'LEASE_SECONDS',
         'MODEL_REQUESTS_PER_MINUTE',
         'S3_PATIENCE_SECONDS',
+        // Only with s3Identity.
+        'S3_CREDENTIALS_URL',
         'POSTGRES_PATIENCE_SECONDS',
         'BROWSER_PATIENCE_SECONDS',
       ];

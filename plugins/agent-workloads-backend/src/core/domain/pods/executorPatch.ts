@@ -1,5 +1,5 @@
-import { isDeepStrictEqual } from 'node:util';
 import { parse } from 'yaml';
+import { canonicalJson } from '../digest';
 
 const securityContext = {
   allowPrivilegeEscalation: false,
@@ -19,7 +19,7 @@ export const EXECUTOR_PATCH = {
 export function isExecutorPatch(podSpecPatch: unknown): boolean {
   if (typeof podSpecPatch !== 'string') return false;
   try {
-    return isDeepStrictEqual(parse(podSpecPatch), EXECUTOR_PATCH);
+    return canonicalJson(parse(podSpecPatch)) === canonicalJson(EXECUTOR_PATCH);
   } catch {
     return false;
   }

@@ -1,7 +1,7 @@
-import { isDeepStrictEqual } from 'node:util';
 import { ARGO_API_VERSION } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parse } from 'yaml';
 import { z } from 'zod';
+import { canonicalJson } from '../../digest';
 import { EXECUTOR_PATCH } from '../../pods/executorPatch';
 import type { WorkflowTemplate } from '../../run/argo';
 import { MAX_TASK_NAME_LENGTH } from '../plannedSteps';
@@ -124,7 +124,7 @@ const template = z.looseObject({
 });
 
 const exactly = (expected: unknown) =>
-  container.refine(given => isDeepStrictEqual(given, expected));
+  container.refine(given => canonicalJson(given) === canonicalJson(expected));
 
 /** Argo gives its own files to every container of a template, except to the init containers that a patch adds. */
 const checkedPatch = z.strictObject({
