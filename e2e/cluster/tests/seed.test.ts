@@ -126,6 +126,14 @@ afterAll(async () => {
 }, 60_000);
 
 describe('the environment that the portal has made', () => {
+  it('passes its trial run with the services that it installed, and is isolated', () => {
+    const [text] = scaffolded.output.text as Array<{ content: string }>;
+    expect(text?.content).toMatch(/^\*\*The trial run passed/);
+    expect(text?.content).toContain(
+      'Passed: Steps without internet access are isolated',
+    );
+  });
+
   it('never shows a value of its Secrets', async () => {
     const values = Object.values({
       ...(await secretOf(admin, at.namespace, 'agent-workloads-postgres')),

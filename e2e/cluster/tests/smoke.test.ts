@@ -75,9 +75,10 @@ describe('the test cluster', () => {
     expect(body.status.readyReplicas).toBe(1);
   });
 
-  it('runs a pod that finds every Service by its name, stops at a gate, and goes on when it is opened', async () => {
+  it('runs a pod that finds the steps’ Services by name, stops at a gate, and goes on when it is opened', async () => {
     const name = `reach-${Date.now().toString(36)}`;
-    const addresses = SERVICES.map(
+    // OPA's own NetworkPolicy admits only the backend.
+    const addresses = SERVICES.filter(service => service !== 'opa').map(
       service => `${service}.agent-workloads-services:${PORTS[service]}`,
     );
     const { status, body } = await portal.post(
