@@ -98,9 +98,9 @@ class Reader {
   private async json<T>(path: string): Promise<T> {
     const response = await this.person.ask(path);
     if (!response.ok) throw new Error(`${path}: ${await response.text()}`);
-    // The longest wait of the insights grows each second.
+    // The longest wait of the insights grows each second, and open pull requests are checked every two minutes.
     const answer: T = JSON.parse(await response.text(), (key, value) =>
-      key === 'longestWait' ? undefined : value,
+      key === 'longestWait' || key === 'checkedAt' ? undefined : value,
     );
     this.answers[`${this.name} ${path}`] = answer;
     return answer;

@@ -15,8 +15,6 @@ const WITH_OLDER_DEFAULT_POLICY = [
 const MADE_ANEW = new Set([
   ...['message', 'missing', 'problems', 'refusals'],
   ...['evaluatedAt', 'inputDigest', 'revision', 'actionReasons'],
-  // Of a pull request.
-  'checkedAt',
 ]);
 const SAMPLE_CHANGES = 'agent-workloads-sample-changes';
 

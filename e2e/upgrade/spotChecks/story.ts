@@ -17,6 +17,7 @@ decision := {"verdict": "allow"}
 
 pass_alone["restarts"] := {
 	"actionsPerDay": 50,
+	"spotChecks": true,
 	"actions": [action.id |
 		some action in input.actions
 		action.kind == "restart"
