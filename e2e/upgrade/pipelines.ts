@@ -40,10 +40,7 @@ export async function createRefundsPipeline(
   name: string,
   edits: Edit[] = [],
 ): Promise<void> {
-  await applyRefunds(
-    file => edits.reduce(applyEdit, file),
-    { name, cluster },
-  );
+  await applyRefunds(file => edits.reduce(applyEdit, file), { name, cluster });
   await petra.untilPipeline(name);
 }
 

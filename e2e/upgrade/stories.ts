@@ -262,6 +262,9 @@ export async function tellStories(
     ].map(tell => tell(people, cluster)),
     ...Object.entries(STORIES).map(([name, tell]) => tell(people, name)),
   ]);
-  await Promise.all([watchPlans(people, cluster, shop), makeReport(people, shop)]);
+  await Promise.all([
+    watchPlans(people, cluster, shop),
+    makeReport(people, shop),
+  ]);
   await failWebhook(people);
 }
