@@ -25,9 +25,10 @@
         imagePullPolicy: IfNotPresent
         command: [node]
         args: [/app/main.js, trial]
+        # The disk must also hold the executor that Argo copies into the pod.
         resources:
-          requests: { cpu: 50m, memory: 128Mi, ephemeral-storage: 64Mi }
-          limits: { cpu: '1', memory: 512Mi, ephemeral-storage: 64Mi }
+          requests: { cpu: 50m, memory: 128Mi, ephemeral-storage: 512Mi }
+          limits: { cpu: '1', memory: 512Mi, ephemeral-storage: 512Mi }
         securityContext: { runAsNonRoot: true, allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] }, seccompProfile: { type: RuntimeDefault } }
         volumeMounts: [{ name: tmp, mountPath: /tmp }, { name: ca, mountPath: /etc/agent-workloads-ca }]
         env:

@@ -1,4 +1,4 @@
 // Generated from templates/pipeline-environment/skeleton by `npm run generate`. Do not edit.
 /* eslint-disable */
 /** @public */
-export const TEMPLATE_VERSION = 'cc2de161';
+export const TEMPLATE_VERSION = '4678ffe8';

@@ -42,6 +42,7 @@ export interface WorkflowPod {
   metadata: ObjectMeta;
   status?: {
     phase?: string;
+    reason?: string;
     message?: string;
     initContainerStatuses?: ContainerStatus[];
     containerStatuses?: ContainerStatus[];

@@ -80,6 +80,9 @@ function findPod({ workflow, pods }: TrialFacts, step: string) {
 }
 
 function findContainerFailure({ status }: WorkflowPod): string | undefined {
+  // An eviction has its cause here, and not in the containers that it killed.
+  if (status?.phase === 'Failed' && status.reason === 'Evicted')
+    return `The pod was evicted: ${status.message}`;
   const failed = [
     ...(status?.initContainerStatuses ?? []),
     ...(status?.containerStatuses ?? []),
@@ -150,10 +153,10 @@ function readCheck(facts: TrialFacts, steps: readonly string[]): StepState {
   const state = states.find(({ kind }) => kind !== 'passed');
   if (!steps.includes('blocked')) return state ?? { kind: 'passed' };
   const listener = readStep(facts, 'listener');
-  if (state)
-    return state.kind === 'waiting' && listener.kind === 'unstarted'
-      ? listener
-      : state;
+  // Argo also stops the listener when the other steps have ended, so its failure only explains a step that didn't run.
+  if (state?.kind === 'waiting' && 'reason' in listener)
+    return { kind: 'unstarted', reason: listener.reason };
+  if (state) return state;
   // Otherwise another pod could have taken its address between the two attempts.
   const pod = findPod(facts, 'listener');
   return pod && !pod.metadata.deletionTimestamp
