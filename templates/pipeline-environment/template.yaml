@@ -263,7 +263,7 @@ spec:
                     networkRules: { enum: [legacy] }
                     updateNetworkRules:
                       title: Use the new network rules
-                      description: Steps without internet access then reach only DNS, the API server and this environment's services. A step that relied on open HTTPS needs internet access.
+                      description: With the new network rules, steps without internet access reach only DNS, the API server and this environment's services. A step that relied on open HTTPS needs internet access.
                       type: boolean
                       enum: [true, false]
                       enumNames: ['Yes', 'No']

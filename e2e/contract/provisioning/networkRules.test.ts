@@ -153,6 +153,27 @@ it.each([
   ]);
 });
 
+it.each([
+  [{ serviceCidrs: ['0.0.0.0/0'] }, '0.0.0.0/0 opens the internet'],
+  [
+    { serviceCidrs: [], proxyUrl: 'http://proxy.corp.example:3128' },
+    'would block the proxy',
+  ],
+])('warns about %j', (values, warning) => {
+  expect(listNetworkWarnings({ ...VALUES, ...values })).toEqual([
+    expect.stringContaining(warning),
+  ]);
+});
+
+it.each(['10.0.0.1', '10.300.0.0/24', '10.0.0.0/33'])(
+  'names the invalid range %s',
+  cidr => {
+    expect(() => render({ apiServerCidrs: [cidr] })).toThrow(
+      `but has "${cidr}"`,
+    );
+  },
+);
+
 it('reports unknown and invalid values of the platform', () => {
   expect(
     listValueProblems({

@@ -8,6 +8,7 @@ export {
   type EnvironmentService,
   type EnvironmentValues,
 } from './completeEnvironmentValues';
+export * from './isInternetRange';
 export * from './listNetworkWarnings';
 export * from './listValueProblems';
 export * from './templateVersion.generated';

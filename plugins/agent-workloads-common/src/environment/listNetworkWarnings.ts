@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import { CHANGE_PIPELINE, splitUrls } from './changeValues';
 import { locateEndpoint } from './endpoints';
+import { isInternetRange } from './isInternetRange';
 import { NETWORK_FIELDS } from './networkValues';
 import { hostOf } from './noProxy';
 import { planEgress, type Destination } from './planEgress';
@@ -83,14 +84,14 @@ function findBlockedEndpoint(
 }
 
 function listOpenRules(values: Values, services: readonly Service[]): string[] {
-  const { apiServer, exposesProxy } = planEgress(values);
+  const { apiServer, proxy, exposesProxy } = planEgress(values);
   const warnings = services.flatMap(([name, address, destination, value]) =>
     address && destination?.isPublic
       ? `The IP ranges of ${name} at ${hostOf(
           address,
         )} are unknown, so steps without internet access can reach every public address on port ${
           destination.port
-        }. If its address is private and not in serviceCidrs, it is blocked. Enter its ranges (${value}) to fix both`
+        }. A private address is blocked unless a value covers it. Enter its ranges (${value}), or its namespace (serviceNamespaces) if it runs in the cluster`
       : [],
   );
   if (apiServer.cidrs.length === 0)
@@ -98,6 +99,19 @@ function listOpenRules(values: Values, services: readonly Service[]): string[] {
       `The API server's addresses are unknown, so every step can reach every address on port ${apiServer.ports.join(
         ' and ',
       )}. Set apiServerCidrs in the cluster's values`,
+    );
+  const ranges = services.flatMap(
+    ([, address, destination]) => (address && destination?.cidrs) || [],
+  );
+  for (const cidr of [...apiServer.cidrs, ...ranges].filter(isInternetRange))
+    warnings.push(
+      `The range ${cidr} opens the internet to steps without internet access. Enter narrower ranges`,
+    );
+  if (values.proxyUrl && proxy.isPublic && proxy.cidrs.length === 0)
+    warnings.push(
+      `The network rules would block the proxy at ${hostOf(
+        values.proxyUrl,
+      )} if its address is private. In that case, add it to serviceCidrs`,
     );
   if (exposesProxy)
     warnings.push(
@@ -169,7 +183,7 @@ export function listNetworkWarnings(given: unknown): string[] {
     ...(values.networkRules === 'strict'
       ? listOpenRules(values, services)
       : [
-          'The environment keeps the network rules of an earlier version, which can leave HTTPS open to every step. The new rules (networkRules: strict) close it',
+          'The environment keeps the network rules of an earlier version, which can leave HTTPS open to every step. They also ignore dnsPeers, apiServerPorts and the ranges of services, such as s3Cidrs. The new rules (networkRules: strict) fix both',
         ]),
   ];
   return [...new Set(warnings)];

@@ -4,6 +4,8 @@ import { z } from 'zod';
 const CREDENTIAL = /pass|token|secret|key|user/i;
 /** Line breaks and other control characters would change the YAML that gets the values. */
 const PLAIN = /^[^\p{Cc}\p{Zl}\p{Zp}]*$/u;
+export const CIDR =
+  /^(((25[0-5]|2[0-4]\d|[01]?\d?\d)\.){3}(25[0-5]|2[0-4]\d|[01]?\d?\d)\/(3[0-2]|[0-2]?\d)|[0-9a-f:]+\/(12[0-8]|1[01]\d|\d?\d))$/;
 const MAX_TEXT = 2000;
 const MAX_ITEMS = 50;
 const MAX_PORT = 65_535;
@@ -104,6 +106,18 @@ export const limit = z.preprocess(
   z.number('must be a number').positive('must be above 0').optional(),
 );
 
+function describeListProblem(given: unknown, form: RegExp): string {
+  const example =
+    form === CIDR ? 'ranges, e.g. [10.1.2.0/24, 10.1.3.4/32]' : 'names';
+  const rule = `must be a list of at most ${MAX_ITEMS} ${example}`;
+  const wrong = Array.isArray(given)
+    ? given.find(item => typeof item !== 'string' || !form.test(item))
+    : undefined;
+  return wrong === undefined
+    ? rule
+    : `${rule}, but has ${JSON.stringify(wrong).slice(0, 100)}`;
+}
+
 export const list = (form: RegExp, preset: string[] = []) =>
   z.preprocess(
     given => (Array.isArray(given) && given.length === 0 ? undefined : given),
@@ -113,7 +127,7 @@ export const list = (form: RegExp, preset: string[] = []) =>
           Array.isArray(given) &&
           given.length <= MAX_ITEMS &&
           given.every(item => typeof item === 'string' && form.test(item)),
-        `must be a list of at most ${MAX_ITEMS} such texts`,
+        { error: ({ input }) => describeListProblem(input, form) },
       )
       .default(preset),
   );
@@ -130,8 +144,6 @@ export function objects<T extends z.ZodRawShape>(what: string, fields: T) {
 }
 
 export const DNS_LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
-export const CIDR =
-  /^([0-9]{1,3}(\.[0-9]{1,3}){3}\/[0-9]{1,2}|[0-9a-f:]+\/[0-9]{1,3})$/;
 
 export const port = checkedText(value =>
   /^[1-9][0-9]*$/.test(value) && Number(value) <= MAX_PORT

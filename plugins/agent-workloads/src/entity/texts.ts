@@ -6,7 +6,7 @@ export const entityMessages = {
   all: 'All runs',
   environment: 'Environment',
   unread: 'Couldn’t load the environment',
-  state: 'State',
+  state: 'Configuration',
   pipelines: 'Pipelines',
   noPipelines: 'None',
   addPipeline: 'Add a pipeline',

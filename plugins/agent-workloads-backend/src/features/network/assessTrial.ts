@@ -202,6 +202,9 @@ export function assessTrial(facts: TrialFacts): TrialOutcome | undefined {
   const { kind } = results.find(({ what }) => what === ISOLATION)?.state ?? {};
   return {
     checks: [started, ...checks],
-    isEnforced: kind === 'failed' ? false : kind === 'passed' || undefined,
+    isEnforced:
+      readStep(facts, 'blocked').kind === 'failed'
+        ? false
+        : kind === 'passed' || undefined,
   };
 }

@@ -74,7 +74,14 @@ async function observeTrial(
     cached: true,
   });
   if (admission.result === 'refuse')
-    return { checks: [failedCheck(FINISHES, admission.message)] };
+    return {
+      checks: [
+        failedCheck(
+          FINISHES,
+          'An emergency stop ended it. Test again after the release',
+        ),
+      ],
+    };
   const pods = await store.network.listWorkflowPods(workflow.metadata);
   const pending = pods
     .filter(({ status }) => status?.phase === 'Pending')

@@ -171,11 +171,9 @@ function describeImageReplacement(
 
 /** Edits that the form does not show. */
 function describeManualEdits(objects: readonly KubeObject[]): string[] {
-  // The template doesn't render the Secrets that people create themselves.
-  const isRendered = ({ kind, metadata }: KubeObject) =>
-    kind !== 'Secret' || metadata.labels?.['app.kubernetes.io/part-of'];
+  // A change never overwrites the values of a Secret.
   return objects
-    .filter(isRendered)
+    .filter(({ kind }) => kind !== 'Secret')
     .map(object => ({
       name: formatKindAndName(toObjectKey(object)),
       by: listManualEditManagers(object),

@@ -157,7 +157,12 @@ export function extractEnvironmentValues(
       gitWrite: getSource('agent-workloads-git-write'),
     },
     ...extractNetworkValues(
-      objects.filter(({ kind }) => kind === 'NetworkPolicy'),
+      // The peers of a team's own policy would otherwise spread to the template's rules.
+      objects.filter(
+        ({ kind, metadata }) =>
+          kind === 'NetworkPolicy' &&
+          metadata.labels?.['app.kubernetes.io/part-of'] === 'agent-workloads',
+      ),
     ),
     portalNamespace: getSubjectNamespace(
       find('RoleBinding', 'agent-workloads-portal'),

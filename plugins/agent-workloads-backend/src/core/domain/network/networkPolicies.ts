@@ -1,4 +1,7 @@
-import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  isInternetRange,
+  type ObjectMeta,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 export type PodLabels = Readonly<Record<string, unknown>>;
 
@@ -62,21 +65,10 @@ export function listEgressPolicies(
   );
 }
 
-const LARGE_PRIVATE_RANGE =
-  /^((10|127)\..*\/8|2[45]\d\..*\/[4-8]|f[c-f]\w\w:.*\/([6-9]|1\d))$/i;
-
-/** True for a public range that is larger than any one service's. */
-function isInternet(cidr: string): boolean {
-  const prefix = Number(cidr.split('/')[1]);
-  return (
-    prefix <= (cidr.includes(':') ? 16 : 8) && !LARGE_PRIVATE_RANGE.test(cidr)
-  );
-}
-
 export function opensInternet({ spec }: NetworkPolicy): boolean {
   return (spec.egress ?? []).some(
     ({ to = [] }) =>
       to.length === 0 ||
-      to.some(({ ipBlock }) => ipBlock && isInternet(ipBlock.cidr)),
+      to.some(({ ipBlock }) => ipBlock && isInternetRange(ipBlock.cidr)),
   );
 }
