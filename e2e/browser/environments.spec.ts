@@ -67,6 +67,8 @@ test('an environment is set up, a person launches there, another approves, both 
     petra.getByRole('link', { name: /View workloads/i }),
   ).toBeVisible();
 
+  await expect(petra.getByText('The trial run passed.')).toBeVisible();
+
   // The cluster has the requested objects, and the Job is complete.
   const there = await cluster.everythingIn(namespace);
   expect(there).toContain('workflowtemplates/visual-analysis-template');
@@ -150,6 +152,8 @@ test('an environment is set up, a person launches there, another approves, both 
 
   // The form begins with what is there, and changes nothing else.
   await open(petra, `/catalog/default/resource/${environment}`);
+  await petra.getByRole('button', { name: 'Test this environment' }).click();
+  await expect(petra.getByText('Testing…')).toBeVisible();
   await petra.getByRole('link', { name: 'Change this environment' }).click();
   await expect(petra.getByRole('textbox', { name: /^Title/ })).toHaveValue(
     title,

@@ -597,6 +597,25 @@ describe('an environment that exists', () => {
     );
   });
 
+  it("doesn't take the ranges of a team's own NetworkPolicy for its own", () => {
+    const aPolicy = (cidr: string, labels: object) => ({
+      kind: 'NetworkPolicy',
+      metadata: { name: cidr, labels },
+      spec: { egress: [{ to: [{ ipBlock: { cidr } }] }] },
+    });
+    const objects = [
+      aPolicy('10.1.0.0/16', {
+        'app.kubernetes.io/part-of': 'agent-workloads',
+      }),
+      aPolicy('10.2.0.0/16', {}),
+    ] as never;
+    const place = { cluster: 'embedded', namespace: 'team-market' };
+    expect(buildEnvironmentForm(place, objects, SHARED).answers).toMatchObject({
+      networkRules: 'legacy',
+      serviceCidrs: ['10.1.0.0/16'],
+    });
+  });
+
   it('forgets the answers to a choice that people took back', async () => {
     const { form } = await formOf('taken-back', BROUGHT);
     const fresh = await valuesOf({ ...ANSWERS, bucket: 'mine' });

@@ -110,7 +110,7 @@ describe('completeEnvironmentValues', () => {
       }),
     ).toEqual([
       'external: must be true or false',
-      'approvers: must be a list of at most 50 such texts',
+      'approvers: must be a list of at most 50 valid names, but has "ann"',
       'litellmModels[0].name: is missing',
       'secrets: must be an object',
       'quota.cpu: "many" has an invalid format',

@@ -108,7 +108,7 @@ export const limit = z.preprocess(
 
 function describeListProblem(given: unknown, form: RegExp): string {
   const example =
-    form === CIDR ? 'ranges, e.g. [10.1.2.0/24, 10.1.3.4/32]' : 'names';
+    form === CIDR ? 'ranges, e.g. [10.1.2.0/24, 10.1.3.4/32]' : 'valid names';
   const rule = `must be a list of at most ${MAX_ITEMS} ${example}`;
   const wrong = Array.isArray(given)
     ? given.find(item => typeof item !== 'string' || !form.test(item))

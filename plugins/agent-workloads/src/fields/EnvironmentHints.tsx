@@ -50,7 +50,11 @@ export const EnvironmentHints = (props: {
   return (
     <>
       {warnings.map(message => (
-        <Alert key={message} severity="warning">
+        <Alert
+          key={message}
+          severity="warning"
+          style={{ overflowWrap: 'anywhere' }}
+        >
           {message}
         </Alert>
       ))}

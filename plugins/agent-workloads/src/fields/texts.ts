@@ -59,7 +59,7 @@ export const fieldMessages = {
       'An earlier environment had this name. If the bucket name is also the same, the new environment inherits its files.',
     none: 'Nothing changes.',
     renews:
-      'This updates what an older version of the template created, such as the first pipeline and the network policies.',
+      'This updates what an older version of the template created, such as the first pipeline.',
     some: 'Changes to {{name}}:',
     nothing: 'empty',
     gone: 'This no longer exists.',
