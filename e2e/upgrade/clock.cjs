@@ -22,3 +22,18 @@ Date.prototype.constructor = Date;
 subscribe('http.server.request.start', ({ response }) => {
   response.sendDate = false;
 });
+
+// Steps get only the variables that they declare. They need this clock too, or S3 refuses their signatures as too new.
+const childProcess = require('node:child_process');
+
+const { spawn } = childProcess;
+const { CLOCK_IS_LATE_MS, NODE_OPTIONS } = process.env;
+childProcess.spawn = (command, args, options) =>
+  spawn(
+    command,
+    args,
+    options?.env
+      ? { ...options, env: { CLOCK_IS_LATE_MS, NODE_OPTIONS, ...options.env } }
+      : options,
+  );
+require('node:module').syncBuiltinESMExports();

@@ -14,7 +14,7 @@ import {
 } from '../../../scripts/lib/renderEnvironment';
 import { IMAGE } from '../argo/specs';
 import { eventually } from '../kubernetes/TestCluster';
-import { openEmbeddedPortal } from './openEmbeddedPortal';
+import { openEmbeddedPortal } from '../engine/openEmbeddedPortal';
 
 const BUCKET = 'team-files';
 const PROPOSAL = {
