@@ -46,7 +46,7 @@ test('an environment without a pipeline runs a team’s agent, and is changed an
   await next(petra);
   await createFrom(petra, 'is set up', /No database.*No browser.*No model/);
   expect((await cluster.everythingIn(namespace)).join()).not.toMatch(
-    /workflowtemplates|postgres|browser|litellm/,
+    /workflowtemplates\/(?!agent-workloads-trial)|postgres|browser|litellm/,
   );
   const addPipeline = await petra
     .getByRole('link', { name: 'Add a pipeline' })
@@ -112,7 +112,7 @@ test('an environment without a pipeline runs a team’s agent, and is changed an
   const objects = await cluster.everythingIn(namespace);
   expect(objects).toContain('secrets/agent-workloads-litellm');
   expect(objects.filter(each => each.startsWith('workflowtemplates/'))).toEqual(
-    [`workflowtemplates/${name}`],
+    ['workflowtemplates/agent-workloads-trial', `workflowtemplates/${name}`],
   );
 
   await openTemplate(petra, 'remove-environment');
