@@ -441,9 +441,13 @@ export class KubeClusterStore {
     return this.#api.remove(KINDS.workloads, ref, uid);
   }
 
-  /** The Workflow stays until its pods are gone. */
-  deleteWorkflow(ref: ObjectRef, uid: string): Promise<void> {
-    return this.#api.remove(KINDS.workflows, ref, uid, 'Foreground');
+  /** By default, the Workflow stays until its pods are gone. */
+  deleteWorkflow(
+    ref: ObjectRef,
+    uid: string,
+    propagation: 'Background' | 'Foreground' = 'Foreground',
+  ): Promise<void> {
+    return this.#api.remove(KINDS.workflows, ref, uid, propagation);
   }
 
   /** Best effort: logs an Event that it can't write, and never throws. */

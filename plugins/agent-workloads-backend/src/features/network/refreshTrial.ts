@@ -15,6 +15,7 @@ import {
   STORAGE,
   type TrialOutcome,
 } from './assessTrial';
+import { deleteTrialWorkflow } from './deleteTrialWorkflow';
 import type { EnvironmentNetwork } from './readEnvironmentNetwork';
 
 const FINISHES = 'The trial run finishes';
@@ -141,6 +142,6 @@ export async function refreshTrial(
   };
   if (!(await services.trials.save(namespaceUid, ended)))
     return services.trials.get(namespaceUid);
-  if (workflow) await store.deleteWorkflow({ namespace, name }, uid);
+  if (workflow) await deleteTrialWorkflow(services, target, { name, uid });
   return ended;
 }

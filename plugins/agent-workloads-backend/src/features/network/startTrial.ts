@@ -15,6 +15,7 @@ import {
 } from '../../core';
 import { TRIAL_TEMPLATE } from '../provisioning';
 import { failedCheck, STARTS, TRIAL_TIMEOUT_SECONDS } from './assessTrial';
+import { deleteTrialWorkflow } from './deleteTrialWorkflow';
 import type { EnvironmentNetwork } from './readEnvironmentNetwork';
 
 /** Sets only what Argo's `templateReferencing` allows. */
@@ -84,7 +85,7 @@ export async function startTrial(
   previous: TrialRecord | undefined,
 ): Promise<TrialRecord | undefined> {
   const { trials, clock } = services;
-  const { store, namespace, namespaceUid } = environment;
+  const { namespaceUid } = environment;
   const record = {
     ...(await submitTrial(services, environment)),
     version: (previous?.version ?? 0) + 1,
@@ -93,7 +94,6 @@ export async function startTrial(
   };
   const isSaved = await trials.save(namespaceUid, record);
   const unused = (isSaved ? previous : record)?.running?.workflow;
-  if (unused)
-    await store.deleteWorkflow({ namespace, name: unused.name }, unused.uid);
+  if (unused) await deleteTrialWorkflow(services, environment, unused);
   return isSaved ? record : trials.get(namespaceUid);
 }
