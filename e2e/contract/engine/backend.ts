@@ -23,7 +23,7 @@ export {
 export { createProvisioning } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/createProvisioning';
 export { runPrepareJob } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/prepareJob';
 export { getEnvironment } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/getEnvironment';
-export { PLATFORM_MANAGER } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/objectNames';
+export { PLATFORM_MANAGER } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/fieldManagers';
 export { extractEnvironmentValues } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/extractEnvironmentValues';
 export { createWorkloadSeals } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/seals/WorkloadSeals';
 export { reconcileSchedule } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/schedules/reconcileSchedule';
@@ -49,3 +49,5 @@ export type { NetworkPolicy } from '@agent-workloads/backstage-plugin-agent-work
 export { allowsAddress } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/network/allowsAddress';
 export { previewNetwork } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/network/previewNetwork';
 export { openRecord } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/openRecord';
+export { KINDS } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/kinds';
+export { findPipelineManager } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/pipeline/findPipelineManager';

@@ -3,10 +3,12 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
 import {
-  createProvisioning,
-  systemClock,
   type ClusterObjects,
+  createProvisioning,
+  findPipelineManager,
+  KINDS,
   type KubeHttp,
+  systemClock,
 } from '../engine/backend';
 import { SILENT } from '../engine/connect';
 import { eventually } from '../kubernetes/TestCluster';
@@ -409,6 +411,86 @@ export function describeProvisioning(
       const own = await applyAsRita(other('ritas'));
       expect(own?.outcome).toBe('failed');
       expect(own?.message).toContain('agentworkload.pipeline.govern');
+    });
+
+    describe('a pipeline of a team', () => {
+      const OWNER = 'agent-workloads.io/owner';
+      const stranger = { ...RITA, fieldManager: 'user:default/adam' };
+      const member = { ...stranger, isOwner: () => true };
+      const change = async (
+        by: typeof RITA,
+        annotations: Record<string, string>,
+        name = 'teams',
+      ) => {
+        const metadata = {
+          name,
+          annotations: { [OWNER]: 'research', ...annotations },
+        };
+        const manifests = [{ ...aTemplate(name), metadata }];
+        return (await provisioner().apply({ manifests, namespace }, by))
+          .objects[0];
+      };
+
+      it('is changed in turn by its author, a member and a governor, who can all remove fields', async () => {
+        await change(RITA, { note: 'first' });
+        for (const by of [member, PETRA, RITA]) {
+          expect((await change(by, {}))?.outcome).toBe('configured');
+          expect((await change(by, { note: by.fieldManager }))?.outcome).toBe(
+            'configured',
+          );
+        }
+      });
+
+      it('gives others no share, neither for a copy nor for an addition', async () => {
+        await change(RITA, {});
+        expect((await change(stranger, {}))?.outcome).toBe('unchanged');
+        expect((await change(stranger, { note: 'added' }))?.message).toContain(
+          'Only its author',
+        );
+      });
+
+      it('leaves its owner and its floor to governors, and warns an author who hands it over', async () => {
+        for (const key of [OWNER, 'agent-workloads.io/approval-floor'])
+          expect(await change(member, { [key]: '{}' })).toMatchObject({
+            outcome: 'failed',
+            message: expect.stringContaining('agentworkload.pipeline.govern'),
+          });
+        expect((await change(PETRA, { [OWNER]: 'sales' }))?.outcome).toBe(
+          'configured',
+        );
+        expect(await change(RITA, {})).toMatchObject({
+          outcome: 'configured',
+          message: expect.stringContaining('Warning: This changes its owner'),
+        });
+      });
+
+      it('stays protected if a GitOps tool applied it', async () => {
+        await change(
+          { ...PETRA, fieldManager: 'argocd-controller' },
+          { note: 'git' },
+          'synced',
+        );
+        for (const by of [member, PETRA])
+          expect(
+            (await change(by, { note: 'portal' }, 'synced'))?.conflicts,
+          ).toMatchObject([{ manager: 'argocd-controller' }]);
+      });
+    });
+
+    it('may remove a pipeline that it applied, but not a later one of that name', async () => {
+      const { objects } = cluster;
+      const ref = { namespace, name: 'removed' };
+      const read = () => objects.read(KINDS.templates, ref);
+      await apply(aTemplate(ref.name));
+      const first = await read();
+      if (!first) throw new Error("The pipeline wasn't created");
+      expect(findPipelineManager(first)).toBeUndefined();
+      await objects.remove(KINDS.templates, ref, first.metadata.uid);
+      expect(await read()).toBeUndefined();
+
+      await apply(aTemplate(ref.name));
+      await objects.remove(KINDS.templates, ref, first.metadata.uid);
+      expect(await read()).toBeDefined();
     });
 
     it('says how far objects are', async () => {

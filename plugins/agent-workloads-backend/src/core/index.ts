@@ -32,6 +32,10 @@ export {
 } from './api/inventory/cacheGaps';
 export { assertNotConnected } from './api/inventory/assertNotConnected';
 export { computeConnectionTerms } from './api/inventory/toConnectedPipelineView';
+export {
+  authorizePipelineEditor,
+  toPipelineEditor,
+} from './api/inventory/authorizePipelineEditor';
 export { findPipelineOwner } from './api/inventory/findPipelineOwner';
 export { readParameterTypes } from './api/inventory/readParameterTypes';
 export { LogMask } from './api/masking/LogMask';
@@ -187,7 +191,12 @@ export {
   summarizeFindings,
 } from './domain/gate/unconfirmedPolicy';
 export { haveSameProposal, listGateNodes } from './domain/gate/unopenedGates';
-export { loosensBudget, readBudget } from './domain/pipeline/budget';
+export {
+  type Budget,
+  combineBudgets,
+  loosensBudget,
+  readBudget,
+} from './domain/pipeline/budget';
 export { findRiskyParameters } from './domain/pipeline/connected/findRiskyParameters';
 export {
   checkConnectedParameters,
@@ -212,6 +221,21 @@ export {
 } from './domain/network/networkPolicies';
 export { findLocalS3Service } from './domain/pipeline/findLocalS3Service';
 export { readAuthors } from './domain/gate/authors';
+export {
+  findPipelineManager,
+  isPartOfEnvironment,
+  listPipelineManagers,
+} from './domain/pipeline/findPipelineManager';
+export {
+  listEditableManagers,
+  mayEditPipeline,
+  type PipelineEditor,
+} from './domain/pipeline/pipelineEditor';
+export {
+  isBackendFieldManager,
+  isManualEditManager,
+  PLATFORM_MANAGER,
+} from './domain/fieldManagers';
 export { readGateSeconds } from './domain/pipeline/gateSeconds';
 export {
   type StepRequirements,

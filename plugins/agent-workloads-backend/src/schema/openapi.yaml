@@ -46,6 +46,18 @@ paths:
           description: OK
           content: { application/json: { schema: { type: object, required: [items, incomplete], properties: { items: { type: array, items: { $ref: '#/components/schemas/Pipeline' } }, incomplete: { type: array, items: { $ref: '#/components/schemas/Gap' } } } } } }
         default: { $ref: '#/components/responses/Error' }
+  /pipelines/activity:
+    get:
+      operationId: listPipelineActivity
+      description: The unfinished runs and last results of some pipelines, including archived runs. Counts only runs that the caller may read.
+      parameters:
+        - { name: pipelines, in: query, required: true, allowReserved: true, description: 'Up to 30 pipelines as `cluster/namespace/name`, separated by commas.', schema: { type: string, maxLength: 12000, pattern: '^[^/,]+/[^/,]+/[^/,]+(,[^/,]+/[^/,]+/[^/,]+){0,29}$' } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/PipelineActivityList' } } }
+        default: { $ref: '#/components/responses/Error' }
+
   /pipelines/{cluster}/{namespace}/{name}/policy:
     parameters: &pipelinePath
       - { name: cluster, in: path, required: true, schema: { type: string, maxLength: 63 } }
@@ -78,6 +90,19 @@ paths:
         '200':
           description: OK
           content: { application/json: { schema: { $ref: '#/components/schemas/PipelinePolicy' } } }
+        default: { $ref: '#/components/responses/Error' }
+  /pipelines/{cluster}/{namespace}/{name}:
+    parameters: *pipelinePath
+    delete:
+      operationId: deletePipeline
+      description: Removes a pipeline with its schedules and auto-approval rules. Its history, denials, limits and emergency stops stay. Returns 409 if a dry run reports problems. Safe to repeat.
+      parameters:
+        - { name: dryRun, in: query, allowReserved: true, schema: { type: boolean, default: false } }
+        - { name: uid, in: query, allowReserved: true, description: The uid from a dry run. Protects a later pipeline of the same name., schema: { type: string, maxLength: 64 } }
+      responses:
+        '200':
+          description: OK
+          content: { application/json: { schema: { $ref: '#/components/schemas/PipelineRemoval' } } }
         default: { $ref: '#/components/responses/Error' }
   /pipelines/{cluster}/{namespace}/{name}/form:
     parameters: *pipelinePath
@@ -265,7 +290,7 @@ paths:
       responses:
         '200':
           description: OK
-          content: { application/json: { schema: { type: object, required: [items, incomplete], properties: { items: { type: array, items: { $ref: '#/components/schemas/Environment' } }, incomplete: { type: array, items: { $ref: '#/components/schemas/Gap' } } } } } }
+          content: { application/json: { schema: { type: object, required: [items, incomplete], properties: { items: { type: array, items: { $ref: '#/components/schemas/Environment' } }, mayCreate: { type: boolean, description: False if the caller may not create an environment in any namespace. }, incomplete: { type: array, items: { $ref: '#/components/schemas/Gap' } } } } } }
         default: { $ref: '#/components/responses/Error' }
   /environments/{cluster}/{namespace}:
     parameters: &environmentPath
@@ -696,6 +721,7 @@ paths:
       operationId: listSchedules
       description: The schedules that the caller may read, by name.
       parameters:
+        - { name: pipeline, in: query, allowReserved: true, description: Only schedules of the pipeline with this name., schema: { type: string, maxLength: 253 } }
         - { name: cluster, in: query, allowReserved: true, schema: { type: string, maxLength: 63 } }
         - { name: namespace, in: query, allowReserved: true, schema: { type: string, maxLength: 63 } }
         - { name: q, in: query, allowReserved: true, description: Text in name or objective., schema: { type: string, maxLength: 200 } }
@@ -1056,8 +1082,39 @@ components:
         external: { type: boolean, description: True when a repository registers its entity. }
         pipelines: { type: array, items: { type: string }, description: Names of the WorkflowTemplates that may be launched there. }
         mayLaunch: { type: boolean, description: Whether the caller may launch there. }
+        mayChange: { type: boolean, description: Whether the caller may change and test the environment. Only in the list. }
         mayAddPipeline: { type: boolean, description: Whether the caller may apply a pipeline there. Only in the list. }
         mayRemove: { type: boolean, description: Whether the caller may remove the environment. Only in the list. }
+    PipelineActivityList:
+      type: object
+      required: [items, restricted, incomplete]
+      properties:
+        items:
+          type: array
+          description: Leaves out pipelines without runs that the caller may read.
+          items:
+            type: object
+            required: [cluster, namespace, name, active, lastRuns]
+            properties:
+              cluster: { type: string }
+              namespace: { type: string }
+              name: { type: string }
+              active: { type: array, description: The number of unfinished runs in each state., items: { type: object, required: [state, count], properties: { state: { $ref: '#/components/schemas/ShownState' }, count: { type: integer } } } }
+              lastRuns:
+                type: array
+                description: Up to five finished runs, most recently launched first.
+                items:
+                  type: object
+                  required: [name, uid, state, createdAt]
+                  properties:
+                    name: { type: string }
+                    uid: { type: string }
+                    state: { $ref: '#/components/schemas/WorkloadState' }
+                    standing: { $ref: '#/components/schemas/Standing' }
+                    target: { type: string, description: Ref of the catalog entity that the run worked on. }
+                    createdAt: { type: string, format: date-time }
+        restricted: { type: boolean, description: True if the permission policy may hide runs from the caller. }
+        incomplete: { type: array, items: { $ref: '#/components/schemas/Gap' } }
     EnvironmentDetail:
       allOf:
         - $ref: '#/components/schemas/Environment'
@@ -1067,6 +1124,7 @@ components:
             limits: { type: object, description: 'Absent if the portal could not read them.', additionalProperties: { $ref: '#/components/schemas/EnvironmentLimit' } }
             version: { type: string, enum: [current, older], description: Whether the environment is as today's template makes it. }
             content: { $ref: '#/components/schemas/EnvironmentContent' }
+            dataLoss: { type: array, items: { type: string }, description: Sentences that say which stored data a removal deletes and which it keeps. Only for callers who get `content`. }
             dataServices: { type: array, items: { type: string }, description: 'Installed services that have data, e.g. `postgres`. The environment may not use them any more.' }
             checks: { type: array, items: { $ref: '#/components/schemas/SetupLine' }, description: What runs need there. }
             form: { $ref: '#/components/schemas/TemplateForm' }
@@ -1132,6 +1190,25 @@ components:
         state: { type: string, enum: [Planned, Removing, Removed] }
         message: { type: string }
         remaining: { type: array, items: { $ref: '#/components/schemas/ObjectKey' }, description: "What is still there, at most 50 of it." }
+        dataLoss: { type: array, items: { type: string }, description: Sentences that say which stored data is deleted and which is kept. Absent once the environment is gone. }
+    PipelineRemoval:
+      type: object
+      required: [state, problems, schedules, runs]
+      properties:
+        state: { type: string, enum: [Planned, Removed] }
+        uid: { type: string, description: The uid of the WorkflowTemplate. Absent if it was already gone. }
+        problems: { type: array, items: { type: string }, description: Why the pipeline can't be removed now. }
+        schedules: { $ref: '#/components/schemas/PipelineDependents' }
+        runs: { $ref: '#/components/schemas/PipelineDependents' }
+        hasBatches: { type: boolean, description: True if it has batches. They can't launch or retry targets afterwards. }
+        handlesRequests: { type: boolean, description: True if approval requests use it by default. They fail afterwards. }
+    PipelineDependents:
+      type: object
+      description: A pipeline's schedules, or its unfinished runs and requests.
+      required: [names, hasMore]
+      properties:
+        names: { type: array, items: { type: string }, description: 'Those that the caller may read, at most 50.' }
+        hasMore: { type: boolean, description: True if there are others. }
     PipelineParameter:
       type: object
       required: [name, required]
@@ -1164,6 +1241,10 @@ components:
         targetParameter: { type: string, description: 'The parameter that holds the ref of a component, if the pipeline works on one. The owner of that component must approve.' }
         launchable: { type: boolean, description: True when the catalog shows it as a software template. }
         connected: { type: boolean, description: 'True for a template of a connected namespace. App-config sets its owner and approval rules, and it has no policy, budget or timeouts.' }
+        mayChange: { type: boolean, description: 'Whether the caller may change the pipeline, as its author, a governor or a member of its owner. If it is part of its environment, whether they may change that.' }
+        mayRemove: { type: boolean, description: Whether the caller may remove the pipeline. }
+        managedBy: { type: string, description: 'The field manager of the tool that applies the pipeline, such as `argocd-controller`. Backstage neither changes nor removes such a pipeline, and its form returns a manifest instead.' }
+        partOfEnvironment: { type: boolean, description: 'True if the pipeline was installed with its environment, and is changed and removed with it.' }
         forPrograms: { type: boolean, description: True when people don't start it themselves. }
         external: { type: boolean, description: True when a repository registers its entity. }
         terms:
@@ -2339,6 +2420,7 @@ components:
         id: { type: string, description: 'Argo''s node id, or `planned:<task>` for a task without a node.' }
         name: { type: string }
         displayName: { type: string }
+        title: { type: string, description: 'What pages call the step, from the annotation `agent-workloads.io/title` of its template. Policies use `displayName`.' }
         type: { type: string, description: "Argo's node type: Pod, Suspend, DAG, Steps, StepGroup, TaskGroup, Retry, Skipped…" }
         phase: { type: string, enum: [NotStarted, Pending, Running, Waiting, Succeeded, Skipped, Failed, Error, Omitted] }
         message: { type: string }

@@ -69,6 +69,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/pipelines/activity": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** @description The unfinished runs and last results of some pipelines, including archived runs. Counts only runs that the caller may read. */
+        get: operations["listPipelineActivity"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/pipelines/{cluster}/{namespace}/{name}/policy": {
         parameters: {
             query?: never;
@@ -107,6 +124,27 @@ export interface paths {
         /** @description Accepts the findings in `upgradeReview`, so that the policy can auto-approve again. A policy that doesn't compile must be corrected instead. */
         post: operations["confirmPolicy"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/pipelines/{cluster}/{namespace}/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /** @description Removes a pipeline with its schedules and auto-approval rules. Its history, denials, limits and emergency stops stay. Returns 409 if a dry run reports problems. Safe to repeat. */
+        delete: operations["deletePipeline"];
         options?: never;
         head?: never;
         patch?: never;
@@ -1431,10 +1469,39 @@ export interface components {
             pipelines: string[];
             /** @description Whether the caller may launch there. */
             mayLaunch: boolean;
+            /** @description Whether the caller may change and test the environment. Only in the list. */
+            mayChange?: boolean;
             /** @description Whether the caller may apply a pipeline there. Only in the list. */
             mayAddPipeline?: boolean;
             /** @description Whether the caller may remove the environment. Only in the list. */
             mayRemove?: boolean;
+        };
+        PipelineActivityList: {
+            /** @description Leaves out pipelines without runs that the caller may read. */
+            items: {
+                cluster: string;
+                namespace: string;
+                name: string;
+                /** @description The number of unfinished runs in each state. */
+                active: {
+                    state: components["schemas"]["ShownState"];
+                    count: number;
+                }[];
+                /** @description Up to five finished runs, most recently launched first. */
+                lastRuns: {
+                    name: string;
+                    uid: string;
+                    state: components["schemas"]["WorkloadState"];
+                    standing?: components["schemas"]["Standing"];
+                    /** @description Ref of the catalog entity that the run worked on. */
+                    target?: string;
+                    /** Format: date-time */
+                    createdAt: string;
+                }[];
+            }[];
+            /** @description True if the permission policy may hide runs from the caller. */
+            restricted: boolean;
+            incomplete: components["schemas"]["Gap"][];
         };
         EnvironmentDetail: components["schemas"]["Environment"] & {
             /** @description Absent if the portal could not read them. */
@@ -1447,6 +1514,8 @@ export interface components {
              */
             version?: "current" | "older";
             content?: components["schemas"]["EnvironmentContent"];
+            /** @description Sentences that say which stored data a removal deletes and which it keeps. Only for callers who get `content`. */
+            dataLoss?: string[];
             /** @description Installed services that have data, e.g. `postgres`. The environment may not use them any more. */
             dataServices?: string[];
             /** @description What runs need there. */
@@ -1533,6 +1602,29 @@ export interface components {
             message?: string;
             /** @description What is still there, at most 50 of it. */
             remaining: components["schemas"]["ObjectKey"][];
+            /** @description Sentences that say which stored data is deleted and which is kept. Absent once the environment is gone. */
+            dataLoss?: string[];
+        };
+        PipelineRemoval: {
+            /** @enum {string} */
+            state: "Planned" | "Removed";
+            /** @description The uid of the WorkflowTemplate. Absent if it was already gone. */
+            uid?: string;
+            /** @description Why the pipeline can't be removed now. */
+            problems: string[];
+            schedules: components["schemas"]["PipelineDependents"];
+            runs: components["schemas"]["PipelineDependents"];
+            /** @description True if it has batches. They can't launch or retry targets afterwards. */
+            hasBatches?: boolean;
+            /** @description True if approval requests use it by default. They fail afterwards. */
+            handlesRequests?: boolean;
+        };
+        /** @description A pipeline's schedules, or its unfinished runs and requests. */
+        PipelineDependents: {
+            /** @description Those that the caller may read, at most 50. */
+            names: string[];
+            /** @description True if there are others. */
+            hasMore: boolean;
         };
         PipelineParameter: {
             name: string;
@@ -1581,6 +1673,14 @@ export interface components {
             launchable?: boolean;
             /** @description True for a template of a connected namespace. App-config sets its owner and approval rules, and it has no policy, budget or timeouts. */
             connected?: boolean;
+            /** @description Whether the caller may change the pipeline, as its author, a governor or a member of its owner. If it is part of its environment, whether they may change that. */
+            mayChange?: boolean;
+            /** @description Whether the caller may remove the pipeline. */
+            mayRemove?: boolean;
+            /** @description The field manager of the tool that applies the pipeline, such as `argocd-controller`. Backstage neither changes nor removes such a pipeline, and its form returns a manifest instead. */
+            managedBy?: string;
+            /** @description True if the pipeline was installed with its environment, and is changed and removed with it. */
+            partOfEnvironment?: boolean;
             /** @description True when people don't start it themselves. */
             forPrograms?: boolean;
             /** @description True when a repository registers its entity. */
@@ -3147,6 +3247,8 @@ export interface components {
             id: string;
             name: string;
             displayName: string;
+            /** @description What pages call the step, from the annotation `agent-workloads.io/title` of its template. Policies use `displayName`. */
+            title?: string;
             /** @description Argo's node type: Pod, Suspend, DAG, Steps, StepGroup, TaskGroup, Retry, Skipped… */
             type: string;
             /** @enum {string} */
@@ -3385,6 +3487,30 @@ export interface operations {
             default: components["responses"]["Error"];
         };
     };
+    listPipelineActivity: {
+        parameters: {
+            query: {
+                /** @description Up to 30 pipelines as `cluster/namespace/name`, separated by commas. */
+                pipelines: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PipelineActivityList"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
     getPolicy: {
         parameters: {
             query?: never;
@@ -3471,6 +3597,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PipelinePolicy"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    deletePipeline: {
+        parameters: {
+            query?: {
+                dryRun?: boolean;
+                /** @description The uid from a dry run. Protects a later pipeline of the same name. */
+                uid?: string;
+            };
+            header?: never;
+            path: {
+                cluster: string;
+                namespace: string;
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PipelineRemoval"];
                 };
             };
             default: components["responses"]["Error"];
@@ -3942,6 +4097,8 @@ export interface operations {
                 content: {
                     "application/json": {
                         items: components["schemas"]["Environment"][];
+                        /** @description False if the caller may not create an environment in any namespace. */
+                        mayCreate?: boolean;
                         incomplete: components["schemas"]["Gap"][];
                     };
                 };
@@ -4818,6 +4975,8 @@ export interface operations {
     listSchedules: {
         parameters: {
             query?: {
+                /** @description Only schedules of the pipeline with this name. */
+                pipeline?: string;
                 cluster?: string;
                 namespace?: string;
                 /** @description Text in name or objective. */

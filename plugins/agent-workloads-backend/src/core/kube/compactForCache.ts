@@ -9,7 +9,8 @@ const MAX_INTERNED_VALUES = 10_000;
 const internedValues = new Map<string, WeakRef<object>>();
 
 interface CompactableObject {
-  metadata: { managedFields?: object };
+  kind?: string;
+  metadata: { managedFields?: Array<{ manager?: string }> };
   status?: Partial<Record<(typeof INTERNED_STATUS_FIELDS)[number], object>>;
 }
 
@@ -18,8 +19,12 @@ interface CompactableObject {
  * runs share. The API server keeps `managedFields` if an update omits them.
  */
 export function compactForCache<T extends { metadata: object }>(object: T): T {
-  const { metadata, status = {} }: CompactableObject = object;
-  metadata.managedFields = undefined;
+  const { kind, metadata, status = {} }: CompactableObject = object;
+  // A pipeline's managers decide who may change it. Nothing writes a cached pipeline back.
+  metadata.managedFields =
+    kind === 'WorkflowTemplate'
+      ? metadata.managedFields?.map(({ manager }) => ({ manager }))
+      : undefined;
   for (const part of INTERNED_STATUS_FIELDS) {
     const value = status[part];
     if (value) status[part] = intern(value);

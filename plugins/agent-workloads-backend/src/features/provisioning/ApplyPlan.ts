@@ -2,16 +2,12 @@ import type {
   ManifestRequest,
   ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { KindInfo } from '../../core';
+import type { KindInfo, PipelineEditor } from '../../core';
 import type { Manifest } from './manifests';
 import type { SecretPlan } from './secretValues';
 
 /** The authenticated caller. Never comes from the request body. */
-export interface ManifestAuthor {
-  /** Owns the applied fields, so that the API server protects them from others. */
-  fieldManager: string;
-  /** Whether they may change the gates and floors of pipelines in a namespace. */
-  mayGovern(namespace: string): boolean;
+export interface ManifestAuthor extends PipelineEditor {
   /** True for a plugin or an MCP client that acts for the user. It can't raise or remove a budget. */
   isDelegated?: boolean;
 }

@@ -9,20 +9,23 @@ import {
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import {
   KINDS,
-  KubeApiError,
   type Clock,
   type ClusterObjects,
-  type KindInfo,
   type KubeObject,
   type ProvisioningConfig,
 } from '../../core';
-import { isManualEditManager } from './fieldManagers';
+import { applyObject } from './applyObject';
+import { changePipeline } from './changePipeline';
 import { fillSecret, withMissingValues } from './fillSecret';
 import { findStorageProblem } from './findStorageProblem';
 import { findAdmissionRefusal } from './findAdmissionRefusal';
 import { findMissingPullSecrets } from './findMissingPullSecrets';
 import { isPullFailing } from './findPodBlocker';
-import { getManifestNamespace, type Manifest } from './manifests';
+import {
+  containsOnlyPipelines,
+  getManifestNamespace,
+  type Manifest,
+} from './manifests';
 import {
   canDryRun,
   describeSkippedDryRun,
@@ -32,7 +35,6 @@ import {
   waitForPermissions,
   type AccessByNamespace,
 } from './namespaceAccess';
-import { assertGovernanceChangeAllowed } from './governancePermissions';
 import {
   formatCheckResult,
   indexSecretKeys,
@@ -50,11 +52,7 @@ import {
   classifyWrite,
   type WriteResult,
 } from './outcomes';
-import {
-  tryKubeCall,
-  tryKubeCallAfterWrite,
-  toKubeFailure,
-} from './kubeFailures';
+import { tryKubeCall, tryKubeCallAfterWrite } from './kubeFailures';
 import { getPodSelector, diagnoseNotReady } from './diagnoseNotReady';
 import type { ManifestAuthor, ApplyItem, ApplyPlan } from './ApplyPlan';
 
@@ -329,24 +327,30 @@ export class Provisioner {
 
   async #dryRun(item: ApplyItem, applyPlan: ApplyPlan): Promise<WriteResult> {
     const { manifest, key, kind, secret } = item;
-    const { author } = applyPlan;
-    const before = await this.#options.objects.read(kind, key);
+    const { objects } = this.#options;
+    const before = await objects.read(kind, key);
+    if (before && containsOnlyPipelines([before]))
+      return changePipeline(objects, before, item, {
+        ...applyPlan,
+        dryRun: true,
+      });
     const whole = secret
       ? withMissingValues(manifest, secret, before)
       : manifest;
-    const after = await this.#applyOne(kind, whole, applyPlan, {
+    const after = await applyObject(objects, kind, whole, {
+      fieldManager: applyPlan.author.fieldManager,
+      replaceEdits: applyPlan.replaceEdits,
       dryRun: true,
     });
-    if (before) assertGovernanceChangeAllowed(before, after, author);
-    return isFailedJob(before) ? 'created' : classifyWrite(before, after);
+    return classifyWrite(isFailedJob(before) ? undefined : before, after);
   }
 
-  async #write(
-    { manifest, key, kind, secret }: ApplyItem,
-    applyPlan: ApplyPlan,
-  ): Promise<WriteResult> {
+  async #write(item: ApplyItem, applyPlan: ApplyPlan): Promise<WriteResult> {
+    const { manifest, key, kind, secret } = item;
     const { objects } = this.#options;
     const before = await objects.read(kind, key);
+    if (before && containsOnlyPipelines([before]))
+      return changePipeline(objects, before, item, applyPlan);
     const isReplaced = isFailedJob(before);
     if (before && isReplaced)
       await objects.remove(kind, key, before.metadata.uid);
@@ -355,28 +359,10 @@ export class Provisioner {
       await objects.create(kind, toBareManifest(manifest), applyPlan.author);
     if (secret)
       await fillSecret(objects, kind, manifest, secret, applyPlan.replaceEdits);
-    const after = await this.#applyOne(kind, manifest, applyPlan, {});
-    return isReplaced ? 'created' : classifyWrite(before, after);
-  }
-
-  async #applyOne(
-    kind: KindInfo,
-    manifest: Manifest,
-    { author: { fieldManager }, replaceEdits }: ApplyPlan,
-    { dryRun }: { dryRun?: boolean },
-  ): Promise<KubeObject> {
-    const { objects } = this.#options;
-    const options = { fieldManager, dryRun };
-    try {
-      return await objects.apply(kind, manifest, options);
-    } catch (error) {
-      if (!replaceEdits || !(error instanceof KubeApiError)) throw error;
-      const { conflicts = [] } = toKubeFailure(error);
-      const areEdits = conflicts.every(({ manager }) =>
-        isManualEditManager(manager),
-      );
-      if (conflicts.length === 0 || !areEdits) throw error;
-      return objects.apply(kind, manifest, { ...options, force: true });
-    }
+    const after = await applyObject(objects, kind, manifest, {
+      fieldManager: applyPlan.author.fieldManager,
+      replaceEdits: applyPlan.replaceEdits,
+    });
+    return classifyWrite(isReplaced ? undefined : before, after);
   }
 }

@@ -6,18 +6,20 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
 import {
+  type ArgoParameter,
+  type ArgoTemplate,
   canonicalJson,
   isExecutorPatch,
+  type KubeObject,
+  listEditableManagers,
+  listPipelineManagers,
+  type PipelineEditor,
   readBudget,
   readParameterTypes,
   readPipelineApproval,
   splitCommaList,
-  type ArgoParameter,
-  type ArgoTemplate,
-  type KubeObject,
   type WorkflowTemplate,
 } from '../../core';
-import { isManualEditManager } from './fieldManagers';
 import { formatFieldManager } from './kubeFailures';
 import { omitPlatformFields } from './omitPlatformFields';
 
@@ -78,11 +80,11 @@ const secretSchema = z.tuple([
   z.strictObject({ secretRef: z.strictObject({ name: z.string() }) }),
 ]);
 
-/** Converts a pipeline to form values for `templates/new-pipeline`. `fieldManager` is the user's. */
+/** Converts a pipeline to form values for `templates/new-pipeline`. */
 export function buildPipelineForm(
   cluster: string,
   template: WorkflowTemplate & Pick<KubeObject, 'metadata'>,
-  fieldManager: string,
+  editor: PipelineEditor,
 ): TemplateForm {
   const { metadata, spec } = template;
   const { name, namespace, annotations = {}, labels = {} } = metadata;
@@ -97,12 +99,10 @@ export function buildPipelineForm(
   const hasOwnRules =
     Object.keys(rules).length + unreadable.length > 0 ||
     canonicalJson(floor) !== canonicalJson(defaults);
-  // The API server protects their fields from the user. Edits count as changes of the pipeline's owner.
-  const owners = (metadata.managedFields ?? [])
-    .flatMap(({ manager }) => manager ?? [])
-    .filter(
-      manager => manager !== fieldManager && !isManualEditManager(manager),
-    );
+  const editable = [
+    editor.fieldManager,
+    ...listEditableManagers(template, editor),
+  ];
   const answers = {
     ...{ cluster, namespace, name, title: annotations[ANNOTATIONS.title] },
     description: annotations[ANNOTATIONS.description],
@@ -122,7 +122,9 @@ export function buildPipelineForm(
     template: 'template:default/new-pipeline',
     answers: JSON.parse(JSON.stringify(answers)),
     basis: shortDigest(canonicalJson({ annotations, labels, spec })),
-    managers: [...new Set(owners)].map(formatFieldManager),
+    managers: listPipelineManagers(template)
+      .filter(manager => !editable.includes(manager))
+      .map(formatFieldManager),
     notInForm: [
       ...others.map(({ title }) => title),
       ...Object.keys({ ...own.metadata.annotations, ...own.metadata.labels })

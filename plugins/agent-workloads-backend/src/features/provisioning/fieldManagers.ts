@@ -1,14 +1,12 @@
-import type { KubeObject, ManagedFields } from '../../core';
+import {
+  isBackendFieldManager,
+  isManualEditManager,
+  type KubeObject,
+  type ManagedFields,
+} from '../../core';
 import { SECRETS_MANAGER } from './fillSecret';
-import { isBackendFieldManager } from './objectNames';
 
-/** The managers of kubectl's commands that change one thing. */
-const KUBECTL_EDIT_MANAGER =
-  /^kubectl-(edit|patch|set|label|annotate|scale|replace|create)$/;
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
-
-export const isManualEditManager = (manager: string): boolean =>
-  KUBECTL_EDIT_MANAGER.test(manager);
 
 const isOwnManager = (manager: string) =>
   manager === SECRETS_MANAGER || isBackendFieldManager(manager);

@@ -23,7 +23,7 @@ export function assertGovernanceChangeAllowed(
 ): void {
   const { namespace } = before.metadata;
   assertBudgetKept(before, after, author);
-  if (!containsOnlyPipelines([before]) || author.mayGovern(namespace)) return;
+  if (author.mayGovern(namespace)) return;
   const changed = hasSameContent(before, after)
     ? []
     : listGovernanceChanges(before, after);
@@ -82,6 +82,6 @@ export async function assertPipelinesUnrestricted(
     );
 }
 
-function formatGovernPermissionHint(namespace: string): string {
+export function formatGovernPermissionHint(namespace: string): string {
   return `You need the permission ${agentWorkloadPipelineGovernPermission.name} in ${namespace} for that. Ask somebody who has this permission, or create a pipeline with another name`;
 }

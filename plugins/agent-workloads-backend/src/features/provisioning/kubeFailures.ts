@@ -1,6 +1,5 @@
 import { NotAllowedError, ServiceUnavailableError } from '@backstage/errors';
-import { formatKubeApiError, KubeApiError } from '../../core';
-import { PLATFORM_MANAGER } from './objectNames';
+import { formatKubeApiError, KubeApiError, PLATFORM_MANAGER } from '../../core';
 
 /** Why something was not applied, as a message for the author. */
 export interface KubeFailure {

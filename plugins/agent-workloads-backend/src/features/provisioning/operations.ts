@@ -7,7 +7,6 @@ import {
   agentWorkloadEnvironmentDeletePermission,
   agentWorkloadManifestApplyPermission,
   agentWorkloadPipelineApplyPermission,
-  agentWorkloadPipelineGovernPermission,
   ANNOTATIONS,
   ENVIRONMENT_CONFIGMAP,
   type EnvironmentRemoval,
@@ -21,6 +20,7 @@ import {
 import {
   assertNamespacesAllowed,
   assertNotConnected,
+  authorizePipelineEditor,
   type CallContext,
   type CoreServices,
   getClusterOrThrow,
@@ -28,8 +28,8 @@ import {
   isRecord,
   type NamespacePermission,
   type NamespaceRef,
+  toPipelineEditor,
 } from '../../core';
-import { getUserFieldManager, PLATFORM_MANAGER } from './objectNames';
 import { toObjectKey, containsOnlyPipelines } from './manifests';
 import { assertPipelinesUnrestricted } from './governancePermissions';
 import { runPrepareJob } from './prepareJob';
@@ -40,6 +40,7 @@ import {
   type ClusterProvisioning,
   findProvisioning,
 } from './createProvisioning';
+import { readDataLoss } from './dataLoss';
 
 type UserContext = CoreServices & {
   credentials: BackstageCredentials<BackstageUserPrincipal>;
@@ -117,13 +118,14 @@ export async function removeEnvironment(
     agentWorkloadEnvironmentDeletePermission,
     [ref],
   );
-  const removal = await getProvisioning(context, ref.cluster, [
-    ref,
-  ]).remover.remove(ref.namespace, {
+  const { objects, remover } = getProvisioning(context, ref.cluster, [ref]);
+  const dataLoss = await readDataLoss(objects, store, ref.namespace);
+  const progress = await remover.remove(ref.namespace, {
     dryRun,
     by,
-    notify: person => notifyRemoval(context, ref, person),
+    notify: person => notifyRemoval(context, ref, person, dataLoss),
   });
+  const removal = { ...progress, dataLoss };
   if (removal.state !== 'Planned') return removal;
   // The provisioner account may not be allowed to list schedules.
   const schedules = store.schedules.cache
@@ -150,23 +152,24 @@ export async function prepareEnvironment(
   return kubeCallOrThrow(() => runPrepareJob(objects, ref.namespace));
 }
 
-/** Checks what the caller may apply. Platform engineers share a field manager. All others have their own. */
+/** Checks where the caller may apply. The provisioner checks each existing pipeline. */
 async function authorizeAuthor(
   context: UserContext,
   cluster: string,
   request: ManifestRequest,
 ): Promise<ManifestAuthor> {
   const { credentials } = context;
-  getClusterOrThrow(context.clusters, cluster);
+  const { actor, userEntityRef } = credentials.principal;
+  const store = getClusterOrThrow(context.clusters, cluster);
   const targets = listManifestTargets(request);
   const permission = getRequiredPermission(targets);
   const namespaces = listTargetNamespaces(cluster, targets);
-  const { allowed, platform, governed } =
-    await context.namespacePermissions.authorize(credentials, {
-      allowed: permission,
-      platform: agentWorkloadManifestApplyPermission,
-      governed: agentWorkloadPipelineGovernPermission,
-    });
+  const access = await authorizePipelineEditor(context, credentials, {
+    fresh: true,
+  });
+  const { pipelines, governed, platform } = access;
+  const allowed =
+    permission === agentWorkloadPipelineApplyPermission ? pipelines : platform;
   assertNamespacesAllowed(namespaces, allowed, permission);
   for (const ref of namespaces)
     if (!governed.includes(ref) && !platform.includes(ref))
@@ -174,18 +177,12 @@ async function authorizeAuthor(
         getProvisioning(context, cluster, [ref]).objects,
         ref.namespace,
       );
-  const isPlatform = namespaces.every(namespace =>
-    platform.includes(namespace),
-  );
   const claim = context.approvalsConfig.requiredClaim;
   return {
+    ...toPipelineEditor(store, namespaces, userEntityRef, access),
     isDelegated:
-      credentials.principal.actor !== undefined ||
+      actor !== undefined ||
       (claim !== undefined && !hasClaim(credentials, claim)),
-    fieldManager: isPlatform
-      ? PLATFORM_MANAGER
-      : getUserFieldManager(credentials.principal.userEntityRef),
-    mayGovern: namespace => governed.includes({ cluster, namespace }),
   };
 }
 
@@ -203,7 +200,7 @@ function listRequestNamespaces(
 }
 
 /** Every operation gets the provisioner here, so that none can use it in a connected namespace. */
-function getProvisioning(
+export function getProvisioning(
   context: CallContext,
   cluster: string,
   targets: ReadonlyArray<{ namespace: string }>,

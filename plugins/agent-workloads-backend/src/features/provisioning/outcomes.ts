@@ -7,15 +7,20 @@ import { hasSameContent } from './manifests';
 import type { tryKubeCall } from './kubeFailures';
 import type { ApplyItem } from './ApplyPlan';
 
-export type WriteResult = 'created' | 'configured' | 'unchanged';
+export interface WriteResult {
+  outcome: 'created' | 'configured' | 'unchanged';
+  message?: string;
+}
 
 /** Compares an object before and after a write. */
 export function classifyWrite(
   before: KubeObject | undefined,
   after: KubeObject,
 ): WriteResult {
-  if (!before) return 'created';
-  return hasSameContent(before, after) ? 'unchanged' : 'configured';
+  if (!before) return { outcome: 'created' };
+  return {
+    outcome: hasSameContent(before, after) ? 'unchanged' : 'configured',
+  };
 }
 
 /**
@@ -28,7 +33,7 @@ export async function captureOutcome(
   write: () => Promise<WriteResult>,
 ): Promise<{ outcome: ManifestOutcome; unreachable?: true }> {
   const result = await tryCall(write);
-  if ('value' in result) return { outcome: { ...key, outcome: result.value } };
+  if ('value' in result) return { outcome: { ...key, ...result.value } };
   const { unreachable, ...failure } = result.failure;
   return { outcome: { ...key, outcome: 'failed', ...failure }, unreachable };
 }

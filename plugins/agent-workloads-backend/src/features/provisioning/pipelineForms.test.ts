@@ -2,10 +2,20 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
+import { InMemoryObjects } from './__testUtils__/InMemoryObjects';
+import { aTemplate } from '../../testUtils';
 
 let api: Awaited<ReturnType<typeof startApi>>;
 beforeAll(async () => {
-  api = await startApi();
+  api = await startApi({
+    provisioning: {
+      objects: new InMemoryObjects(),
+      provisioner: { plan: jest.fn(), apply: jest.fn(), status: jest.fn() },
+      remover: { remove: jest.fn() },
+      sharedValues: {},
+      namespaces: ['demo'],
+    },
+  });
 });
 afterAll(() => api.stop());
 
@@ -68,6 +78,39 @@ describe('GET /pipelines/{cluster}/{namespace}/{name}/form', () => {
     expect((await get(name, 'grace')).body.managers).toEqual([
       'the platform engineers (agent-workloads-scaffolder)',
       'argocd-controller',
+    ]);
+  });
+
+  it('offers a colleague’s pipeline to its owner and to governors, and its removal only to governors', async () => {
+    const template = aTemplate();
+    const metadata = {
+      ...template.metadata,
+      name: 'refunds',
+      annotations: { 'agent-workloads.io/owner': 'user:default/kim' },
+      managedFields: [{ manager: 'user:default/grace' }],
+    };
+    api.store.put({ ...template, metadata });
+    const viewAs = async (user: string) => {
+      const { body } = await request(api.server)
+        .get('/api/agent-workloads/pipelines')
+        .set(
+          'Authorization',
+          mockCredentials.user.header(`user:default/${user}`),
+        );
+      const { mayChange, mayRemove } = body.items.find(
+        ({ name }: { name: string }) => name === 'refunds',
+      );
+      return [mayChange, mayRemove, (await get('refunds', user)).body.managers];
+    };
+    expect(await viewAs('petra')).toEqual([true, true, []]);
+    api.decisions['agentworkload.pipeline.govern'] = {
+      result: AuthorizeResult.DENY,
+    };
+    expect(await viewAs('kim')).toEqual([true, false, []]);
+    expect(await viewAs('adam')).toEqual([
+      false,
+      false,
+      ['user:default/grace'],
     ]);
   });
 

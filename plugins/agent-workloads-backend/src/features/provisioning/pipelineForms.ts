@@ -1,23 +1,21 @@
 import { NotFoundError } from '@backstage/errors';
 import type { Router } from 'express';
-import {
-  agentWorkloadManifestApplyPermission,
-  agentWorkloadPipelineApplyPermission,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { agentWorkloadPipelineApplyPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   assertNamespacesAllowed,
   assertNotConnected,
+  authorizePipelineEditor,
   type CoreServices,
   getClusterOrThrow,
   parseObjectRefParams,
   type RouteHelpers,
+  toPipelineEditor,
 } from '../../core';
 import { buildPipelineForm } from './buildPipelineForm';
-import { getUserFieldManager, PLATFORM_MANAGER } from './objectNames';
 
 /** Serves pipelines as form values for the template that creates them, to callers who may change them. */
 export function addPipelineFormRoutes(
-  { clusters, namespacePermissions }: CoreServices,
+  services: CoreServices,
   router: Router,
   { readAsUser }: RouteHelpers,
 ): void {
@@ -25,15 +23,12 @@ export function addPipelineFormRoutes(
     '/pipelines/:cluster/:namespace/:name/form',
     readAsUser(async (req, { credentials }) => {
       const ref = parseObjectRefParams(req);
-      const store = getClusterOrThrow(clusters, ref.cluster);
+      const store = getClusterOrThrow(services.clusters, ref.cluster);
       const applying = agentWorkloadPipelineApplyPermission;
-      const { allowed, platform } = await namespacePermissions.authorize(
-        credentials,
-        { allowed: applying, platform: agentWorkloadManifestApplyPermission },
-      );
-      assertNamespacesAllowed([ref], allowed, applying);
+      const access = await authorizePipelineEditor(services, credentials);
+      assertNamespacesAllowed([ref], access.pipelines, applying);
       assertNotConnected(store, ref.namespace);
-      // The cache may not have the last change, and does not say who made it.
+      // The cache may not have the last change.
       const template = await store.readTemplate(ref);
       if (!template)
         throw new NotFoundError(
@@ -42,9 +37,12 @@ export function addPipelineFormRoutes(
       return buildPipelineForm(
         store.name,
         template,
-        platform.includes(ref)
-          ? PLATFORM_MANAGER
-          : getUserFieldManager(credentials.principal.userEntityRef),
+        toPipelineEditor(
+          store,
+          [ref],
+          credentials.principal.userEntityRef,
+          access,
+        ),
       );
     }),
   );

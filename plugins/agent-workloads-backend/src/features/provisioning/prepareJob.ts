@@ -3,9 +3,13 @@ import type {
   RequestResult,
   SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { type ClusterObjects, type KubeObject, KINDS } from '../../core';
+import {
+  type ClusterObjects,
+  KINDS,
+  type KubeObject,
+  PLATFORM_MANAGER,
+} from '../../core';
 import { skippedCheck } from './environmentChecks';
-import { PLATFORM_MANAGER } from './objectNames';
 import { computeReadiness } from './readiness';
 import { sortObjectsNewestFirst, diagnoseNotReady } from './diagnoseNotReady';
 import { findConditionWithStatus } from './findPodBlocker';

@@ -30,7 +30,7 @@ export function listEnvironments(
 /** Whether only governors and platform engineers may apply pipelines there. */
 export function restrictsPipelines(
   clusters: Clusters,
-  { cluster, namespace }: EnvironmentView,
+  { cluster, namespace }: Pick<EnvironmentView, 'cluster' | 'namespace'>,
 ): boolean {
   const configMap = clusters
     .get(cluster)

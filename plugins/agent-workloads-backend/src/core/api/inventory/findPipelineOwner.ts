@@ -8,7 +8,7 @@ import { readCatalogMetadata } from './readCatalogMetadata';
 export function findPipelineOwner(
   store: ClusterStore,
   namespace: string,
-  template: WorkflowTemplate | undefined,
+  template: Pick<WorkflowTemplate, 'metadata'> | undefined,
 ): string | undefined {
   const connection = store.connections.get(namespace);
   if (connection) return connection.owner.toLowerCase();

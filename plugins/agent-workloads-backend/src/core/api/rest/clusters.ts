@@ -19,6 +19,10 @@ import type { CoreServices } from '../../wiring/createCoreServices';
 import type { RouteHelpers } from './handlers';
 import { getValidatedQuery } from './requestParams';
 import { isReachable } from '../../kube/Clusters';
+import {
+  authorizePipelineEditor,
+  describePipelineAccess,
+} from '../inventory/authorizePipelineEditor';
 
 /** Lists clusters, environments and pipelines in the namespaces that the caller may see. All others seem not to exist. */
 export function addClusterRoutes(
@@ -81,8 +85,10 @@ export function addClusterRoutes(
             (!restrictsPipelines(clusters, environment) ||
               view.governed.includes(environment) ||
               view.changeable.includes(environment)),
+          mayChange: view.changeable.includes(environment),
           mayRemove: view.removable.includes(environment),
         })),
+        mayCreate: !view.changeable.isDenied,
         incomplete: findInventoryGaps(clusters, where, view.visible),
       };
     }),
@@ -95,9 +101,15 @@ export function addClusterRoutes(
         req,
       );
       const view = await namespacePermissions.getView(credentials);
+      const access = await authorizePipelineEditor(services, credentials);
       const defaults = { settings, gateSeconds };
       return {
-        items: listPipelines(clusters, where, { ...view, ...defaults }),
+        items: listPipelines(clusters, where, { ...view, ...defaults }).map(
+          pipeline => ({
+            ...pipeline,
+            ...describePipelineAccess(services, access, pipeline),
+          }),
+        ),
         incomplete: findInventoryGaps(clusters, where, view.visible),
       };
     }),
