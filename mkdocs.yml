@@ -8,6 +8,7 @@ nav:
   - README.md
   - Get started:
       - tutorial/first-run.md
+      - tutorial/new-environment.md
       - tutorial/your-agent.md
       - tutorial/watch-prices.md
       - how-to/add-approvals.md

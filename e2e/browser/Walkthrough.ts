@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, type Locator, type Page } from '@playwright/test';
+import { expect, type Locator, type Page, test } from '@playwright/test';
 import { open, SHOP_URL } from './portal';
 
 type Role = Parameters<Page['getByRole']>[0];
@@ -30,8 +30,24 @@ export class Walkthrough {
       'utf8',
     ).replaceAll('http://127.0.0.1:21006', SHOP_URL);
     this.text = heading
-      ? text.split('\n## ').find(part => part.startsWith(heading)) ?? ''
+      ? text
+          .split('\n## ')
+          .find(part => part.replace(/^\d+\. /, '').startsWith(heading)) ?? ''
       : text;
+  }
+
+  /** Follows one section, whose steps must use all of its labels and no others. */
+  follow<T>(
+    heading: string,
+    steps: (section: Walkthrough) => Promise<T>,
+  ): Promise<T> {
+    return test.step(heading, async () => {
+      const section = new Walkthrough(this.page, this.file, heading);
+      const result = await steps(section);
+      section.expectAllLabelsSeen();
+      section.seen.forEach(label => this.seen.add(label));
+      return result;
+    });
   }
 
   /** Returns the pattern's first group. */
@@ -49,6 +65,17 @@ export class Walkthrough {
   readValues(field: string): string[] {
     const cell = this.read(new RegExp(`\\| ${field}(?:,[^|]*| *)\\|(.*)\\|`));
     return findAll(cell, /`([^`]+)`/g);
+  }
+
+  /** What a sentence says to type into a field: the code before its label, or the block after it. */
+  readEntry(field: string): string {
+    const label = `\\*\\*${field}\\*\\*`;
+    const inline = new RegExp(`\`([^\`]+)\` (?:as the|under) ${label}`);
+    const block = new RegExp(`${label}:\\s+\`{3}\\w+\n([^]*?)\\s*\`{3}`);
+    return this.read(inline.test(this.text) ? inline : block).replace(
+      /^ {3}/gm,
+      '',
+    );
   }
 
   /** Expects a bold label on the page: as the name of a control with this role, or in an element. */
@@ -76,6 +103,10 @@ export class Walkthrough {
   ): Promise<void> {
     await this.page.getByRole('textbox', { name: toName(field) }).fill(value);
     this.seen.add(field);
+  }
+
+  enter(field: string): Promise<void> {
+    return this.fill(field, this.readEntry(field));
   }
 
   async signIn(user: string): Promise<void> {

@@ -46,7 +46,7 @@ test('an operator stops a pipeline, releases it, and runs the ended run again', 
     await button(dialog, 'Run again').click();
     await button(dialog, 'Close').click();
     await open(petra, `${pageOf(ended)}/overview`);
-    await expect(step(petra, 'gate Waiting')).toBeVisible();
+    await expect(step(petra, 'Approval Waiting')).toBeVisible();
   } finally {
     // After a failure, the banner must not stay on the lists of other journeys.
     const { client } = await Person.signIn(PORTAL, 'petra');

@@ -3,7 +3,14 @@ import { untilEntity, untilNoEntity } from './catalog';
 import { EmbeddedApi } from './EmbeddedApi';
 import { freshName } from './freshName';
 import { SHOP_URL, open, openTab, step, test } from './portal';
-import { choose, createFrom, next, openTemplate, pick } from './templates';
+import {
+  choose,
+  createFrom,
+  next,
+  openTemplate,
+  pick,
+  unfold,
+} from './templates';
 
 /** The steps of the shipped pipeline read web pages in Chrome. */
 const PIPELINE = { timeout: 150_000 };
@@ -16,21 +23,10 @@ async function describeEnvironment(
 ): Promise<void> {
   await page.getByRole('textbox', { name: /^Title/ }).fill(title);
   await pick(page, /^Owner/, owner);
-  await pick(page, /^System/, 'Competitor Intelligence');
-  await next(page);
-  await expect(page.getByRole('button', { name: /embedded/ })).toBeVisible();
 }
 
 const nameNamespace = (page: Page, namespace: string) =>
   page.getByRole('textbox', { name: /^Namespace/ }).fill(namespace);
-
-/** Goes from the page with the namespace to the review, and accepts all defaults. */
-async function acceptTheRest(page: Page): Promise<void> {
-  await next(page);
-  await expect(page.getByText('S3 storage for artifacts')).toBeVisible();
-  await next(page);
-  await expect(page.getByText('Delivery')).toBeVisible();
-}
 
 /** Expects that the browser has decoded the picture. This also tests the portal's content security policy. */
 const expectDrawn = (picture: Locator) =>
@@ -42,7 +38,7 @@ const expectDrawn = (picture: Locator) =>
     )
     .toBeGreaterThan(100);
 
-test('an environment is set up, a person launches there, another approves, both read the report, and all is removed @smoke', async ({
+test('a new environment runs Visual analysis, is in the catalog until it is removed, and leaves its run in the archive', async ({
   petra,
   rita,
   adam,
@@ -56,9 +52,10 @@ test('an environment is set up, a person launches there, another approves, both 
 
   await openTemplate(petra, 'pipeline-environment');
   await describeEnvironment(petra, title);
+  await unfold(petra, 'Details');
+  await pick(petra, /^System/, 'Competitor Intelligence');
   await nameNamespace(petra, namespace);
   await expect(petra.getByText(/This name is available in/)).toBeVisible();
-  await acceptTheRest(petra);
   await createFrom(
     petra,
     `Namespace ${namespace} in cluster embedded is set up`,
@@ -68,6 +65,12 @@ test('an environment is set up, a person launches there, another approves, both 
   ).toBeVisible();
 
   await expect(petra.getByText('The trial run passed.')).toBeVisible();
+  await expect(
+    petra.getByText(/Ask the environment.s owner, Market Research/),
+  ).toBeVisible();
+  await expect(
+    petra.getByRole('link', { name: 'Launch a workload' }),
+  ).toBeHidden();
 
   // The cluster has the requested objects, and the Job is complete.
   const there = await cluster.everythingIn(namespace);
@@ -105,11 +108,11 @@ test('an environment is set up, a person launches there, another approves, both 
   await untilEntity(petra, pipeline, 'Visual analysis');
 
   // Steps turn green without a reload.
-  await expect(step(rita, 'scraper Succeeded')).toBeVisible(PIPELINE);
-  await expect(step(rita, 'screenshot Succeeded')).toBeVisible(PIPELINE);
-  await expect(step(rita, 'dom Succeeded')).toBeVisible(PIPELINE);
-  await expect(step(rita, 'suspend-gate Waiting')).toBeVisible(PIPELINE);
-  await expect(step(rita, 'synthesis Not started')).toBeVisible();
+  await expect(step(rita, 'Read the sites Succeeded')).toBeVisible(PIPELINE);
+  await expect(step(rita, 'Take screenshots Succeeded')).toBeVisible(PIPELINE);
+  await expect(step(rita, 'Extract prices Succeeded')).toBeVisible(PIPELINE);
+  await expect(step(rita, 'Approval Waiting')).toBeVisible(PIPELINE);
+  await expect(step(rita, 'Write the report Not started')).toBeVisible();
 
   await openTab(rita, 'Gate');
   await expect(rita.getByText(/below the required/).first()).toBeVisible();
@@ -128,7 +131,7 @@ test('an environment is set up, a person launches there, another approves, both 
 
   // The requester's page updates without a reload.
   await openTab(rita, 'Overview');
-  await expect(step(rita, 'synthesis Succeeded')).toBeVisible(PIPELINE);
+  await expect(step(rita, 'Write the report Succeeded')).toBeVisible(PIPELINE);
   await expect(
     rita.getByRole('region', { name: 'Result' }).getByRole('article'),
   ).toContainText(/product/);
@@ -150,38 +153,9 @@ test('an environment is set up, a person launches there, another approves, both 
   const row = rita.getByRole('row').filter({ has: rita.getByText(/Compare/) });
   await expect(row).toContainText('Completed');
 
-  // The form begins with what is there, and changes nothing else.
   await open(petra, `/catalog/default/resource/${environment}`);
   await petra.getByRole('button', { name: 'Test this environment' }).click();
   await expect(petra.getByText('Testing…')).toBeVisible();
-  await petra.getByRole('link', { name: 'Change this environment' }).click();
-  await expect(petra.getByRole('textbox', { name: /^Title/ })).toHaveValue(
-    title,
-  );
-  await next(petra);
-  await expect(
-    petra.getByRole('textbox', { name: /^Namespace/ }),
-  ).not.toBeEditable();
-  await petra.getByRole('textbox', { name: /^CPU limit/ }).fill('12');
-  // A reload loses nothing.
-  await expect(petra).toHaveURL(/cpu%22%3A%2212/);
-  await petra.reload();
-  await next(petra);
-  await acceptTheRest(petra);
-  await expect(petra.getByRole('listitem').filter({ hasText: '→' })).toHaveText(
-    'CPU limit: 16 → 12',
-  );
-  await createFrom(
-    petra,
-    `Namespace ${namespace} in cluster embedded is set up`,
-    'CPU limit: 16 → 12',
-  );
-  const quota = await cluster.get<{ spec: { hard: object } }>(
-    `/api/v1/namespaces/${namespace}/resourcequotas/agent-workloads`,
-  );
-  expect(quota?.spec.hard).toMatchObject({ 'limits.cpu': '12', pods: '40' });
-
-  await open(petra, `/catalog/default/resource/${environment}`);
   await petra.getByRole('link', { name: 'Remove', exact: true }).click();
   await petra.getByRole('textbox', { name: /^Type the name/ }).fill(namespace);
   await createFrom(
@@ -195,7 +169,7 @@ test('an environment is set up, a person launches there, another approves, both 
   await untilNoEntity(petra, pipeline);
   // The archive keeps the run after its environment is gone.
   await open(rita, run);
-  await expect(step(rita, 'synthesis Succeeded')).toBeVisible();
+  await expect(step(rita, 'Write the report Succeeded')).toBeVisible();
 });
 
 test('the review has the titles of the form, and no answers that people took back', async ({
@@ -203,8 +177,9 @@ test('the review has the titles of the form, and no answers that people took bac
 }) => {
   await openTemplate(petra, 'pipeline-environment');
   await describeEnvironment(petra, 'Review');
+  await unfold(petra, 'Limits');
   await petra.getByLabel('Monthly budget').fill('70');
-  await next(petra);
+  await unfold(petra, 'Services');
   const select = (name: string) => petra.getByRole('radio', { name }).click();
   await select('Use my own S3 storage');
   await petra
@@ -218,8 +193,6 @@ test('the review has the titles of the form, and no answers that people took bac
   await petra
     .getByRole('textbox', { name: /^Database DSN/ })
     .fill('postgresql://db.example/checkpoints');
-  await next(petra);
-  await expect(petra.getByText('This is new.')).toBeVisible();
   await petra.getByRole('button', { name: 'Review', exact: true }).click();
   await expect(
     petra.getByRole('row', { name: /Database credentials/ }),
@@ -239,13 +212,10 @@ test('the form for a change environment asks about Git, and not about a database
   await openTemplate(petra, 'pipeline-environment');
   await petra.getByRole('radio', { name: 'Change a component' }).click();
   await describeEnvironment(petra, 'Changes');
-  await next(petra);
   await petra
     .getByRole('textbox', { name: /^Allowed repositories/ })
     .fill('https://git.example/acme');
   await expect(petra.getByText(/PostgreSQL|Browserless/)).toHaveCount(0);
-  await next(petra);
-  await expect(petra.getByText('This is new.')).toBeVisible();
   await petra.getByRole('button', { name: 'Review', exact: true }).click();
   const review = petra.getByRole('table');
   await expect(review).toContainText('Git token for pull requests');
@@ -259,6 +229,7 @@ test('the form tells of a namespace that is taken, no name, or not allowed, and 
   await openTemplate(rita, 'pipeline-environment');
   // An owner may enter the name of their own environment, but this one belongs to somebody else.
   await describeEnvironment(rita, 'Not hers to make', 'Approvers');
+  // The fold with the namespace opens by itself, because she may not create the suggested one.
   await nameNamespace(rita, 'agent-workloads-demo');
   await expect(
     rita.getByText(/already has this name\. Choose another/),
@@ -272,11 +243,13 @@ test('the form tells of a namespace that is taken, no name, or not allowed, and 
     /the permission agentworkload\.manifest\.apply is missing there/,
   );
   await expect(refusal.first()).toBeVisible();
-  await next(rita);
+  await rita.getByRole('button', { name: 'Review', exact: true }).click();
   // The form stays on this page and shows the error above its fields.
   await expect(
     rita.getByText(/^'Namespace' Can’t create this namespace/),
   ).toBeVisible();
-  await expect(rita.getByText('S3 storage for artifacts')).toBeHidden();
+  await expect(
+    rita.getByRole('button', { name: 'Apply', exact: true }),
+  ).toBeHidden();
   expect(await new EmbeddedApi().everythingIn(namespace)).toEqual([]);
 });

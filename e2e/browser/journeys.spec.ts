@@ -44,7 +44,7 @@ test('an approver comes from a notification and rejects, and the requester learn
     .fill('Two complaints are missing.');
   await adam.getByRole('button', { name: 'Reject' }).click();
 
-  await expect(step(rita, 'gate Rejected')).toBeVisible();
+  await expect(step(rita, 'Approval Rejected')).toBeVisible();
   await openTab(rita, 'Gate');
   await expect(
     rita.getByText('Two complaints are missing.').first(),
@@ -82,7 +82,7 @@ test('the log of a step grows until a person stops the run, and its last lines s
   await confirm(rita, 'Stop');
   await expect(rita.getByText(/^Stopped by/).first()).toBeVisible();
   await openTab(rita, 'Overview');
-  await step(rita, 'propose Failed').click();
+  await step(rita, 'Propose refunds Failed').click();
   await expect(
     rita.getByRole('log', { name: 'Last lines of the log' }),
   ).toContainText('Read complaint');
@@ -94,7 +94,7 @@ test('people run an ended workload again, may not approve that themselves, and d
 }) => {
   const name = await runRefunds(await applyRefunds());
   await open(rita, pageOf(name));
-  await expect(step(rita, 'gate Waiting')).toBeVisible();
+  await expect(step(rita, 'Approval Waiting')).toBeVisible();
   await rita.getByRole('button', { name: 'Stop', exact: true }).click();
   await confirm(rita, 'Stop');
 
@@ -102,7 +102,7 @@ test('people run an ended workload again, may not approve that themselves, and d
   await adam.getByRole('row').getByRole('link').first().click();
   await adam.getByRole('button', { name: 'Run again', exact: true }).click();
   await confirm(adam, 'Run again');
-  await expect(step(adam, 'gate Waiting')).toBeVisible();
+  await expect(step(adam, 'Approval Waiting')).toBeVisible();
   await openTab(adam, 'Gate');
   await expect(
     adam.getByText('You can’t approve your own request.'),

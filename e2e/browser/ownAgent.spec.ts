@@ -41,10 +41,14 @@ test('an agent that is one file proposes refunds, and exactly the approved ones 
   await expect(outcome).toContainText(
     /Not done\s*Refund 900 EUR to Kim\s*Excluded by Adam Osei/,
   );
-  await step(adam, 'pay Succeeded').click();
+  await step(adam, 'Pay refunds Succeeded').click();
   await openTab(adam, 'Details');
-  for (const name of ['Timeline', /events$/i])
-    await expect(adam.getByRole('region', { name })).toContainText('gate');
+  await expect(adam.getByRole('region', { name: 'Timeline' })).toContainText(
+    'Approval',
+  );
+  await expect(adam.getByRole('region', { name: /events$/i })).toContainText(
+    'gate',
+  );
   await openTab(adam, 'Logs');
   const log = adam.getByRole('log');
   await expect(log).toContainText('Paid 20 EUR and a voucher to Noor for T-1');

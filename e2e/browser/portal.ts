@@ -107,6 +107,6 @@ export async function openTab(page: Page, name: string): Promise<void> {
   await expect(page.getByRole('tabpanel', { name })).toBeVisible();
 }
 
-/** A step of a run in the overview, with its state, e.g. `propose Succeeded`. */
+/** A step of a run in the overview, with its state, e.g. `Approval Waiting`. */
 export const step = (page: Page, words: string) =>
   page.getByRole('button', { name: words }).first();

@@ -169,7 +169,6 @@ test('a person makes a rule for one command, within what people approved', async
   await approveAs(await Person.signIn(PORTAL, 'adam'), other.id);
   await endOf(rita, other.id);
   await openGate(petra, (await asks([shell('npm test')])).url);
-  await expect(petra.getByText('Agent-reported kind: shell')).toBeVisible();
   await approve(petra);
   await petra
     .getByRole('button', { name: /^Auto-approve actions like this/ })

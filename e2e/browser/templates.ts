@@ -2,7 +2,7 @@ import { expect, type Page } from '@playwright/test';
 import { open } from './portal';
 
 /** A template task renders, applies and waits. */
-const TASK = { timeout: 120_000 };
+export const TASK = { timeout: 120_000 };
 
 export async function openTemplate(page: Page, name: string): Promise<void> {
   await open(page, `/create/templates/default/${name}`);
@@ -13,6 +13,16 @@ export async function openTemplate(page: Page, name: string): Promise<void> {
 
 export const next = (page: Page) =>
   page.getByRole('button', { name: 'Next', exact: true }).click();
+
+export const findFold = (page: Page, title: string) =>
+  page.locator(`details:has(> summary:text-is("${title}"))`);
+
+export async function unfold(page: Page, title: string): Promise<void> {
+  const fold = findFold(page, title);
+  // A fold is open by itself while a required field waits for its value.
+  await expect(fold).not.toHaveAttribute('open');
+  await fold.locator('summary').click();
+}
 
 /** Selects the option with this text. */
 export async function choose(

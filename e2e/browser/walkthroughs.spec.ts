@@ -1,15 +1,11 @@
 import { writeFileSync } from 'node:fs';
-import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { expect, type Page, test } from '@playwright/test';
 import { hasEnded, isWaiting, Person } from '../Person';
 import { aRequester, PORTAL } from './asking';
 import { open } from './portal';
 import { applyRefunds, runRefunds } from './refunds';
+import { waitForRun } from './waitForRun';
 import { Walkthrough } from './Walkthrough';
-
-/** Visual analysis reads the shops in a Chrome that other tests use too. */
-const RUN_SECONDS = 300;
-const RUN_PATH = /\/embedded\/([^/]+)\/([^/?]+)/;
 
 // Each test has a window of its own, because it switches users.
 test.use({
@@ -17,22 +13,6 @@ test.use({
   contextOptions: { reducedMotion: 'reduce' },
 });
 test.describe.configure({ timeout: 600_000 });
-
-/** Waits for the run that the page shows. Returns its name. */
-async function waitForRun(
-  page: Page,
-  isReady: (run: WorkloadDetail) => boolean,
-): Promise<string> {
-  await expect(page).toHaveURL(RUN_PATH);
-  const [, namespace = '', name = ''] = RUN_PATH.exec(page.url()) ?? [];
-  const rita = await Person.signIn(PORTAL, 'rita');
-  await rita.until(
-    { cluster: 'embedded', namespace, name },
-    isReady,
-    RUN_SECONDS,
-  );
-  return name;
-}
 
 async function describeAnalysis(page: Page, docs: Walkthrough): Promise<void> {
   await docs.select('Launch workload', 'link');
@@ -136,8 +116,7 @@ test('Run your own agent', async ({ page }, testInfo) => {
   const script = testInfo.outputPath('agent.py');
   writeFileSync(script, docs.readBlock('python'));
   await docs.signIn('Rita Reyes');
-  await docs.chooseTemplate('New pipeline');
-  await docs.fill('Name');
+  await docs.chooseTemplate('Agent pipeline');
   await docs.fill('Title');
   await page.getByRole('button', { name: /^Environment/ }).click();
   const environment = await docs.see(
@@ -146,7 +125,6 @@ test('Run your own agent', async ({ page }, testInfo) => {
   );
   await expect(page.getByRole('listbox')).not.toContainText('Sample changes');
   await environment.click();
-  await docs.select('Next');
   await docs.fill('Image');
   for (const field of ['Command', 'Command after the gate'])
     await docs.fill(
@@ -156,8 +134,6 @@ test('Run your own agent', async ({ page }, testInfo) => {
         .join()
         .replace(docs.read(/Save this as `(.*)`/), `'${script}'`),
     );
-  await docs.select('Next');
-  await expect(page.getByText(/This is new|Nothing changes/)).toBeVisible();
   await docs.select('Review');
   await docs.select('Apply');
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import axe from 'axe-core';
 import { expect, test, type Page, type Route } from '@playwright/test';
+import { findViolations, settle } from '../browser/accessibility';
 import { USERS, open, windowOf } from '../browser/portal';
 import { PAGES, type Shown } from './pages';
 
@@ -18,15 +18,6 @@ const SCREENS_BY_THEME = process.env.AGENT_WORKLOADS_FEWER_VARIANTS
   ? { light: { desktop: SCREENS.desktop }, dark: { phone: SCREENS.phone } }
   : { light: SCREENS, dark: SCREENS };
 
-declare global {
-  interface Window {
-    /** axe's script adds this to the page. */
-    axe: typeof axe;
-  }
-}
-
-/** WCAG 2.2 AA. */
-const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 /** Parts that load, and the pixel in the place of a picture that loads. */
 const LOADING =
   '[aria-busy=true], .MuiSkeleton-root, img[src^="data:image/gif"]';
@@ -74,41 +65,8 @@ async function untilShown(page: Page, shown: Shown): Promise<void> {
   await expect(content.locator(LOADING)).toHaveCount(0);
 }
 
-/** Returns axe's findings in the plugin's part of the page, one line each. */
-async function problemsOf(
-  page: Page,
-  { part = 'main' }: Shown,
-): Promise<string[]> {
-  if (await page.evaluate(() => !window.axe)) await page.evaluate(axe.source);
-  const context = part === 'main' ? part : `[role=${part}]`;
-  return page.evaluate(
-    async ([where, rules]) => {
-      const { violations } = await window.axe.run(where, {
-        runOnly: { type: 'tag', values: [...rules] },
-        // Otherwise most of its time goes into a list of what is right.
-        resultTypes: ['violations'],
-      });
-      return violations.flatMap(({ id, nodes }) =>
-        nodes.map(({ html, target }) => `${id}: ${html} (${target})`),
-      );
-    },
-    [context, RULES] as const,
-  );
-}
-
-/** Lets the page adapt to its size, and ends transitions, during which axe would measure the wrong colors. */
-async function settle(page: Page): Promise<void> {
-  await page.evaluate(async () => {
-    await document.fonts.ready;
-    await new Promise(requestAnimationFrame);
-    await new Promise(requestAnimationFrame);
-    for (const animation of document.getAnimations())
-      if (animation.effect?.getComputedTiming().endTime !== Infinity)
-        animation.finish();
-  });
-}
-
 async function check(page: Page, shown: Shown, theme: Theme): Promise<void> {
+  const { part = 'main' } = shown;
   for (const [screen, size] of Object.entries(SCREENS_BY_THEME[theme])) {
     await page.setViewportSize(size);
     await settle(page);
@@ -118,7 +76,10 @@ async function check(page: Page, shown: Shown, theme: Theme): Promise<void> {
         fullPage: !shown.part,
         animations: 'disabled',
       });
-    const problems = await problemsOf(page, shown);
+    const problems = await findViolations(
+      page,
+      part === 'main' ? part : `[role=${part}]`,
+    );
     expect.soft(problems, `${theme}, ${screen}`).toEqual([]);
   }
   if (DOCS_IMAGES && shown.inDocs && theme === 'light') {
