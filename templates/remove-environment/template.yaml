@@ -53,4 +53,6 @@ spec:
       - title: Environment removed
         default: true
         content: |
-          The environment **${{ parameters.namespace }}** was removed from cluster **${{ parameters.cluster }}**, with its pipelines and schedules. Its runs stay in the archive, and their files in ${{ "the bucket **" + steps.remove.output.bucket + "**" if steps.remove.output.bucket else "their bucket" }}.
+          The environment **${{ parameters.namespace }}** was removed from cluster **${{ parameters.cluster }}**, with its pipelines and schedules. Its runs stay in the archive.
+
+          ${{ steps.remove.output.dataLoss or "Any files and databases in its namespace were deleted with it." }}

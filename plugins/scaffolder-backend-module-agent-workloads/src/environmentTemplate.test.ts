@@ -435,19 +435,17 @@ describe('templates/pipeline-environment', () => {
   });
 
   it('asks for what a choice needs right below that choice, in words of its own', () => {
-    const [services] = template.spec.parameters.filter(
-      (page: JsonObject) => page['ui:order'],
-    );
-    const choices: Record<string, { oneOf: JsonObject[] }> = Object.assign(
-      {},
-      ...services.allOf.map((part: JsonObject) => part.dependencies),
-    );
+    const [page] = template.spec.parameters;
+    const choices: Array<[string, { oneOf: JsonObject[] }]> =
+      page.allOf.flatMap((part: { dependencies: object }) =>
+        Object.entries(part.dependencies),
+      );
     const fields: Array<[string, { title: string }]> = [
-      ...Object.entries<{ title: string }>(services.properties).filter(
+      ...Object.entries<{ title: string }>(page.properties).filter(
         ([name]) => name !== 'draft',
       ),
-      ...Object.values(choices)
-        .flatMap(({ oneOf }) => oneOf)
+      ...choices
+        .flatMap(([, { oneOf }]) => oneOf)
         .flatMap(({ properties }) =>
           Object.entries(properties as Record<string, { title: string }>),
         )
@@ -455,19 +453,21 @@ describe('templates/pipeline-environment', () => {
     ];
     // Several pipelines ask for the same service.
     const names = [...new Set(fields.map(([name]) => name))];
-    expect([...services['ui:order']].sort()).toEqual(['*', ...names].sort());
-    const titles = [...new Set(fields.map(([, field]) => field))].map(
-      ({ title }) => title,
-    );
+    expect([...page['ui:order']].sort()).toEqual(['*', ...names].sort());
+    const titles = [
+      ...new Set(
+        fields.filter(([name]) => name !== 'summary').map(([, field]) => field),
+      ),
+    ].map(({ title }) => title);
     expect(titles).toEqual([...new Set(titles)]);
-    // The pipeline is chosen on an earlier page.
-    delete choices.pipeline;
-    for (const [choice, { oneOf }] of Object.entries(choices)) {
+    for (const [choice, { oneOf }] of choices) {
+      // These affect several parts of the page.
+      if (['pipeline', 'basis', 'networkRules'].includes(choice)) continue;
       const own = oneOf.flatMap(({ properties }) =>
         Object.keys(properties as JsonObject).filter(key => key !== choice),
       );
-      const at = services['ui:order'].indexOf(choice) + 1;
-      expect(services['ui:order'].slice(at, at + own.length).sort()).toEqual(
+      const at = page['ui:order'].indexOf(choice) + 1;
+      expect(page['ui:order'].slice(at, at + own.length).sort()).toEqual(
         own.sort(),
       );
     }
@@ -675,7 +675,7 @@ describe('an environment that exists', () => {
 });
 
 describe('templates/remove-environment', () => {
-  it('passes on what people typed, and names the bucket that stays', () => {
+  it('passes on what people typed, and says which data was lost', () => {
     const [remove] = removal.spec.steps;
     const parameters = { namespace: 'a', confirmation: 'b' };
     const render = (value: string, output = {}) =>
@@ -685,9 +685,9 @@ describe('templates/remove-environment', () => {
       });
     expect(render(remove.input.confirmation)).toBe('b');
     const [{ content }] = removal.spec.output.text;
-    expect(render(content, { bucket: 'files' })).toContain(
-      'their files in the bucket **files**.',
+    expect(render(content, { dataLoss: 'All is deleted.' })).toContain(
+      'All is deleted.',
     );
-    expect(render(content)).toContain('their files in their bucket.');
+    expect(render(content)).toContain('were deleted with it.');
   });
 });

@@ -24,6 +24,8 @@ export type WorkloadSummary = Schemas['WorkloadSummary'];
 export type WorkloadState = Schemas['WorkloadState'];
 /** What people should see instead of the state. @public */
 export type Standing = Schemas['Standing'];
+/** The unfinished runs and last results of pipelines. @public */
+export type PipelineActivityList = Schemas['PipelineActivityList'];
 /** Filters of the workload list. @public */
 export type WorkloadFilters = Schemas['WorkloadFilters'];
 /** What to launch, and for which catalog entities. @public */
@@ -178,6 +180,8 @@ export type EnvironmentContent = Schemas['EnvironmentContent'];
 export type TemplateForm = Schemas['TemplateForm'];
 /** How far the removal of an environment is, and what is still there. @public */
 export type EnvironmentRemoval = Schemas['EnvironmentRemoval'];
+/** What removing a pipeline affects, and what prevents it. @public */
+export type PipelineRemoval = Schemas['PipelineRemoval'];
 /** Filters, order and page of the workload list. @public */
 export type ListWorkloadsQuery = NonNullable<
   operations['listWorkloads']['parameters']['query']

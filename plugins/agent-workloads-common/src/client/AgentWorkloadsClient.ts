@@ -37,8 +37,10 @@ import type {
   ManifestResult,
   ObjectKey,
   ObjectReadiness,
+  PipelineActivityList,
   PipelinePolicy,
   PipelineView,
+  PipelineRemoval,
   PipelineRules,
   PolicyDraft,
   RuleOffer,
@@ -155,7 +157,21 @@ export class AgentWorkloadsClient {
     return this.#json('get', '/pipelines', {}, options);
   }
 
-  listEnvironments(options?: RequestOptions): Promise<Listed<EnvironmentView>> {
+  /** The unfinished runs and last results of up to 30 pipelines. */
+  listPipelineActivity(
+    refs: readonly PipelineRef[],
+    options?: RequestOptions,
+  ): Promise<PipelineActivityList> {
+    const pipelines = refs
+      .map(({ cluster, namespace, name }) => `${cluster}/${namespace}/${name}`)
+      .join(',');
+    const query = { pipelines };
+    return this.#json('get', '/pipelines/activity', { query }, options);
+  }
+
+  listEnvironments(
+    options?: RequestOptions,
+  ): Promise<Listed<EnvironmentView> & { mayCreate?: boolean }> {
     return this.#json('get', '/environments', {}, options);
   }
 
@@ -212,6 +228,20 @@ export class AgentWorkloadsClient {
   ): Promise<TemplateForm> {
     const route = '/pipelines/{cluster}/{namespace}/{name}/form';
     return this.#json('get', route, { path }, options);
+  }
+
+  /** Removes a pipeline with its schedules and auto-approval rules. */
+  deletePipeline(
+    path: PipelineRef,
+    {
+      dryRun,
+      uid,
+      ...options
+    }: RequestOptions & { dryRun?: boolean; uid?: string } = {},
+  ): Promise<PipelineRemoval> {
+    const input = { path, query: { dryRun, uid } };
+    const route = '/pipelines/{cluster}/{namespace}/{name}';
+    return this.#json('delete', route, input, options);
   }
 
   /** Starts or continues the removal of an environment. */

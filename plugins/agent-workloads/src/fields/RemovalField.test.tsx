@@ -39,6 +39,7 @@ describe('AgentWorkloadRemoval', () => {
   it('says what ends and stays, and takes only the name of the environment', async () => {
     const { created, container } = await show({
       bucket: 'files',
+      dataLoss: ['Its S3 server is deleted.'],
       content: {
         waiting: ['first', 'second'],
         running: 1,
@@ -52,7 +53,7 @@ describe('AgentWorkloadRemoval', () => {
         'Stops 1 active run.',
         'Deletes these schedules: week.',
         'Deletes these pipelines: refunds.',
-        'Files in the bucket files are kept.',
+        'Its S3 server is deleted.',
       ].join(''),
     );
     await expectNoA11yProblems(container);

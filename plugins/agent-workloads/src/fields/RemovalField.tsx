@@ -46,7 +46,7 @@ export function listRemovalEffects(
 ): string[] {
   const warning = t('fields.removal.warning', { namespace });
   if (!environment?.content) return [warning];
-  const { content, pipelines, bucket } = environment;
+  const { content, pipelines, dataLoss = [] } = environment;
   const { waiting, running, schedules } = content;
   return [
     warning,
@@ -57,9 +57,7 @@ export function listRemovalEffects(
       t('fields.removal.schedules', { names: schedules.join(', ') }),
     pipelines.length > 0 &&
       t('fields.removal.pipelines', { names: pipelines.join(', ') }),
-    bucket
-      ? t('fields.removal.bucket', { bucket })
-      : t('fields.removal.noBucket'),
+    ...dataLoss,
   ].filter(text => text !== false);
 }
 

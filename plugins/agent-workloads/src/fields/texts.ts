@@ -20,7 +20,7 @@ export const fieldMessages = {
     failed: 'Couldn’t load environments',
     empty: 'No environments available in “{{cluster}}”',
     emptyText:
-      'Ask your platform team, or create one with the “Set up a pipeline environment” template.',
+      'Ask your platform team, or create one with the “Pipeline environment” template.',
     where: '{{namespace}} · {{owner}}',
     unowned: 'no owner',
   },
@@ -29,12 +29,11 @@ export const fieldMessages = {
     first: 'Choose an environment first.',
     failed: 'Couldn’t load pipelines',
     empty: 'There are no pipelines in “{{namespace}}”',
-    emptyText: 'Create one with the “New pipeline” template.',
+    emptyText: 'Create one with the “Agent pipeline” template.',
     unknown: 'There is no pipeline “{{name}}” in this environment.',
     broken: 'You can’t launch “{{name}}”: {{problems}}',
     name: 'Name',
-    exists:
-      'This pipeline exists. You can review your changes on the last page.',
+    exists: 'This pipeline exists.',
     partly: 'This form can’t show all of it.',
     change: 'Load its current values',
     unchecked: 'Couldn’t check this name: {{message}}',
@@ -72,8 +71,9 @@ export const fieldMessages = {
       'The form can’t show these parts and would overwrite them: {{parts}}',
     managed:
       'This is managed by {{managers}}, so Backstage won’t change it. Choose “Open a pull request”, or copy the new manifest from the result.',
-    minio:
-      'MinIO no longer gets security fixes. Go back and choose other S3 storage.',
+    notYours:
+      'You can’t change this. Ask {{managers}}, a member of its owner or your platform team.',
+    minio: 'MinIO no longer gets security fixes. Choose other S3 storage.',
     resized:
       'The volume of {{names}} can’t be resized here. Keep the old size, and expand its PersistentVolumeClaim with kubectl.',
     tooLarge: 'The volumes of the installed services exceed the storage limit.',
@@ -92,6 +92,8 @@ export const fieldMessages = {
     outdated:
       'The current configuration differs from the one this form started with, so the list includes changes that you would revert.',
     confirmUndo: 'I have reviewed every change in the list.',
+    taken: 'This name is taken. Choose another title or name.',
+    notNew: 'This name may be taken. Check it, and try again.',
     unread: 'Wait for the list of changes to load, or retry if it failed.',
     unconfirmed: 'Confirm that you understand the changes, or revert them.',
   },
@@ -106,8 +108,6 @@ export const fieldMessages = {
     running_other: 'Stops {{count}} active runs.',
     schedules: 'Deletes these schedules: {{names}}.',
     pipelines: 'Deletes these pipelines: {{names}}.',
-    bucket: 'Files in the bucket {{bucket}} are kept.',
-    noBucket: 'Files in external S3 buckets are kept.',
     differs: 'You typed “{{name}}”, but the namespace is “{{namespace}}”.',
   },
   namespace: {

@@ -10,6 +10,55 @@ export const pipelineMessages = {
   connected: 'Connected namespace in {{cluster}}',
   connectedText:
     'This template is in a connected namespace, so it has no policy or budget of its own. App-config names the approvers who decide at its gates.',
+  removal: {
+    title: 'Remove {{title}}?',
+    action: 'Remove pipeline',
+    failed: 'Couldn’t load what uses this pipeline',
+    unused: 'It has no schedules or unfinished runs.',
+    runs: 'Unfinished runs',
+    schedules: 'Schedules that will be deleted',
+    more: 'Some aren’t listed. You may not have permission to see them.',
+    batches: 'Its batches can no longer launch or retry targets.',
+    requests:
+      'Approval requests use this pipeline by default. New ones will fail.',
+    history:
+      'Past runs, their files and decisions stay readable. Removing can’t be undone.',
+    successor:
+      'A new pipeline named {{name}} inherits its denials, daily limits, budget and emergency stops, but not its auto-approval rules.',
+  },
+  emptyAsk: 'Ask a platform engineer to create one.',
+  total_one: '{{count}} pipeline',
+  total_other: '{{count}} pipelines',
+  page: 'Page {{page}} of {{pages}}',
+  managedBy: 'Managed by',
+  forPrograms: 'Clients start this pipeline through the API.',
+  actions: {
+    test: 'Test',
+    change: 'Change',
+    remove: 'Remove',
+    removeEnvironment: 'Remove this environment',
+    addSchedule: 'Add a schedule',
+  },
+  health: {
+    checking: 'Checking…',
+    unknown: 'Health unknown',
+  },
+  activity: {
+    lastRuns: 'Last results',
+    active: 'In progress',
+    failed: 'Couldn’t load the runs of these pipelines',
+    unknown: 'Can’t be read',
+    none: 'No results yet',
+    noneVisible: 'None that you can see',
+  },
+  runs: {
+    title: 'Runs',
+    empty: 'No runs to show',
+    emptyText:
+      'This pipeline’s runs appear here, if you have permission to see them.',
+    unlisted_one: 'See {{count}} more unfinished run in Workloads',
+    unlisted_other: 'See {{count}} more unfinished runs in Workloads',
+  },
   budget: {
     title: 'Budget',
     none: 'No limit',

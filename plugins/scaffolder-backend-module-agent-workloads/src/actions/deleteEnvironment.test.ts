@@ -20,7 +20,7 @@ function backend(...answers: Answer[]) {
   const asked: string[] = [];
   server.use(
     rest.get(`${BASE}/environments/embedded/team-a`, (_, res, ctx) =>
-      res(ctx.json({ bucket: 'team-a-files' })),
+      res(ctx.json({ bucket: 'team-a-files', dataLoss: ['All is deleted.'] })),
     ),
     rest.delete(`${BASE}/environments/embedded/team-a`, (req, res, ctx) => {
       const answer = answers[Math.min(asked.length, answers.length - 1)];
@@ -78,6 +78,7 @@ describe('agent-workload:environment:delete', () => {
     expect(error).toBeUndefined();
     expect(asked).toHaveLength(4);
     expect(log).toEqual([
+      'All is deleted.',
       'Removing; Its workloads are being archived; still there: Pod team-a/web-0',
       'It is so (still waiting)',
       'Removed',
@@ -86,6 +87,7 @@ describe('agent-workload:environment:delete', () => {
       cluster: 'embedded',
       namespace: 'team-a',
       bucket: 'team-a-files',
+      dataLoss: 'All is deleted.',
       state: 'Removed',
     });
   });

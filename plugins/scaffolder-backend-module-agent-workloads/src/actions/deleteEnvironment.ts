@@ -23,7 +23,7 @@ export const createDeleteEnvironmentAction = (
   createTemplateAction({
     id: 'agent-workload:environment:delete',
     description:
-      'Removes a pipeline environment with everything in its namespace; its workloads are archived first',
+      'Removes a pipeline environment with everything in its namespace, including the data of an installed S3 server or database; its workloads are archived first',
     supportsDryRun: true,
     examples,
     schema: {
@@ -47,7 +47,12 @@ export const createDeleteEnvironmentAction = (
         cluster: z => z.string(),
         namespace: z => z.string(),
         state: z => z.string().describe('Removed, or Planned in a dry run'),
-        bucket: z => z.string().describe('Its files stay').optional(),
+        bucket: z => z.string().describe('The bucket that it used').optional(),
+        dataLoss: z =>
+          z
+            .string()
+            .describe('Which stored data is deleted, and which is kept')
+            .optional(),
       },
     },
     handler: ctx =>
@@ -67,19 +72,35 @@ export const createDeleteEnvironmentAction = (
           };
           ctx.output('cluster', environment.cluster);
           ctx.output('namespace', environment.namespace);
+          const reportDataLoss = (sentences: string[] = []): void => {
+            if (sentences.length === 0) return;
+            ctx.logger.info(sentences.join(' '));
+            ctx.output('dataLoss', sentences.join(' '));
+          };
           if (ctx.isDryRun) {
             const planned = await options.api.deleteEnvironment(environment, {
               ...(await asInitiator(options, ctx)),
               dryRun: true,
             });
             ctx.logger.info(`Nothing is changed. ${describe(planned)}`);
+            reportDataLoss(planned.dataLoss);
             ctx.output('state', planned.state);
             return;
           }
-          // Afterwards, nobody knows it. The removal matters more than its name.
-          const { bucket } = await options.api
-            .getEnvironment(environment, await asInitiator(options, ctx))
-            .catch((): { bucket?: string } => ({}));
+          // A recovered task can't read this any more. A failed read blocks no removal.
+          const { bucket, dataLoss } = await ctx.checkpoint({
+            key: `storage.${environment.cluster}.${environment.namespace}`,
+            fn: async () => {
+              const detail = await options.api
+                .getEnvironment(environment, await asInitiator(options, ctx))
+                .catch(() => undefined);
+              return {
+                bucket: detail?.bucket ?? '',
+                dataLoss: detail?.dataLoss ?? [],
+              };
+            },
+          });
+          reportDataLoss(dataLoss);
           if (bucket) ctx.output('bucket', bucket);
           await ctx.checkpoint({
             key: `removed.${environment.cluster}.${environment.namespace}`,

@@ -244,6 +244,17 @@ export class GateEvaluationStore {
     return approved !== undefined;
   }
 
+  /** Makes `hasApproved` false until people approve another run. */
+  async forgetApprovedSteps(
+    clusterUid: string,
+    { namespace, pipeline }: PipelineKey,
+  ): Promise<void> {
+    await this.#db<GateEvaluationRow>('gate_cases')
+      .where({ cluster_uid: clusterUid, namespace, pipeline })
+      .whereNotNull('approved_steps')
+      .update('approved_steps', null);
+  }
+
   /** When the last gate of each pipeline opened. Leaves out pipelines without gates. */
   async getLastOpenedTimes(
     clusterUid: string,

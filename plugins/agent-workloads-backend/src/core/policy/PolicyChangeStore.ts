@@ -51,6 +51,26 @@ export class PolicyChangeStore {
     );
   }
 
+  /** Turns off a pipeline's team rules until somebody saves them again. Their authors stay known. */
+  async deactivateRules(
+    clusterUid: string,
+    { namespace, pipeline }: PipelineKey,
+  ): Promise<void> {
+    const row = await this.#db('policy_changes')
+      .where({ cluster_uid: clusterUid, namespace, pipeline })
+      .orderBy('id', 'desc')
+      .first('id', 'rules');
+    if (!row?.rules) return;
+    const origins: RuleOrigins = JSON.parse(row.rules);
+    const inactive = Object.entries(origins).map(([name, origin]) => [
+      name,
+      { ...origin, since: undefined },
+    ]);
+    await this.#db('policy_changes')
+      .where({ id: row.id })
+      .update({ rules: JSON.stringify(Object.fromEntries(inactive)) });
+  }
+
   /** Deletes older changes. The newest one of each pipeline stays, because its team rules count only with its origins. */
   async prune(before: Date): Promise<void> {
     const newest = this.#db('policy_changes')

@@ -47,6 +47,7 @@ import { LegacyPolicyStore } from '../policy/upgrade/LegacyPolicyStore';
 import { PipelinePolicies } from '../policy/PipelinePolicies';
 import { evaluatePolicies } from '../policy/evaluatePolicies';
 import { type StartLimits, createAdmit } from '../admission/admit';
+import { RetiredPipelineStore } from '../storage/RetiredPipelineStore';
 
 /** Timeout for one evaluation of a pipeline's own policy. */
 const PIPELINE_POLICY_MS = 3_000;
@@ -168,6 +169,7 @@ function withStores(base: ReturnType<typeof withSettings>) {
     history: new DatabaseHistory(db),
     objections: new ObjectionStore(db),
     policyChanges: new PolicyChangeStore(db),
+    retiredPipelines: new RetiredPipelineStore(db),
     revocations: new RevocationLog(base.connections),
     stops: new StopRegistry(base),
     trials: new TrialStore(db),

@@ -8,6 +8,7 @@ import {
   SCOPE_COLUMNS,
   toStorableRow,
   type HistoryFilter,
+  type PipelineScope,
 } from '../../core';
 
 export interface TargetRecord {
@@ -85,6 +86,14 @@ export class BatchStore {
       `${prefix}%`,
     );
     return rows.map(parseRow);
+  }
+
+  async hasAny(scope: PipelineScope): Promise<boolean> {
+    const { cluster, namespace, pipeline } = scope;
+    const row = await this.#db<Row>('batches')
+      .where({ cluster, namespace, pipeline })
+      .first('id');
+    return row !== undefined;
   }
 
   /** Returns the stored batch, which is an earlier one if the id was taken. */

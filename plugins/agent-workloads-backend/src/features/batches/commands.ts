@@ -106,6 +106,7 @@ export async function startTargets(
   targets: readonly TargetStatus[],
 ): Promise<void> {
   const { reader, credentials } = context;
+  await assertSamePipeline(context, batch);
   // Otherwise the queue wouldn't know the new workloads until their uids are recorded.
   const launchingBy = credentials.principal.userEntityRef;
   const launching = new Map(
@@ -131,6 +132,24 @@ export async function startTargets(
     const ancestor = await reader.store.get(id);
     if (ancestor) await reader.store.update(ancestor, continued);
   }
+}
+
+/** A later pipeline of the same name isn't the one that the batch's creator chose. */
+async function assertSamePipeline(
+  { clusters, retiredPipelines }: UserContext,
+  { createdAt, launch: { cluster, namespace, pipeline } }: BatchRecord,
+): Promise<void> {
+  const store = clusters.get(cluster);
+  if (!store || pipeline.kind === 'ClusterWorkflowTemplate') return;
+  const retired = await retiredPipelines.get({
+    clusterUid: store.clusterUid,
+    namespace,
+    pipeline: pipeline.name,
+  });
+  if (retired && createdAt < retired.retiredAt)
+    throw new ConflictError(
+      `The pipeline ${pipeline.name} was removed after this batch was created. Create a new batch`,
+    );
 }
 
 /** Nobody can launch in the name of another team, so a colleague from outside it owns what they launch. */

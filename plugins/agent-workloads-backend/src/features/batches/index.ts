@@ -1,4 +1,4 @@
 export { BatchReader, type TargetStatus } from './BatchReader';
-export type { BatchRecord } from './BatchStore';
+export { type BatchRecord, BatchStore } from './BatchStore';
 export { isUnfinished, type TargetState } from './getRunState';
 export { readVisibleBatch } from './access';

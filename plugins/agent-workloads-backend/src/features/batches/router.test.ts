@@ -60,6 +60,22 @@ describe('create', () => {
     expect(portal.notifications.send).toHaveBeenCalledTimes(1);
   });
 
+  it('starts nothing under a later pipeline of the same name', async () => {
+    const { id } = await portal.create({ targets: ['c0'] });
+    const { db, retiredPipelines } = portal.services;
+    const { namespace, pipeline } = await db('batches').where({ id }).first();
+    const { clusterUid } = portal.store;
+    await retiredPipelines.save(
+      { clusterUid, namespace, pipeline },
+      new Date('2030-01-01'),
+      {},
+    );
+    const { body } = await portal
+      .call('post', `/batches/${id}/retry`, 'grace')
+      .expect(409);
+    expect(body.error.message).toContain('was removed after this batch');
+  });
+
   it('launches the other targets if one is refused, and launches it on retry', async () => {
     const targets = ['C0', 'component:default/c0', 'gone', 'not a ref', 'c1'];
     portal.store.beforeWrite = write => {

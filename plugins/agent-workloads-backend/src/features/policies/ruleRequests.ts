@@ -44,7 +44,7 @@ export async function requestRule(
   assertInteractive(person, 'ask for team rules');
   const { userEntityRef: by } = person;
   const shown = {
-    pipeline: `${ref.cluster}/${ref.namespace}/${ref.name}`,
+    pipeline: formatPipeline(ref),
     rule: `${rule.title}, at most ${formatDailyLimit(offer)} a day, until ${
       offer.until
     }${offer.replaces ? `. It replaces: ${offer.replaces}` : ''}`,
@@ -130,13 +130,29 @@ export function registerAddRule(context: PolicyServices): void {
   });
 }
 
+/** Approving one of the pipeline's requests adds no rule afterwards. */
+export async function deleteRuleRequests(
+  { db }: Pick<PolicyServices, 'db'>,
+  ref: PipelineRef,
+): Promise<void> {
+  await db('rule_requests')
+    .where('request', 'like', `%"shown":{"pipeline":"${formatPipeline(ref)}"%`)
+    .delete();
+}
+
+function formatPipeline({ cluster, namespace, name }: PipelineRef): string {
+  return `${cluster}/${namespace}/${name}`;
+}
+
 async function getStored(
   context: PolicyServices,
   id: string,
 ): Promise<StoredRuleRequest & { offer: RuleOffer }> {
   const row = await context.db('rule_requests').where({ id }).first();
   if (!row)
-    throw new InputError(`Nobody has asked for a rule with the request ${id}`);
+    throw new InputError(
+      `Nobody has asked for a rule with the request ${id}, or its pipeline was removed since`,
+    );
   return JSON.parse(row.request);
 }
 

@@ -83,7 +83,7 @@ export class EnvironmentRemover {
     const workloads = content.filter(({ kind }) => kind === KIND).length;
     return {
       state: 'Planned',
-      message: `This would stop and archive ${workloads} workloads, and then delete the namespace ${name} with everything in it, including its volumes. Files in the bucket would stay`,
+      message: `This would stop and archive ${workloads} workloads, and then delete the namespace ${name} with everything in it, including its volumes`,
       remaining: limitReportedObjects([...content, toObjectKey(namespace)]),
     };
   }

@@ -2,6 +2,7 @@ import type { SharedValues } from './buildEnvironmentForm';
 import { EnvironmentRemover } from './EnvironmentRemover';
 import { Provisioner, type ProvisionerOptions } from './Provisioner';
 import type { ClusterObjects, CoreServices } from '../../core';
+import { withPipelineInheritance } from './withPipelineInheritance';
 
 /** The provisioning services of one cluster. */
 export interface ClusterProvisioning {
@@ -15,17 +16,15 @@ export interface ClusterProvisioning {
 
 /** Undefined if the cluster has no provisioner account. */
 export function findProvisioning(
-  {
-    connections,
-    config: { provisioning: config },
-    clock,
-    logger,
-  }: CoreServices,
+  services: CoreServices,
   cluster: string,
 ): ClusterProvisioning | undefined {
-  const objects = connections.find(
-    ({ store }) => store.name === cluster,
-  )?.provisioner;
+  const { connections, clock, logger } = services;
+  const config = services.config.provisioning;
+  const connection = connections.find(({ store }) => store.name === cluster);
+  const objects =
+    connection?.provisioner &&
+    withPipelineInheritance(services, connection.store, connection.provisioner);
   const shared = config.sharedServices.find(one => one.cluster === cluster);
   return (
     objects &&

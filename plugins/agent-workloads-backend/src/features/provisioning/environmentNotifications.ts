@@ -17,6 +17,7 @@ import {
   buildNotificationScope,
   TOPICS,
 } from '../notifications';
+import { listDependentEnvironments, UNKNOWN_DATA_LOSS } from './dataLoss';
 
 /** A run or schedule that ends when its environment is removed. */
 interface AffectedResource extends WorkloadResource {
@@ -78,13 +79,16 @@ export async function notifyRemoval(
   services: CoreServices,
   ref: NamespaceRef,
   by: string,
+  dataLoss: readonly string[] = [UNKNOWN_DATA_LOSS],
 ): Promise<void> {
   const store = getClusterOrThrow(services.clusters, ref.cluster);
   if (!store.workloads.synced)
     throw new ServiceUnavailableError(
       `The cluster "${ref.cluster}" hasn't responded yet, so it's unknown who the removal affects. Try again in a moment`,
     );
-  await sendOrWarn(services, ref, () => sendRemoval(services, store, ref, by));
+  await sendOrWarn(services, ref, () =>
+    sendRemoval(services, store, ref, by, dataLoss),
+  );
 }
 
 async function sendOrWarn(
@@ -109,6 +113,7 @@ async function sendRemoval(
   store: ClusterStore,
   { cluster, namespace }: NamespaceRef,
   by: string,
+  dataLoss: readonly string[],
 ): Promise<void> {
   const { members, notifications } = services;
   const configMap = findEnvironment(store, namespace);
@@ -118,8 +123,11 @@ async function sendRemoval(
   const affected = listAffectedResources(services, store, namespace);
   const getRefs = ({ owner, requester }: Partial<WorkloadResource>) =>
     [owner, requester].flatMap(ref => ref ?? []);
+  const dependents = listDependentEnvironments(store, namespace).map(other => ({
+    owner: toEnvironmentView(store, other).owner,
+  }));
   const usersByRef = await members.expandToUsers(
-    [{ owner: team }, ...affected].flatMap(getRefs),
+    [{ owner: team }, ...dependents, ...affected].flatMap(getRefs),
   );
   const people = new Set(
     [...usersByRef.values()].flatMap(all => [...(all ?? [])]),
@@ -155,7 +163,7 @@ async function sendRemoval(
         title: neutralizeMarkup(
           `${getName(by)} removed the environment ${title}`,
         ),
-        description: neutralizeMarkup(description),
+        description: neutralizeMarkup([description, ...dataLoss].join(' ')),
       },
     });
 }

@@ -2,8 +2,13 @@ import { findMissingPrerequisites } from './checkEnvironment';
 import { addPipelineFormRoutes } from './pipelineForms';
 import { registerDeleteEnvironment } from './registerDeleteEnvironment';
 import { addProvisioningRoutes } from './router';
-import type { CoreServices, ExtensionRegistry } from '../../core';
+import {
+  type CoreServices,
+  type ExtensionRegistry,
+  readBudget,
+} from '../../core';
 import { findProvisioning } from './createProvisioning';
+import { describeInheritance } from './pipelineDependents';
 
 /** Creates, checks and removes environments, in clusters with a provisioner account. */
 export function initProvisioning(
@@ -14,6 +19,17 @@ export function initProvisioning(
   extensions.addRoutes((router, helpers) => {
     addProvisioningRoutes(services, router, helpers);
     addPipelineFormRoutes(services, router, helpers);
+  });
+  extensions.addPipelineCheck({
+    rule: 'reuses-name',
+    appliesToLaunch: false,
+    check: (pipeline, namespace, store) =>
+      describeInheritance(
+        services,
+        store,
+        { namespace, name: pipeline.metadata.name },
+        readBudget(pipeline).budget,
+      ),
   });
   extensions.addPipelineCheck({
     rule: 'missing-in-environment',

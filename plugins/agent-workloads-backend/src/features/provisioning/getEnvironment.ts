@@ -30,6 +30,7 @@ import {
 import { tryKubeCall } from './kubeFailures';
 import type { ClusterProvisioning } from './createProvisioning';
 import { CONTENT_KINDS } from './environmentKinds';
+import { describeDataLoss } from './dataLoss';
 
 const MAX_LISTED_NAMES = 50;
 
@@ -86,6 +87,7 @@ export async function getEnvironment(
     limits: readQuotaLimits(find(objects, 'ResourceQuota', 'agent-workloads')),
     ...((mayChange || allowed.removable.includes(ref)) && {
       content: summarizeContent(store, namespace),
+      dataLoss: describeDataLoss(store, namespace, objects),
     }),
     ...(mayChange &&
       provisioning &&

@@ -7,7 +7,7 @@ export function registerDeleteEnvironment(services: CoreServices): void {
     name: 'delete-environment',
     title: 'Delete a pipeline environment',
     description:
-      'Removes an environment with everything in its namespace, after its workloads are archived. Call it again until the state is Removed. With dryRun it only tells what would go.',
+      'Removes an environment with everything in its namespace, after its workloads are archived. That includes all files of an S3 server or database installed in it. Call it again until the state is Removed. With dryRun it only tells what would go: show its dataLoss to the user first.',
     attributes: { readOnly: false, destructive: true, idempotent: true },
     schema: {
       input: z =>
@@ -21,6 +21,10 @@ export function registerDeleteEnvironment(services: CoreServices): void {
           state: z.enum(['Planned', 'Removing', 'Removed']),
           message: z.string().optional(),
           remaining: z.array(z.string()).describe('Kind and name'),
+          dataLoss: z
+            .array(z.string())
+            .optional()
+            .describe('Which stored data is deleted, and which is kept'),
         }),
     },
     async action({ input, credentials }) {
@@ -41,7 +45,7 @@ export function registerDeleteEnvironment(services: CoreServices): void {
           { dryRun, by },
         );
       };
-      const { state, message, remaining } = await withAuditEvent(
+      const { state, message, remaining, dataLoss } = await withAuditEvent(
         auditor,
         event,
         remove,
@@ -51,6 +55,7 @@ export function registerDeleteEnvironment(services: CoreServices): void {
         output: {
           state,
           ...(message && { message }),
+          ...(dataLoss && { dataLoss }),
           remaining: remaining.map(({ kind, name }) => `${kind} ${name}`),
         },
       };

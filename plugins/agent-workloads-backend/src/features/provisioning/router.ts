@@ -6,9 +6,10 @@ import type {
   ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  type RouteHelpers,
-  getValidatedQuery,
   type CoreServices,
+  getValidatedQuery,
+  parseObjectRefParams,
+  type RouteHelpers,
 } from '../../core';
 import { findProvisioning } from './createProvisioning';
 import { getEnvironment } from './getEnvironment';
@@ -19,6 +20,7 @@ import {
   readManifestStatus,
   removeEnvironment,
 } from './operations';
+import { removePipeline } from './removePipeline';
 
 const MAX_AUDITED_OBJECTS = 50;
 
@@ -82,6 +84,21 @@ export function addProvisioningRoutes(
         eventId: 'environment-prepare',
         act: caller => prepareEnvironment(as(caller), { cluster, namespace }),
         resultMeta: ({ changed }) => ({ changed }),
+      };
+    }),
+  );
+
+  router.delete(
+    '/pipelines/:cluster/:namespace/:name',
+    mutate(req => {
+      const query = getValidatedQuery<{ dryRun: boolean; uid?: string }>(req);
+      return {
+        eventId: 'pipeline-delete',
+        severityLevel: query.dryRun ? 'low' : 'high',
+        meta: { dryRun: query.dryRun },
+        act: caller =>
+          removePipeline(as(caller), parseObjectRefParams(req), query),
+        resultMeta: ({ state, schedules }) => ({ state, schedules }),
       };
     }),
   );

@@ -1,1 +1,1 @@
-export { toLiveSchedule } from './LiveSchedule';
+export { summarizeWorkloadTemplate, toLiveSchedule } from './LiveSchedule';

@@ -123,7 +123,14 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
   }),
 
   listPipelines: list(['environment.read']),
+  listPipelineActivity: list(['read'], {
+    query: { pipelines: `embedded/demo/${PIPELINE}` },
+  }),
   getPipelineForm: users(['pipeline.apply'], pipeline),
+  deletePipeline: inPerson(['pipeline.govern'], {
+    ...pipeline,
+    query: { dryRun: 'true' },
+  }),
   lintPipeline: anyone(['pipeline.apply'], {
     body: { namespace: 'demo', manifest: aPipeline(PIPELINE) },
   }),

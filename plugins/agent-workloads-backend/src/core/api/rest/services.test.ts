@@ -29,6 +29,7 @@ const BODIES: Record<string, object> = {
   applyManifests: MANIFESTS,
   readManifestStatus: { objects: [] },
   deleteEnvironment: {},
+  deletePipeline: {},
   createWorkload: LAUNCH,
   requestApproval: {
     title: 'Old logs',

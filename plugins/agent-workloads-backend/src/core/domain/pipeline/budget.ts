@@ -50,3 +50,13 @@ export function loosensBudget(before: Annotated, after?: Annotated): boolean {
       )
   );
 }
+
+/** The lower of each limit. */
+export function combineBudgets(first: Budget, second: Budget): Budget {
+  return Object.fromEntries(
+    budgetSchema.keyof().options.flatMap(key => {
+      const limit = Math.min(first[key] ?? Infinity, second[key] ?? Infinity);
+      return limit === Infinity ? [] : [[key, limit]];
+    }),
+  );
+}

@@ -1,0 +1,1 @@
+export { deleteTeamRules, revokeAutoApprovals } from './revokeAutoApprovals';

@@ -1,0 +1,108 @@
+import { Link } from '@backstage/core-components';
+import { useApi } from '@backstage/core-plugin-api';
+import Typography from '@material-ui/core/Typography';
+import Alert from '@material-ui/lab/Alert';
+import type {
+  PipelineRemoval,
+  PipelineView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { agentWorkloadsApiRef } from '../api';
+import { Await } from '../shared/components/Await';
+import { BulletList } from '../shared/components/BulletList';
+import { ConfirmDialog } from '../shared/components/ConfirmDialog';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
+import { useText } from '../shared/hooks/useText';
+
+/** Shows what uses a pipeline, and then removes it. */
+export function RemovePipelineDialog(props: {
+  pipeline: PipelineView;
+  onClose(): void;
+  onRemoved(): void;
+}) {
+  const { pipeline, onClose, onRemoved } = props;
+  const { cluster, namespace, name, title } = pipeline;
+  const ref = { cluster, namespace, name };
+  const t = useText();
+  const api = useApi(agentWorkloadsApiRef);
+  const query = useServerQuery(
+    ['pipelineRemoval', cluster, namespace, name],
+    (client, options) =>
+      client.deletePipeline(ref, { ...options, dryRun: true }),
+  );
+  const remove = async (): Promise<void> => {
+    const uid = query.data?.uid;
+    try {
+      // Without a uid, somebody else has removed it already.
+      if (uid) await api.deletePipeline(ref, { uid });
+    } catch (error) {
+      query.refetch();
+      throw error;
+    }
+    onRemoved();
+  };
+  return (
+    <ConfirmDialog
+      title={t('pipelines.removal.title', { title })}
+      action={t('pipelines.removal.action')}
+      disabled={!query.data || query.data.problems.length > 0}
+      onConfirm={remove}
+      onClose={onClose}
+    >
+      <Await
+        query={query}
+        failed={t('pipelines.removal.failed')}
+        skeleton={120}
+      >
+        {plan => <RemovalPlan pipeline={pipeline} plan={plan} />}
+      </Await>
+    </ConfirmDialog>
+  );
+}
+
+function RemovalPlan({
+  pipeline,
+  plan,
+}: {
+  pipeline: PipelineView;
+  plan: PipelineRemoval;
+}) {
+  const t = useText();
+  const links = useLinks();
+  const { cluster, namespace } = pipeline;
+  const linkTo = { runs: links.workload, schedules: links.schedule };
+  const kinds = (['runs', 'schedules'] as const).filter(
+    kind => plan[kind].names.length > 0 || plan[kind].hasMore,
+  );
+  return (
+    <>
+      {plan.problems.map(problem => (
+        <Alert key={problem} severity="error">
+          {problem}
+        </Alert>
+      ))}
+      {plan.handlesRequests && (
+        <Alert severity="warning">{t('pipelines.removal.requests')}</Alert>
+      )}
+      {kinds.length === 0 && <div>{t('pipelines.removal.unused')}</div>}
+      {kinds.map(kind => (
+        <div key={kind} style={{ overflowWrap: 'anywhere' }}>
+          <Typography variant="subtitle2" component="h3">
+            {t(`pipelines.removal.${kind}`)}
+          </Typography>
+          <BulletList
+            items={plan[kind].names.map(name => (
+              <Link key={name} to={linkTo[kind]({ cluster, namespace, name })}>
+                {name}
+              </Link>
+            ))}
+          />
+          {plan[kind].hasMore && t('pipelines.removal.more')}
+        </div>
+      ))}
+      {plan.hasBatches && <div>{t('pipelines.removal.batches')}</div>}
+      <div>{t('pipelines.removal.history')}</div>
+      <div>{t('pipelines.removal.successor', { name: pipeline.name })}</div>
+    </>
+  );
+}
