@@ -159,13 +159,19 @@ export const PAGES: Shown[] = [
       path: '/pipelines',
       json: { items: MANY_PIPELINES, incomplete: [] },
     },
-    says: /^Show more/,
+    says: /Page 1 of/,
   },
   {
     name: 'pipelines-no-match',
     ...asRita,
     path: own('/pipelines?q=nothing-has-this-name'),
     says: 'No matching pipelines',
+  },
+  {
+    name: 'pipeline',
+    ...asRita,
+    path: own(`/pipelines${pathOf('price-watch')}/runs`),
+    says: /^\d+ runs?$/,
   },
   {
     name: 'budget',

@@ -85,6 +85,9 @@ type File = { type: string; text: string };
 
 const CHANGED = { changed: true, message: 'It happens in a moment' };
 const PAGE = 25;
+const ACTIVITY_QUERY = {
+  pipelines: 'embedded/agent-workloads-demo/visual-analysis-template',
+};
 const PLATFORM_RULE: PipelineRules['rules'][number] = {
   source: 'platform',
   codes: ['confidence-low'],
@@ -172,6 +175,8 @@ class Answers {
         ...(listed && { items: listed }),
         ...(gaps && { incomplete: gaps }),
       };
+    if (path === '/pipelines/activity')
+      return this.#recorded(path, new URLSearchParams(ACTIVITY_QUERY));
     if (path === '/signing-keys')
       return { items: [{ keyId: 'id', publicKey: 'PEM', retired: false }] };
     if (path === '/batches' || path === '/pull-requests') return { items: [] };

@@ -1,3 +1,4 @@
+import type { PipelineRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Link } from '@backstage/core-components';
 import { useRouteRef } from '@backstage/core-plugin-api';
 import {
@@ -15,11 +16,13 @@ import { RunList } from '../list/RunList';
 import { useText } from '../shared/hooks/useText';
 import { Readable } from '../shared/components/Readable';
 import { useLinks } from '../shared/hooks/useLinks';
-import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 import { isComponent, launchQuery, placeOfEntity } from './entityPlace';
 import { EntityPullRequests } from './EntityPullRequests';
+import { LaunchHint } from './LaunchHint';
+import { useOffersLaunch } from './useOffersLaunch';
 import { useChangeLink } from './useChangeLink';
 import { type EntityRuns, useEntityRuns } from './useEntityRuns';
+import { usePipeline } from '../shared/hooks/usePipelines';
 
 /** A card has room for this many runs. */
 const SHOWN = 5;
@@ -58,13 +61,25 @@ function Runs({ value }: { value: EntityRuns }) {
   );
 }
 
+function PipelineLinks(ref: PipelineRef) {
+  const t = useText();
+  const links = useLinks();
+  const mayChange = usePipeline(ref).data?.mayChange;
+  return (
+    <>
+      {mayChange && <ChangeLink {...ref} pipeline={ref.name} />}
+      <Link to={links.pipeline(ref, 'runs')}>{t('entity.openPipeline')}</Link>
+    </>
+  );
+}
+
 function CardLinks() {
   const t = useText();
   const links = useLinks();
   const { entity } = useEntity();
   const page = useRouteRef(entityRouteRef)(entityRouteParams(entity));
   const place = placeOfEntity(entity);
-  const mayLaunch = useMayLaunch(place);
+  const mayLaunch = useOffersLaunch(place);
   const change = useChangeLink(entity);
   return (
     <ButtonRow gap={16}>
@@ -76,8 +91,10 @@ function CardLinks() {
       {mayLaunch && (
         <Link to={links.launch(launchQuery(place))}>{t('list.launch')}</Link>
       )}
-      {place?.pipeline && <ChangeLink {...place} pipeline={place.pipeline} />}
+
+      {place?.pipeline && <PipelineLinks {...place} name={place.pipeline} />}
       <Link to={`${page}/agent-workloads`}>{t('entity.all')}</Link>
+      <LaunchHint place={place} />
     </ButtonRow>
   );
 }

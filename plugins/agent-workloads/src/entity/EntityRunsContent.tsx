@@ -13,6 +13,8 @@ import { Readable } from '../shared/components/Readable';
 import { useLinks } from '../shared/hooks/useLinks';
 import { isComponent, launchQuery, placeOfEntity } from './entityPlace';
 import { EntityPullRequests } from './EntityPullRequests';
+import { LaunchHint } from './LaunchHint';
+import { useOffersLaunch } from './useOffersLaunch';
 import { useChangeLink } from './useChangeLink';
 import { useEntityRuns } from './useEntityRuns';
 
@@ -27,6 +29,7 @@ export const EntityRunsContent = () => {
   const query = useEntityRuns(entity, SHOWN);
   const place = placeOfEntity(entity);
   const change = useChangeLink(entity);
+  const offersLaunch = useOffersLaunch(place);
   const launch = (
     <ButtonRow>
       {change && (
@@ -34,7 +37,11 @@ export const EntityRunsContent = () => {
           {t('entity.change')}
         </ButtonLink>
       )}
-      <LaunchLink to={links.launch(launchQuery(place))} place={place} />
+      {offersLaunch || !place ? (
+        <LaunchLink to={links.launch(launchQuery(place))} place={place} />
+      ) : (
+        <LaunchHint place={place} />
+      )}
     </ButtonRow>
   );
   return (

@@ -7,7 +7,7 @@ import { Failure } from '../shared/components/Failure';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { RelativeTime } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
-import { useEnvironmentTrial } from './useEnvironmentTrial';
+import { useEnvironmentTrial, useStartTrial } from './useEnvironmentTrial';
 
 const TONES = {
   NotRun: 'idle',
@@ -17,9 +17,16 @@ const TONES = {
 } as const;
 
 /** What the latest trial run found, whether steps are isolated, and a button that tests again. */
-export function EnvironmentTrial(environment: EnvironmentRef) {
+export function EnvironmentTrial({
+  environment,
+  withButton,
+}: {
+  environment: EnvironmentRef;
+  withButton?: boolean;
+}) {
   const t = useText();
-  const { query, start } = useEnvironmentTrial(environment);
+  const query = useEnvironmentTrial(environment);
+  const start = useStartTrial(environment);
   return (
     <Await query={query} failed={t('entity.trial.unread')} skeleton={56}>
       {({ state, startedAt, checks, network, mayStart }) => (
@@ -31,7 +38,7 @@ export function EnvironmentTrial(environment: EnvironmentRef) {
               </StatusLabel>
             </span>
             {startedAt && <RelativeTime at={startedAt} />}
-            {mayStart && (
+            {withButton && mayStart && (
               <Button
                 size="small"
                 variant="outlined"

@@ -319,9 +319,7 @@ describe('the tab on an entity page', () => {
       pages: on(PIPELINE, <EntityRunsContent />),
     });
     expect(
-      await screen.findByText(
-        'You don’t have permission to launch workloads in agent-workloads-demo.',
-      ),
+      await screen.findByText(/permission to launch here. Ask the owner/),
     ).toBeVisible();
   });
 });

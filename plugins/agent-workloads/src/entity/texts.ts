@@ -10,6 +10,11 @@ export const entityMessages = {
   pipelines: 'Pipelines',
   noPipelines: 'None',
   addPipeline: 'Add a pipeline',
+  openPipeline: 'Open pipeline',
+  askOwner:
+    'You don’t have permission to launch here. Ask the owner, {{owner}}.',
+  askAdministrator:
+    'To launch here, ask a Backstage administrator for the agentworkload.create permission.',
   remove: 'Remove',
   limits: {
     cpu: 'CPUs',

@@ -5,23 +5,28 @@ import {
   useServerMutation,
 } from '../shared/hooks/useServerQuery';
 
-/** The latest trial run of an environment, and a way to start another. */
+/** The latest trial run of an environment. */
 export function useEnvironmentTrial({ cluster, namespace }: EnvironmentRef) {
-  const client = useQueryClient();
-  const key = ['trial', cluster, namespace];
-  const query = useLiveQuery(
-    key,
+  return useLiveQuery(
+    ['trial', cluster, namespace],
     (api, options) => api.getEnvironmentTrial({ cluster, namespace }, options),
     {
       isAffectedBy: () => false,
       isWaiting: ({ state }) => state === 'Running',
     },
   );
-  const start = useServerMutation(async api => {
+}
+
+/** Starts a trial run, and repeats the environment's other checks. */
+export function useStartTrial({ cluster, namespace }: EnvironmentRef) {
+  const client = useQueryClient();
+  return useServerMutation(async api => {
+    void client.invalidateQueries({
+      queryKey: ['environment', cluster, namespace],
+    });
     client.setQueryData(
-      key,
+      ['trial', cluster, namespace],
       await api.startEnvironmentTrial({ cluster, namespace }),
     );
   });
-  return { query, start };
 }

@@ -1,146 +1,131 @@
 import {
+  type EnvironmentView,
   inventoryEntityName,
-  type PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Link } from '@backstage/core-components';
+import Box from '@material-ui/core/Box';
+import Button from '@material-ui/core/Button';
+import ExpandLessIcon from '@material-ui/icons/ExpandLess';
+import ExpandMoreIcon from '@material-ui/icons/ExpandMore';
+import { type ReactNode, useState } from 'react';
+import { LaunchHint } from '../entity/LaunchHint';
+import { useEnvironmentLinks } from '../entity/useEnvironmentLinks';
+import { useStartTrial } from '../entity/useEnvironmentTrial';
+import {
+  EnvironmentHealth,
+  EnvironmentHealthDetails,
+} from './EnvironmentHealth';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { ButtonRow } from '../shared/components/ButtonRow';
-import { Clipped } from '../shared/components/Clipped';
-import { type Column, DataTable } from '../shared/components/DataTable';
 import { EntityLink } from '../shared/components/EntityLink';
+import { Failure } from '../shared/components/Failure';
 import { Muted } from '../shared/components/Muted';
 import { Section } from '../shared/components/Section';
-import { StatusLabel } from '../shared/components/StatusLabel';
 import { useIsInCatalog } from '../shared/hooks/useMissingEntities';
-import { useLinks, pipelineKey } from '../shared/hooks/useLinks';
-import { useShowMore } from '../shared/hooks/useShowMore';
-import { useTemplateLink } from '../shared/hooks/useTemplateLink';
 import { useText } from '../shared/hooks/useText';
-import { formatBudget } from './formatBudget';
-import type { PipelineGroup } from './groupPipelines';
 
-/** The pipelines of one environment, with the ways to launch them and to their policies and budgets. */
-export const EnvironmentSection = (group: PipelineGroup) => {
-  const { cluster, namespace, environment, title } = group;
+/** An environment with its health and what the user may do with it. The children are its pipelines. */
+export function EnvironmentSection(props: {
+  environment: EnvironmentView;
+  children: ReactNode;
+}) {
+  const { environment } = props;
+  const { cluster, namespace } = environment;
   const t = useText();
-  const links = useLinks();
-  const addLink = useTemplateLink('new-pipeline', {
-    cluster,
-    namespace,
-    owner: environment?.owner,
-  });
+  const [isOpen, setOpen] = useState(false);
+  const trial = useStartTrial(environment);
+  const { addLink, changeLink, removeLink } = useEnvironmentLinks(environment);
   const entityRef = `resource:default/${inventoryEntityName(
     cluster,
     namespace,
   )}`;
   const hasEntity = useIsInCatalog(entityRef);
   const where = t('launch.pipeline.where', { cluster, namespace });
-  const { shown, moreButton } = useShowMore(group.pipelines, 20);
-  const mayLaunch = environment?.mayLaunch ?? true;
-  const isConnected = group.pipelines.some(({ connected }) => connected);
-  const place = isConnected ? t('pipelines.connected', { cluster }) : cluster;
-  const budgetColumn: Column<PipelineView> = {
-    title: t('pipelines.budget.title'),
-    width: '15%',
-    isWideOnly: true,
-    render: pipeline => formatBudget(t, pipeline),
-  };
-  const renderLink = (pipeline: PipelineView, label: string, to: string) => (
-    <ButtonLink
-      to={to}
-      size="small"
-      color="primary"
-      aria-label={`${label}: ${pipeline.title}`}
-    >
-      {label}
-    </ButtonLink>
-  );
-  const columns: Array<Column<PipelineView>> = [
-    {
-      title: t('launch.pipeline.title'),
-      render: ({ description = '', problems: [problem], ...pipeline }) => (
-        <>
-          <strong>{pipeline.title}</strong>
-          <Muted>
-            <Clipped text={description} lines={2} />
-          </Muted>
-          {mayLaunch && problem && (
-            <StatusLabel tone="blocked" plain sentence>
-              {problem}
-            </StatusLabel>
+  const button = { size: 'small', color: 'primary' } as const;
+  const aside = (
+    <>
+      {/* It takes the free room, so that the health stands next to the title. */}
+      <div style={{ flexGrow: 1000 }}>
+        <Button
+          size="small"
+          aria-expanded={isOpen}
+          style={{ textTransform: 'none' }}
+          onClick={() => setOpen(!isOpen)}
+        >
+          <EnvironmentHealth environment={environment} />
+          {isOpen ? (
+            <ExpandLessIcon fontSize="small" />
+          ) : (
+            <ExpandMoreIcon fontSize="small" />
           )}
-        </>
-      ),
-    },
-    {
-      title: t('list.column.owner'),
-      width: '15%',
-      isWideOnly: true,
-      render: ({ owner = environment?.owner }) => (
-        <EntityLink entityRef={owner} />
-      ),
-    },
-    ...(isConnected ? [] : [budgetColumn]),
-    {
-      title: t('workload.artifacts.actions'),
-      width: 230,
-      align: 'right',
-      render: pipeline => (
-        <>
-          {mayLaunch &&
-            !pipeline.forPrograms &&
-            !(isConnected && pipeline.problems.length > 0) &&
-            renderLink(
-              pipeline,
-              t('launch.submit.button'),
-              links.launch({ pipeline: pipelineKey(pipeline) }),
-            )}
-          {!isConnected &&
-            renderLink(pipeline, t('policy.title'), links.pipeline(pipeline))}
-          {!isConnected &&
-            renderLink(
-              pipeline,
-              t('pipelines.budget.title'),
-              links.pipeline(pipeline, 'budget'),
-            )}
-        </>
-      ),
-    },
-  ];
+        </Button>
+      </div>
+      <ButtonRow gap={4} style={{ margin: '0 -5px' }}>
+        {addLink && (
+          <ButtonLink {...button} to={addLink}>
+            {t('entity.addPipeline')}
+          </ButtonLink>
+        )}
+        {environment.mayChange && environment.bucket && (
+          <Button
+            {...button}
+            aria-label={t('entity.trial.start')}
+            onClick={() => {
+              setOpen(true);
+              trial.mutate();
+            }}
+          >
+            {t('pipelines.actions.test')}
+          </Button>
+        )}
+        {changeLink && (
+          <ButtonLink
+            {...button}
+            to={changeLink}
+            aria-label={t('common.changeEnvironment')}
+          >
+            {t('pipelines.actions.change')}
+          </ButtonLink>
+        )}
+        {removeLink && (
+          <ButtonLink
+            {...button}
+            to={removeLink}
+            aria-label={t('pipelines.actions.removeEnvironment')}
+          >
+            {t('pipelines.actions.remove')}
+          </ButtonLink>
+        )}
+      </ButtonRow>
+    </>
+  );
   return (
-    <Section
-      flush
-      title={title}
-      aside={
-        environment ? (
-          <ButtonRow gap={16}>
-            {hasEntity ? (
-              <EntityLink entityRef={entityRef}>{where}</EntityLink>
-            ) : (
-              <span>{where}</span>
-            )}
-            {addLink && environment.mayAddPipeline && (
-              <Link to={addLink}>{t('entity.addPipeline')}</Link>
-            )}
-          </ButtonRow>
-        ) : (
-          place
-        )
-      }
-    >
-      {shown.length > 0 ? (
-        <DataTable
-          label={title}
-          columns={columns}
-          rows={shown}
-          getKey={pipelineKey}
-        />
-      ) : (
-        <Muted as="div" style={{ padding: 16 }}>
-          {t('pipelines.none')}
+    <Section flush title={environment.title} aside={aside}>
+      <ButtonRow
+        gap={16}
+        style={{ padding: '4px 16px 12px', justifyContent: 'space-between' }}
+      >
+        <Muted>
+          {hasEntity ? (
+            <EntityLink entityRef={entityRef}>{where}</EntityLink>
+          ) : (
+            where
+          )}
         </Muted>
+        <LaunchHint place={environment} />
+      </ButtonRow>
+      {isOpen && (
+        <Box p={2} borderTop={1} borderColor="divider">
+          {trial.error && (
+            <Failure
+              title={t('entity.trial.notStarted')}
+              error={trial.error}
+              gutterBottom
+            />
+          )}
+          <EnvironmentHealthDetails environment={environment} />
+        </Box>
       )}
-      {moreButton}
+      {props.children}
     </Section>
   );
-};
+}

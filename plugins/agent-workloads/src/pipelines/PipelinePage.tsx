@@ -1,35 +1,35 @@
-import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Link } from '@backstage/core-components';
+import type { PipelineRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useParams } from 'react-router-dom';
+import { canLaunch } from '../entity/useOffersLaunch';
 import { PolicyTab } from '../policies/PolicyTab';
+import { ScheduleList } from '../schedules/ScheduleList';
+import { StopBanner } from '../stop/StopBanner';
+import { PipelineActions } from './PipelineActions';
+import { PipelineBudget } from './PipelineBudget';
+import { PipelineRuns } from './PipelineRuns';
+import { PipelineSummary } from './PipelineSummary';
 import { Await } from '../shared/components/Await';
-import { ButtonRow } from '../shared/components/ButtonRow';
-import {
-  ChangeLink,
-  ChangeEnvironmentLink,
-} from '../shared/components/ChangeLink';
-import { LaunchLink } from '../shared/components/LaunchLink';
+import { ButtonLink } from '../shared/components/ButtonLink';
+import { GapNotice } from '../shared/components/GapNotice';
 import { LinkTabs } from '../shared/components/LinkTabs';
-import { Muted } from '../shared/components/Muted';
 import { Notice } from '../shared/components/Notice';
 import { PageHeader } from '../shared/components/PageHeader';
-import { Section } from '../shared/components/Section';
-import { useLinks, pipelineKey } from '../shared/hooks/useLinks';
-import { useMayLaunch } from '../shared/hooks/useMayLaunch';
-import { usePipeline } from '../shared/hooks/usePipelines';
+import { gapsIn } from '../shared/format/gaps';
+import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
+import { usePipeline, usePipelines } from '../shared/hooks/usePipelines';
 import { useText } from '../shared/hooks/useText';
-import { StopBanner } from '../stop/StopBanner';
-import { formatBudget } from './formatBudget';
+
+const TABS = ['runs', 'schedules', 'policy', 'budget'] as const;
+type Tab = (typeof TABS)[number];
 
 const TITLES = {
+  runs: 'pipelines.runs.title',
+  schedules: 'schedule.title',
   policy: 'policy.title',
   budget: 'pipelines.budget.title',
 } as const;
 
-/** The environment's form creates these, and has their budget. */
-const FROM_ENVIRONMENT = ['change-component', 'visual-analysis-template'];
-
-/** The policy and the budget of one pipeline. */
+/** One pipeline with its runs, schedules, policy and budget. A removed one still has its runs. */
 export const PipelinePage = () => {
   const t = useText();
   const links = useLinks();
@@ -37,74 +37,83 @@ export const PipelinePage = () => {
   const ref = { cluster, namespace, name };
   const query = usePipeline(ref);
   const pipeline = query.data;
-  const mayLaunch = useMayLaunch(ref);
+  const value = TABS.find(each => each === tab) ?? 'runs';
+  const hasSettings = pipeline !== null && !pipeline?.connected;
+  const tabs = TABS.filter(
+    each => hasSettings || ['runs', 'schedules', value].includes(each),
+  );
   return (
     <>
       <PageHeader
         title={pipeline?.title ?? name}
         back={{ to: links.pipelines(), label: t('pipelines.back') }}
-        actions={
-          mayLaunch &&
-          pipeline &&
-          !pipeline.forPrograms && (
-            <LaunchLink
-              to={links.launch({ pipeline: pipelineKey(pipeline) })}
-            />
-          )
-        }
+        actions={pipeline && <PipelineActions pipeline={pipeline} />}
       >
-        <Muted>{t('launch.pipeline.where', { cluster, namespace })}</Muted>
+        <Await query={query} failed={t('launch.pipeline.failed')} skeleton={80}>
+          {found =>
+            found ? (
+              <PipelineSummary pipeline={found} />
+            ) : (
+              <MissingNotice {...ref} />
+            )
+          }
+        </Await>
       </PageHeader>
-      {pipeline?.connected ? (
-        <Notice severity="info">{t('pipelines.connectedText')}</Notice>
-      ) : (
-        <LinkTabs
-          label={t('launch.pipeline.title')}
-          tabs={['policy', 'budget']}
-          value={tab === 'budget' ? tab : 'policy'}
-          getLabel={each => t(TITLES[each])}
-          getLink={each => links.pipeline(ref, each)}
-          notices={<StopBanner target={{ ...ref, pipeline: ref }} />}
-        >
-          {tab === 'budget' ? (
-            <Await
-              query={query}
-              failed={t('launch.pipeline.failed')}
-              skeleton={120}
-            >
-              {found =>
-                found ? (
-                  <Budget pipeline={found} />
-                ) : (
-                  <Notice severity="warning">{t('pipelines.gone')}</Notice>
-                )
-              }
-            </Await>
-          ) : (
-            <PolicyTab pipeline={ref} />
-          )}
-        </LinkTabs>
-      )}
+      <LinkTabs
+        label={t('launch.pipeline.title')}
+        tabs={tabs}
+        value={value}
+        getLabel={each => t(TITLES[each])}
+        getLink={each => links.pipeline(ref, each)}
+        notices={<StopBanner target={{ ...ref, pipeline: ref }} />}
+      >
+        <TabContent key={links.pipeline(ref)} {...ref} tab={value} />
+      </LinkTabs>
     </>
   );
 };
 
-function Budget({ pipeline }: { pipeline: PipelineView }) {
+function MissingNotice(ref: PipelineRef) {
   const t = useText();
-  return (
-    <Section title={formatBudget(t, pipeline)}>
-      {!pipeline.budget && (
-        <Notice severity="error" items={pipeline.problems} gutterBottom />
-      )}
-      {t('pipelines.budget.effect')} {t('pipelines.budget.annotation')}
-      <ButtonRow gap={16} style={{ marginTop: 12 }}>
-        {FROM_ENVIRONMENT.includes(pipeline.name) ? (
-          <ChangeEnvironmentLink {...pipeline} />
-        ) : (
-          <ChangeLink {...pipeline} pipeline={pipeline.name} />
-        )}
-        <Link to={useLinks().insights()}>{t('pipelines.budget.spending')}</Link>
-      </ButtonRow>
-    </Section>
+  const gaps = gapsIn(usePipelines().data?.incomplete ?? [], ref);
+  return gaps.length > 0 ? (
+    <GapNotice title={t('launch.pipeline.failed')} gaps={gaps} />
+  ) : (
+    <Notice severity="info" style={{ marginTop: 8 }}>
+      {t('pipelines.gone')}
+    </Notice>
   );
+}
+
+function TabContent({ tab, ...ref }: PipelineRef & { tab: Tab }) {
+  const { cluster, namespace, name } = ref;
+  const t = useText();
+  const links = useLinks();
+  const pipeline = usePipeline(ref).data;
+  if (tab === 'runs') return <PipelineRuns pipeline={ref} />;
+  if (tab === 'schedules')
+    return (
+      <ScheduleList
+        scope={{ cluster, namespace, pipeline: name }}
+        emptyAction={
+          pipeline &&
+          canLaunch(pipeline) && (
+            <ButtonLink
+              to={links.launch({
+                pipeline: pipelineKey(pipeline),
+                repeat: 'true',
+              })}
+              variant="outlined"
+              color="primary"
+            >
+              {t('pipelines.actions.addSchedule')}
+            </ButtonLink>
+          )
+        }
+      />
+    );
+  if (pipeline?.connected)
+    return <Notice severity="info">{t('pipelines.connectedText')}</Notice>;
+  if (tab === 'policy') return <PolicyTab pipeline={ref} />;
+  return pipeline && <PipelineBudget pipeline={pipeline} />;
 }

@@ -35,15 +35,14 @@ const INVENTORY = {
 it('lists each environment with its pipelines, and leads to their budgets', async () => {
   const { container } = await renderPages('/pipelines', INVENTORY);
   const section = (name: string) => screen.findByRole('region', { name });
-  expect(await section('Team b')).toHaveTextContent('Can’t be read');
+  expect(await section('Team b')).toHaveTextContent('To launch here, ask');
   expect(await section('Team c')).toHaveTextContent('No pipelines yet.');
   expect(screen.getByRole('link', { name: /^Launch:/ })).toHaveAccessibleName(
     'Launch: refunds',
   );
   await expectNoA11yProblems(container);
-  await userEvent.click(
-    within(await section('Team a')).getByText('Budget', { selector: 'a *' }),
-  );
+  await userEvent.click(screen.getByRole('link', { name: 'refunds' }));
+  await userEvent.click(await screen.findByRole('tab', { name: 'Budget' }));
   expect(await section('$2.00 a run · $100.00 a month')).toBeVisible();
 });
 
@@ -83,7 +82,114 @@ it('offers only a launch in a connected namespace', async () => {
   await renderPages('/pipelines', { environments: [], pipelines });
   const section = await screen.findByRole('region', { name: 'team' });
   expect(section).toHaveTextContent('Connected namespace');
-  expect(within(section).getByRole('link')).toHaveAccessibleName(
-    'Launch: deploy',
+  expect(
+    within(section)
+      .getAllByRole('link')
+      .map(link => link.textContent),
+  ).toEqual(['deploy', 'Launch']);
+});
+
+it('shows results and unfinished runs, and says what is hidden or unreadable', async () => {
+  const activity = {
+    items: [
+      {
+        cluster: 'embedded',
+        namespace: 'a',
+        name: 'refunds',
+        active: [{ state: 'Suspended', count: 2 }],
+        lastRuns: [
+          {
+            name: 'one',
+            uid: 'u',
+            state: 'Failed',
+            createdAt: '2026-11-20T12:00:00Z',
+          },
+        ],
+      },
+    ],
+    restricted: true,
+    incomplete: [{ cluster: 'embedded', namespace: 'b', message: 'forbidden' }],
+  };
+  await renderPages('/pipelines', {
+    ...INVENTORY,
+    pipelines: [...INVENTORY.pipelines, aPipeline('c', 'hidden')],
+    answers: new Map([['/pipelines/activity', activity]]),
+  });
+  expect(
+    await screen.findByRole('link', { name: '2 waiting' }),
+  ).toHaveAttribute(
+    'href',
+    expect.stringContaining('pipeline=refunds&state=Suspended'),
   );
+  expect(screen.getByRole('link', { name: /^Failed/ })).toHaveAttribute(
+    'href',
+    '/agent-workloads/embedded/a/one?uid=u',
+  );
+  expect(screen.getByRole('row', { name: /broken/ })).toHaveTextContent(
+    'Can’t be read',
+  );
+  expect(screen.getByRole('row', { name: /hidden/ })).toHaveTextContent(
+    'None that you can see',
+  );
+  expect(await screen.findAllByText('Health unknown')).toHaveLength(3);
+});
+
+it('loads the activity of one page of 1,000 pipelines in one request', async () => {
+  const pipelines = Array.from({ length: 1000 }, (_, n) =>
+    aPipeline('a', `p${n}`),
+  );
+  const { api } = await renderPages('/pipelines?page=34', {
+    ...INVENTORY,
+    pipelines,
+  });
+  expect(await screen.findAllByText('No results yet')).toHaveLength(10);
+  expect(
+    api.asked
+      .filter(({ path }) => path === '/pipelines/activity')
+      .map(({ query }) => query.get('pipelines')?.split(',').length),
+  ).toEqual([10]);
+});
+
+it.each([true, false])(
+  'offers the forms of environments only with permission: %s',
+  async may => {
+    const entities = [
+      'pipeline-environment',
+      'new-pipeline',
+      'remove-environment',
+    ].map(name => ({ apiVersion: 'v1', kind: 'Template', metadata: { name } }));
+    const items = [
+      {
+        ...anEnvironment('a'),
+        bucket: 'files',
+        mayChange: may,
+        mayRemove: may,
+        mayAddPipeline: true,
+      },
+    ];
+    await renderPages('/pipelines', {
+      entities,
+      pipelines: [],
+      answers: new Map([
+        ['/environments', { items, mayCreate: may, incomplete: [] }],
+      ]),
+    });
+    await screen.findByText('Add a pipeline');
+    expect(
+      screen.queryAllByText(/^(New environment|Test|Change|Remove)$/),
+    ).toHaveLength(may ? 4 : 0);
+  },
+);
+
+it('shows the runs of a removed pipeline, and offers nothing', async () => {
+  const { api } = await renderPages(
+    '/pipelines/embedded/a/removed/runs',
+    INVENTORY,
+  );
+  expect(await screen.findByText(/wasn’t found/)).toBeVisible();
+  expect(await screen.findByRole('table')).toBeVisible();
+  expect(api.queries).toContainEqual(
+    expect.objectContaining({ pipeline: 'removed', archived: 'true' }),
+  );
+  expect(screen.queryByText(/^(Launch|Change|Remove)$/)).toBeNull();
 });

@@ -1,23 +1,21 @@
+import { useSearchParams } from 'react-router-dom';
 import { Await } from '../shared/components/Await';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { EmptyState } from '../shared/components/EmptyState';
-import { GapNotice } from '../shared/components/GapNotice';
 import { SearchField } from '../shared/components/SearchField';
 import { useEnvironments } from '../shared/hooks/useEnvironments';
 import { usePipelines } from '../shared/hooks/usePipelines';
-import { useSearchParam } from '../shared/hooks/useSearchParam';
-import { useShowMore } from '../shared/hooks/useShowMore';
 import { useTemplateLink } from '../shared/hooks/useTemplateLink';
 import { useText } from '../shared/hooks/useText';
-import { isEqual } from '../shared/isEqual';
-import { EnvironmentSection } from './EnvironmentSection';
+import { PipelineList } from './PipelineList';
 import { groupPipelines } from './groupPipelines';
 
 /** Each environment with its pipelines. */
 export const PipelinesPage = () => {
   const t = useText();
-  const [search = '', setSearch] = useSearchParam('q');
+  const [params, setParams] = useSearchParams();
+  const search = params.get('q') ?? '';
   const newEnvironmentLink = useTemplateLink('pipeline-environment');
   const environments = useEnvironments();
   const pipelines = usePipelines();
@@ -26,7 +24,7 @@ export const PipelinesPage = () => {
     pipelines.data?.items ?? [],
     search,
   );
-  const { shown, moreButton } = useShowMore(groups, 10);
+  const mayCreate = environments.data?.mayCreate;
   const loading = { failed: t('launch.pipeline.failed'), skeleton: 240 };
   return (
     <>
@@ -34,9 +32,9 @@ export const PipelinesPage = () => {
         <SearchField
           label={t('pipelines.search')}
           value={search}
-          onChange={text => setSearch(text || undefined)}
+          onChange={q => setParams(q ? { q } : {}, { replace: true })}
         />
-        {newEnvironmentLink && (
+        {mayCreate && newEnvironmentLink && (
           <ButtonLink
             to={newEnvironmentLink}
             variant="outlined"
@@ -51,23 +49,14 @@ export const PipelinesPage = () => {
           <Await query={pipelines} {...loading}>
             {loaded => (
               <>
-                <GapNotice
-                  title={t('fields.gaps')}
-                  gaps={[
-                    ...incomplete,
-                    ...loaded.incomplete.filter(
-                      gap => !incomplete.some(other => isEqual(gap, other)),
-                    ),
-                  ]}
+                <PipelineList
+                  groups={groups}
+                  gaps={[...incomplete, ...loaded.incomplete]}
                 />
-                {shown.map(group => (
-                  <EnvironmentSection
-                    key={`${group.cluster}/${group.namespace}`}
-                    {...group}
-                  />
-                ))}
-                {moreButton}
-                {groups.length + incomplete.length === 0 && (
+                {groups.length +
+                  incomplete.length +
+                  loaded.incomplete.length ===
+                  0 && (
                   <EmptyState
                     title={t(
                       search ? 'launch.pipeline.noMatch' : 'pipelines.empty',
@@ -75,6 +64,7 @@ export const PipelinesPage = () => {
                     text={t(
                       search ? 'list.noMatch.text' : 'pipelines.emptyText',
                     )}
+                    action={!search && !mayCreate && t('pipelines.emptyAsk')}
                   />
                 )}
               </>

@@ -6,17 +6,20 @@ import { Pager } from '../shared/components/Pager';
 import { Section } from '../shared/components/Section';
 import { useCursorTrail } from '../shared/hooks/useCursorTrail';
 import { useText } from '../shared/hooks/useText';
-import { useScheduleRuns } from './useSchedules';
+import { usePagedRuns } from './useSchedules';
 
 /** The runs of a schedule, page by page. */
 export const ScheduleRuns = ({ schedule }: { schedule: ScheduleView }) => {
   const t = useText();
   const [page, setPage] = useState<{ cursor?: string }>({});
   const trail = useCursorTrail(page, setPage);
+  const { cluster, namespace, name, createdAt } = schedule;
+  // Runs from before belong to another schedule of the same name.
+  const scope = { cluster, namespace, schedule: name, createdSince: createdAt };
   return (
     <Section title={t('schedule.one.runs')}>
       <Await
-        query={useScheduleRuns(schedule, page.cursor)}
+        query={usePagedRuns(scope, page.cursor)}
         failed={t('schedule.one.runsFailed')}
         skeleton={160}
       >

@@ -1,6 +1,7 @@
 import { useApi } from '@backstage/core-plugin-api';
 import type {
   ListSchedulesQuery,
+  ListWorkloadsQuery,
   ScheduleRef,
   ScheduleTiming,
   ScheduleView,
@@ -25,14 +26,11 @@ export function useSchedule(ref: ScheduleRef) {
   );
 }
 
-/** The runs of a schedule, live. Those that have not ended come first. */
-export function useScheduleRuns(
-  ref: ScheduleRef & Pick<ScheduleView, 'createdAt'>,
+/** The runs of a schedule or a pipeline, live. The first page starts with those that have not ended. */
+export function usePagedRuns(
+  query: ListWorkloadsQuery,
   cursor: string | undefined,
 ) {
-  const { cluster, namespace, name: schedule, createdAt: createdSince } = ref;
-  // Runs from before belong to another schedule of the same name.
-  const query = { cluster, namespace, schedule, createdSince };
   return useLiveQuery(['runs', query, cursor], async (api, options) => {
     const state = [...UNDER_WAY];
     const [current, ended] = await Promise.all([
@@ -46,6 +44,7 @@ export function useScheduleRuns(
       ...ended,
       items: cursor ? ended.items : [...current.items, ...ended.items],
       total: current.total + ended.total,
+      unlisted: current.total - current.items.length,
     };
   });
 }

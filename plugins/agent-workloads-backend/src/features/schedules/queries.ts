@@ -137,13 +137,15 @@ async function resolveViewer(context: CallContext): Promise<ScheduleViewer> {
 
 function matches(
   { resource, schedule }: LiveSchedule,
-  { cluster, namespace, q = '' }: ListSchedulesQuery,
+  { cluster, namespace, pipeline, q = '' }: ListSchedulesQuery,
 ): boolean {
+  const template = summarizeWorkloadTemplate(schedule);
   const needle = toSearchText(q);
   return (
     (cluster === undefined || cluster === resource.cluster) &&
     (namespace === undefined || namespace === resource.namespace) &&
-    [resource.name, summarizeWorkloadTemplate(schedule).objective].some(text =>
+    (pipeline === undefined || pipeline === template.pipeline) &&
+    [resource.name, template.objective].some(text =>
       toSearchText(text).includes(needle),
     )
   );

@@ -476,7 +476,10 @@ describe('GET /schedules', () => {
   it('finds schedules by name or objective, page by page', async () => {
     for (const name of ['c-prices', 'a-prices', 'b-prices', 'other'])
       api.store.schedules.put(aSchedule({ metadata: { name } }));
-    const { body } = await get(`${BASE}?q=-PRICES&limit=2`);
+    expect((await get(`${BASE}?pipeline=other`)).body.total).toBe(0);
+    const { body } = await get(
+      `${BASE}?q=-PRICES&limit=2&pipeline=visual-analysis-template`,
+    );
     expect(body).toMatchObject({
       total: 3,
       items: [{ name: 'a-prices' }, { name: 'b-prices' }],

@@ -92,3 +92,17 @@ export function findInventoryGaps(
         : [{ cluster: store.name, message }];
     });
 }
+
+/** What a list of workloads may lack. */
+export function findWorkloadGaps(
+  clusters: Clusters,
+  visible: AllowedNamespaces,
+): Gap[] {
+  return [...clusters.values()].flatMap(store => {
+    const watched = { workloads: store.workloads, workflows: store.workflows };
+    const message = findClusterProblem(store, watched, visible);
+    return message === undefined
+      ? findNamespaceGaps(store, watched, visible)
+      : [{ cluster: store.name, message }];
+  });
+}

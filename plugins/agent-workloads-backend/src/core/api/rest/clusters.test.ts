@@ -294,9 +294,11 @@ describe('GET /environments', () => {
           pipelines: ['visual-analysis-template'],
           mayLaunch: true,
           mayAddPipeline: true,
+          mayChange: true,
           mayRemove: true,
         },
       ],
+      mayCreate: true,
       incomplete: [],
     });
     expect((await get('/environments?cluster=other')).body.items).toEqual([]);
@@ -312,6 +314,7 @@ describe('GET /environments', () => {
     await api.forget();
     expect((await get('/environments')).body).toEqual({
       items: [],
+      mayCreate: true,
       incomplete: [],
     });
     const [portal] = (await get('/setup')).body.sections;

@@ -432,3 +432,62 @@ describe('GET /workloads', () => {
     expect((await get('/workloads?archived=true')).body.items).toEqual([]);
   });
 });
+
+describe('GET /pipelines/activity', () => {
+  const PATH =
+    '/pipelines/activity?pipelines=embedded/demo/visual-analysis-template,embedded/demo/unused';
+
+  it('merges the live and archived runs that the caller may read', async () => {
+    const owner = 'group:default/boss';
+    putWaiting(api.store);
+    putLaunched(api.store, 'secret', { spec: { owner } });
+    putLaunched(api.store, 'failed', { status: { phase: 'Failed' } });
+    const gone = anArchivedAttempt(api.store);
+    await history.upsert({ ...gone, owner });
+    await history.upsert({ ...gone, workloadUid: 'other', namespace: 'other' });
+    for (const day of [1, 2, 3, 4, 5, 6])
+      await history.upsert({
+        ...gone,
+        name: `day-${day}`,
+        workloadUid: `uid-${day}`,
+        createdAt: `2026-11-0${day}T12:00:00Z`,
+      });
+    api.decisions['agentworkload.read'] =
+      createAgentWorkloadConditionalDecision(
+        agentWorkloadReadPermission,
+        agentWorkloadConditions.isOwner({
+          owners: ['group:default/market-research'],
+        }),
+      );
+    expect((await get(PATH)).body).toMatchObject({
+      items: [
+        {
+          name: 'visual-analysis-template',
+          active: [{ state: 'Suspended', count: 1 }],
+          lastRuns: [
+            { name: 'failed', state: 'Failed' },
+            ...[6, 5, 4, 3].map(day => ({
+              name: `day-${day}`,
+              state: 'Completed',
+            })),
+          ],
+        },
+      ],
+      restricted: true,
+      incomplete: [],
+    });
+  });
+
+  it('reports a namespace that it cannot read', async () => {
+    api.store.workloads.unlisted.set('demo', 'forbidden');
+    expect((await get(PATH)).body).toMatchObject({
+      restricted: false,
+      incomplete: [{ namespace: 'demo' }],
+    });
+  });
+
+  it('takes at most 30 pipelines', async () => {
+    expect((await get(PATH + ',a/b/c'.repeat(28))).status).toBe(200);
+    expect((await get(PATH + ',a/b/c'.repeat(29))).status).toBe(400);
+  });
+});

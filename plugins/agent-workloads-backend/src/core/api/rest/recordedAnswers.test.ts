@@ -370,6 +370,7 @@ it('answers as the pages expect', async () => {
     '/pipelines',
     '/workloads',
     '/workloads/filters',
+    '/pipelines/activity?pipelines=embedded%2Fagent-workloads-demo%2Fvisual-analysis-template',
     '/schedules',
     `/schedules/embedded/${NAMESPACE}/weekly-prices`,
     '/gates/decided',

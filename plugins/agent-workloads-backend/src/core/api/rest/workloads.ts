@@ -18,6 +18,7 @@ import {
 } from './requestParams';
 import { withRevocation } from '../gates/findRevocation';
 import { withPolicyHold } from '../gates/withPolicyHold';
+import { listPipelineActivity } from '../workloads/listPipelineActivity';
 
 export function addWorkloadRoutes(
   services: CoreServices,
@@ -35,6 +36,14 @@ export function addWorkloadRoutes(
     read((req, caller) =>
       getWorkloadFilters(as(caller), getValidatedQuery(req)),
     ),
+  );
+
+  router.get(
+    '/pipelines/activity',
+    read((req, caller) => {
+      const { pipelines } = getValidatedQuery<{ pipelines: string }>(req);
+      return listPipelineActivity(as(caller), pipelines.split(','));
+    }),
   );
 
   const preview = readAsUser((req, caller) =>

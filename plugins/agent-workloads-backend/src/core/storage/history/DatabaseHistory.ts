@@ -14,9 +14,11 @@ import { applyFilter } from './filterSql';
 import type {
   AttemptKey,
   AttemptRecord,
+  HistoryFilter,
   HistoryPage,
   HistoryQuery,
   ArchivedRunScope,
+  RunResult,
 } from './records';
 import { migrate } from './migrate';
 import { isStorable, toStorable } from './storable';
@@ -210,6 +212,43 @@ export class DatabaseHistory {
           }),
         }),
     };
+  }
+
+  /** The newest `limit` matches of each filter, in one query and in no particular order. */
+  async listLastResults(
+    filters: readonly HistoryFilter[],
+    limit: number,
+  ): Promise<RunResult[]> {
+    if (filters.length === 0) return [];
+    const parts = filters.map(filter => {
+      const matches = this.#db(TABLE).where({ newest: true });
+      applyFilter(matches, filter);
+      matches
+        .select(
+          'cluster',
+          'namespace',
+          'pipeline',
+          'name',
+          'standing',
+          'target',
+        )
+        .select({
+          uid: 'workload_uid',
+          state: 'phase',
+          createdAt: 'created_at',
+        })
+        .orderBy('created_at', 'desc')
+        .orderBy('workload_uid', 'desc')
+        .limit(limit);
+      // SQLite allows a limit inside a union only in a subquery.
+      return this.#db.select('*').from(matches.as('runs'));
+    });
+    const rows: RunResult[] = await this.#db.unionAll(parts);
+    return rows.map(({ standing, target, ...run }) => ({
+      ...run,
+      ...(standing && { standing }),
+      ...(target && { target }),
+    }));
   }
 
   /** The distinct scopes of everything that `list` would find, at most `limit`. */

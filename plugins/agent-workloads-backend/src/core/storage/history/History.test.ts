@@ -72,6 +72,22 @@ function describeHistory(open: () => Promise<History>) {
     ).toEqual([2, 1]);
   });
 
+  it('lists the last results of each filter', async () => {
+    for (const [day, namespace] of ['a', 'a', 'b'].entries())
+      await history.upsert(
+        aRecord({
+          namespace,
+          workloadUid: `w${day}`,
+          createdAt: `2026-11-1${day}T12:00:00Z`,
+        }),
+      );
+    const filters = ['a', 'b'].map(
+      (name): HistoryFilter => ({ column: 'namespace', values: [name] }),
+    );
+    const results = await history.listLastResults(filters, 1);
+    expect(results.map(({ uid }) => uid).sort()).toEqual(['w1', 'w2']);
+  });
+
   it('finds the last workload of a name', async () => {
     await history.upsert(aRecord());
     await history.upsert(

@@ -2,7 +2,9 @@ import type {
   AgentWorkloadSpec,
   AgentWorkloadStatus,
   NodeView,
+  Standing,
   WorkloadPage,
+  WorkloadState,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { RunArtifact } from '../../domain/run/RunArtifact';
 import type { Phase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -128,4 +130,17 @@ export interface HistoryPage {
   /** Number of matches on all pages. */
   total: number;
   batches?: WorkloadPage['batches'];
+}
+
+/** How a run ended, without its large record. */
+export interface RunResult {
+  cluster: string;
+  namespace: string;
+  pipeline: string;
+  name: string;
+  uid: string;
+  state: WorkloadState;
+  standing?: Standing;
+  target?: string;
+  createdAt: string;
 }

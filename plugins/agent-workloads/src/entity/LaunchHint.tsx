@@ -1,0 +1,25 @@
+import type { EnvironmentRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { useListedEnvironment } from './useListedEnvironment';
+import { EntityLink } from '../shared/components/EntityLink';
+import { Muted } from '../shared/components/Muted';
+import { useText } from '../shared/hooks/useText';
+
+/** Says whom to ask if the user may not launch in an environment. The permission policy can't list who may, so it names the owner. */
+export function LaunchHint({ place }: { place?: EnvironmentRef }) {
+  const t = useText();
+  const environment = useListedEnvironment(place);
+  if (!environment || environment.mayLaunch) return null;
+  return (
+    <Muted as="div">
+      {environment.owner
+        ? t('entity.askOwner', {
+            owner: (
+              <u>
+                <EntityLink entityRef={environment.owner} />
+              </u>
+            ),
+          })
+        : t('entity.askAdministrator')}
+    </Muted>
+  );
+}

@@ -1,0 +1,24 @@
+import type { EnvironmentRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { useListedEnvironment } from './useListedEnvironment';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useTemplateLink } from '../shared/hooks/useTemplateLink';
+
+/** Links to an environment's forms. Each is undefined if the user lacks the permission, or the app lacks the template. */
+export function useEnvironmentLinks({ cluster, namespace }: EnvironmentRef): {
+  addLink?: string;
+  changeLink?: string;
+  removeLink?: string;
+} {
+  const ref = { cluster, namespace };
+  const links = useLinks();
+  const { owner, mayAddPipeline, mayChange, mayRemove } =
+    useListedEnvironment(ref) ?? {};
+  const addLink = useTemplateLink('new-pipeline', { ...ref, owner });
+  const formLink = useTemplateLink('pipeline-environment');
+  const removeLink = useTemplateLink('remove-environment', ref);
+  return {
+    addLink: mayAddPipeline ? addLink : undefined,
+    changeLink: mayChange && formLink ? links.change(ref) : undefined,
+    removeLink: mayRemove ? removeLink : undefined,
+  };
+}

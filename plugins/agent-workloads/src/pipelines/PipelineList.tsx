@@ -1,0 +1,116 @@
+import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { useRef } from 'react';
+import { EnvironmentSection } from './EnvironmentSection';
+import type { PipelineGroup } from './groupPipelines';
+import { paginateGroups } from './paginateGroups';
+import { PipelineTable } from './PipelineTable';
+import { type ActivityQuery, usePipelineActivity } from './usePipelineActivity';
+import { Failure } from '../shared/components/Failure';
+import { GapNotice } from '../shared/components/GapNotice';
+import { Muted } from '../shared/components/Muted';
+import { Pager } from '../shared/components/Pager';
+import { Section } from '../shared/components/Section';
+import { gapsIn } from '../shared/format/gaps';
+import { useSearchParam } from '../shared/hooks/useSearchParam';
+import { useText } from '../shared/hooks/useText';
+import { isEqual } from '../shared/isEqual';
+
+/** One page of environments with their pipelines. The URL has the page's number. */
+export function PipelineList(props: {
+  groups: readonly PipelineGroup[];
+  gaps: readonly Gap[];
+}) {
+  const t = useText();
+  const top = useRef<HTMLDivElement>(null);
+  const [requested, setPage] = useSearchParam('page');
+  const pages = paginateGroups(props.groups);
+  const page = pages[Number(requested) - 1] ? Number(requested) : 1;
+  const shown = pages[page - 1] ?? [];
+  const activity = usePipelineActivity(shown.flatMap(group => group.pipelines));
+  const gaps = [...props.gaps, ...(activity.data?.incomplete ?? [])].filter(
+    (gap, index, all) => all.findIndex(other => isEqual(gap, other)) === index,
+  );
+  const count = props.groups.flatMap(group => group.pipelines).length;
+  const goTo = (target: number) =>
+    target !== page && pages[target - 1]
+      ? () => {
+          setPage(String(target));
+          top.current?.scrollIntoView?.();
+        }
+      : undefined;
+  return (
+    <div ref={top}>
+      <GapNotice title={t('fields.gaps')} gaps={gaps} />
+      {activity.error && (
+        <Failure
+          title={t('pipelines.activity.failed')}
+          error={activity.error}
+          severity="warning"
+          gutterBottom
+          onRetry={activity.refetch}
+        />
+      )}
+      {shown.map(group => (
+        <Group
+          key={`${group.cluster}/${group.namespace}`}
+          group={group}
+          activity={activity}
+          isComplete={gapsIn(props.gaps, group).length === 0}
+        />
+      ))}
+      {pages.length > 1 && (
+        <Pager
+          total={[
+            t('pipelines.total', { count }),
+            t('pipelines.page', {
+              page: String(page),
+              pages: String(pages.length),
+            }),
+          ].join(' · ')}
+          trail={{
+            first: goTo(1),
+            previous: goTo(page - 1),
+            next: () => goTo(page + 1),
+          }}
+        />
+      )}
+    </div>
+  );
+}
+
+function Group(props: {
+  group: PipelineGroup;
+  activity: ActivityQuery;
+  isComplete: boolean;
+}) {
+  const { cluster, environment, pipelines, title } = props.group;
+  const t = useText();
+  const content =
+    pipelines.length > 0 ? (
+      <PipelineTable group={props.group} activity={props.activity} />
+    ) : (
+      <Muted as="div" style={{ padding: '4px 16px 16px' }}>
+        {t(props.isComplete ? 'pipelines.none' : 'launch.pipeline.failed')}
+      </Muted>
+    );
+  if (environment)
+    return (
+      <EnvironmentSection environment={environment}>
+        {content}
+      </EnvironmentSection>
+    );
+  const isConnected = pipelines.some(({ connected }) => connected);
+  return (
+    <Section
+      flush
+      title={title}
+      aside={
+        <Muted>
+          {isConnected ? t('pipelines.connected', { cluster }) : cluster}
+        </Muted>
+      }
+    >
+      <div style={{ marginTop: 12 }}>{content}</div>
+    </Section>
+  );
+}

@@ -1,0 +1,62 @@
+import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Link } from '@backstage/core-components';
+import { LaunchHint } from '../entity/LaunchHint';
+import { useListedEnvironment } from '../entity/useListedEnvironment';
+import { formatBudget } from './formatBudget';
+import { Clipped } from '../shared/components/Clipped';
+import { Definitions } from '../shared/components/Definitions';
+import { EntityLink } from '../shared/components/EntityLink';
+import { Muted } from '../shared/components/Muted';
+import { Notice } from '../shared/components/Notice';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useText } from '../shared/hooks/useText';
+
+/** What a pipeline does, whose it is, and why the user can't launch it. */
+export function PipelineSummary({ pipeline }: { pipeline: PipelineView }) {
+  const { cluster, namespace, description, problems } = pipeline;
+  const t = useText();
+  const links = useLinks();
+  const environment = useListedEnvironment(pipeline);
+  const owner = pipeline.owner ?? environment?.owner;
+  return (
+    <div style={{ display: 'grid', gap: 12, margin: '8px 0 20px' }}>
+      {description && (
+        <Muted>
+          <Clipped text={description} lines={3} />
+        </Muted>
+      )}
+      <Definitions
+        items={[
+          [
+            t('entity.environment'),
+            <Link
+              key="environment"
+              to={`${links.pipelines()}?${new URLSearchParams({
+                q: namespace,
+              })}`}
+            >
+              {t('launch.pipeline.where', {
+                cluster,
+                namespace: environment?.title ?? namespace,
+              })}
+            </Link>,
+          ],
+          [t('list.column.owner'), owner && <EntityLink entityRef={owner} />],
+          [
+            t('pipelines.budget.title'),
+            pipeline.connected ? undefined : formatBudget(t, pipeline),
+          ],
+          [t('pipelines.managedBy'), pipeline.managedBy],
+        ]}
+      />
+      {pipeline.forPrograms ? (
+        <Muted>{t('pipelines.forPrograms')}</Muted>
+      ) : (
+        <LaunchHint place={pipeline} />
+      )}
+      {environment?.mayLaunch !== false && problems.length > 0 && (
+        <Notice severity="warning" items={problems} />
+      )}
+    </div>
+  );
+}

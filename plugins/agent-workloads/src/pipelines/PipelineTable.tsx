@@ -1,0 +1,97 @@
+import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { canLaunch } from '../entity/useOffersLaunch';
+import { type Column, DataTable } from '../shared/components/DataTable';
+import type { PipelineGroup } from './groupPipelines';
+import { ActiveRuns, LastResults } from './PipelineActivity';
+import type { ActivityQuery } from './usePipelineActivity';
+import { ButtonLink } from '../shared/components/ButtonLink';
+import { Clipped } from '../shared/components/Clipped';
+import { EntityLink } from '../shared/components/EntityLink';
+import { Muted } from '../shared/components/Muted';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import { TitleLink } from '../shared/components/TitleLink';
+import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
+import { useText } from '../shared/hooks/useText';
+
+/** The pipelines of one environment, with their last results and unfinished runs. */
+export function PipelineTable(props: {
+  group: PipelineGroup;
+  activity: ActivityQuery;
+}) {
+  const { group, activity } = props;
+  const t = useText();
+  const links = useLinks();
+  // Otherwise the heading explains it once for all rows.
+  const mayLaunch = group.environment?.mayLaunch ?? true;
+  const launch = t('launch.submit.button');
+  const columns: Array<Column<PipelineView>> = [
+    {
+      title: t('launch.pipeline.title'),
+      render: ({ description = '', problems: [problem], ...pipeline }) => (
+        <>
+          <TitleLink
+            title={pipeline.title}
+            to={links.pipeline(pipeline, 'runs')}
+          />
+          <Muted>
+            <Clipped text={description} />
+          </Muted>
+          {mayLaunch && problem && (
+            <StatusLabel tone="blocked" plain sentence>
+              {problem}
+            </StatusLabel>
+          )}
+        </>
+      ),
+    },
+    {
+      title: t('pipelines.activity.lastRuns'),
+      width: 190,
+      render: pipeline => (
+        <LastResults pipeline={pipeline} activity={activity} />
+      ),
+    },
+    {
+      title: t('pipelines.activity.active'),
+      width: 232,
+      render: pipeline => (
+        <ActiveRuns pipeline={pipeline} activity={activity} />
+      ),
+    },
+    {
+      title: t('list.column.owner'),
+      width: '14%',
+      isWideOnly: true,
+      render: ({ owner = group.environment?.owner }) => (
+        <EntityLink entityRef={owner} />
+      ),
+    },
+    {
+      title: t('workload.artifacts.actions'),
+      width: 104,
+      align: 'right',
+      render: pipeline =>
+        mayLaunch &&
+        canLaunch(pipeline) && (
+          <ButtonLink
+            to={links.launch({ pipeline: pipelineKey(pipeline) })}
+            size="small"
+            variant="outlined"
+            color="primary"
+            aria-label={`${launch}: ${pipeline.title}`}
+          >
+            {launch}
+          </ButtonLink>
+        ),
+    },
+  ];
+  return (
+    <DataTable
+      label={group.title}
+      columns={columns}
+      rows={group.pipelines}
+      getKey={pipelineKey}
+      rowHeight={64}
+    />
+  );
+}

@@ -1,0 +1,23 @@
+import type {
+  PipelineActivityList,
+  PipelineRef,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { type ServerQuery, useLiveQuery } from '../shared/hooks/useServerQuery';
+
+export type ActivityQuery = ServerQuery<PipelineActivityList>;
+
+/** The unfinished runs and last results of these pipelines, live and in one request. */
+export function usePipelineActivity(
+  pipelines: readonly PipelineRef[],
+): ActivityQuery {
+  const refs = pipelines.map(({ cluster, namespace, name }) => ({
+    cluster,
+    namespace,
+    name,
+  }));
+  return useLiveQuery(['pipeline activity', refs], async (api, options) =>
+    refs.length > 0
+      ? api.listPipelineActivity(refs, options)
+      : { items: [], restricted: false, incomplete: [] },
+  );
+}
