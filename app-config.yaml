@@ -17,8 +17,17 @@ app:
             - title: Agent Workloads
               filter:
                 { spec.type: { $in: [environment, pipeline, agent-workload] } }
-          # The launch page does the same. Links and API clients can still use this template.
-          templateFilter: { $not: { metadata.name: launch-workload } }
+          # Links, agents and API clients can still use these templates.
+          templateFilter:
+            $not:
+              metadata.name:
+                $in:
+                  # The launch page does the same.
+                  - launch-workload
+                  # Variants of "Example: database with an approval".
+                  - approval-question
+                  - approval-two-teams
+                  - database
 
 organization:
   name: Example Company

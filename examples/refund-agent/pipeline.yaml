@@ -77,8 +77,11 @@ spec:
           - { name: propose, template: propose }
           - { name: gate, template: gate, depends: propose }
           - { name: pay, template: pay, depends: gate }
-    - { name: gate, suspend: {} }
+    - name: gate
+      annotations: { agent-workloads.io/title: Approval }
+      suspend: {}
     - name: propose
+      annotations: { agent-workloads.io/title: Propose refunds }
       # Without this, Pod Security refuses the containers that Argo adds.
       podSpecPatch: &restricted |
         initContainers: [{ name: init, securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } } }]
@@ -135,6 +138,7 @@ spec:
             JSON.stringify({ summary: `${complaints.length} open complaints`, confidence: isRoutine ? 0.9 : 0.96, actions, questions }),
           );
     - name: pay
+      annotations: { agent-workloads.io/title: Pay refunds }
       podSpecPatch: *restricted
       outputs:
         artifacts:

@@ -6,9 +6,7 @@ metadata:
   name: competitor-analysis
   namespace: agent-workloads-demo
 spec:
-  objective: >-
-    Compare the assortment and the prices of the two outdoor shops. Which products do both sell,
-    who is cheaper, and what is missing?
+  objective: Which outdoor shop is cheaper?
   owner: group:default/market-research
   targetUrls:
     - http://127.0.0.1:21006/alpine-outfitters/

@@ -5,6 +5,7 @@ const fs = require('node:fs');
 const { join } = require('node:path');
 const { setTimeout: sleep } = require('node:timers/promises');
 const { claimFolder } = require('./dataFolder');
+const { launchSample } = require('./launchSample');
 const { localEnv } = require('./localEnv');
 const { describeModel } = require('./ownModel');
 const { assertPortsFree } = require('./ports');
@@ -201,7 +202,7 @@ const approvalPolicy = () => ({
 });
 
 /** Creates the examples that do not exist. */
-async function launchExamples(cluster, { namespace }) {
+async function launchExamples(cluster, { namespace, portalPort }, signal) {
   const { parse } = require('yaml'); // installed only after this file loads
   const shop = new URL(cluster.endpoints.shop).host;
   // The example uses the default port of the sample shop.
@@ -215,16 +216,26 @@ async function launchExamples(cluster, { namespace }) {
   for (const object of [approvalPolicy(), ...examples]) {
     object.metadata.namespace = namespace;
     const api = object.apiVersion === 'v1' ? 'api' : 'apis';
-    const response = await fetch(
-      `${cluster.endpoints.kubernetes}/${api}/${
-        object.apiVersion
-      }/namespaces/${namespace}/${PLURALS[object.kind]}`,
-      {
-        method: 'POST',
-        headers: { 'content-type': 'application/json' },
-        body: JSON.stringify(object),
-      },
-    );
+    const url = `${cluster.endpoints.kubernetes}/${api}/${
+      object.apiVersion
+    }/namespaces/${namespace}/${PLURALS[object.kind]}`;
+    if (await answers(`${url}/${object.metadata.name}`)) continue;
+    if (object.kind === 'AgentWorkload') {
+      try {
+        await launchSample(`http://127.0.0.1:${portalPort}`, object, signal);
+        continue;
+      } catch (error) {
+        signal.throwIfAborted();
+        note(
+          `The example ${object.metadata.name} starts without a requester. ${error.message}`,
+        );
+      }
+    }
+    const response = await fetch(url, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(object),
+    });
     if (!response.ok && response.status !== 409)
       throw new Error(
         `The cluster refused the example ${object.metadata.name}: ${
@@ -350,7 +361,7 @@ const startProduct = ({
       timeoutMs,
       signal,
     });
-    if (example) await launchExamples(cluster, settings);
+    if (example) await launchExamples(cluster, settings, signal);
     const isUrlPatched = await isModelUrlPatched(cluster, settings);
     return {
       cluster,

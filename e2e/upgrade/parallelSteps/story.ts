@@ -32,7 +32,7 @@ export async function shareStepName(
   await createRefundsPipeline(people.petra, cluster, SAME_STEP_NAME, [
     ['        tasks:', `$&${TASKS}`],
     ['depends: propose', "depends: 'propose && eu && us'"],
-    ['    - { name: gate, suspend: {} }', `$&${TEMPLATES}`],
+    ['\n  templates:', `$&${TEMPLATES}`],
   ]);
   await launch(people, SAME_STEP_NAME, {
     pipeline: { name: SAME_STEP_NAME },

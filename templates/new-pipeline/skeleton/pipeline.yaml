@@ -77,6 +77,8 @@ spec:
         value: '${{ each.number }}'
 {% elif each.type == "text" and each.text %}
         value: ${{ each.text | dump }}
+{% elif each.type == "text" and each.optional %}
+        value: ''
 {% endif %}
 {% endfor %}
 {% if values.propose.model %}
@@ -111,8 +113,9 @@ spec:
           - { name: propose, template: propose }
           - { name: gate, template: gate, depends: propose }
           - { name: act, template: act, depends: gate }
-    - { name: gate, suspend: {} }
+    - { name: gate, annotations: { agent-workloads.io/title: Approval }, suspend: {} }
     - name: propose
+      annotations: { agent-workloads.io/title: Propose actions }
       outputs:
         artifacts:
           - { name: proposal, path: /agent/out/proposal.json, archive: { none: {} } }
@@ -126,8 +129,8 @@ ${{ program(values.propose) }}
           - { name: OPENAI_BASE_URL, value: '{{workflow.parameters.litellm_url}}/v1' }
           - { name: OPENAI_API_KEY, valueFrom: { secretKeyRef: { name: agent-workloads-litellm, key: api_key } } }
 {% endif %}
-    # It has no retryStrategy, because a second try would repeat what the first one did.
-    - name: act
+    - name: act # It has no retryStrategy, because a second try would repeat what the first one did.
+      annotations: { agent-workloads.io/title: Run the actions }
       outputs: { artifacts: [{ name: result, path: /agent/out/result.json, archive: { none: {} }, optional: true }] }
 ${{ program(values.act) }}
 {%- if values.act.secret %}

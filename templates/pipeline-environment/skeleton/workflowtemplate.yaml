@@ -341,6 +341,7 @@ ${{- userIds() }}
                   optional: true
     # Reads the component's branches and pull requests, and checks the credential that can write. It takes nothing from other steps.
     - name: inspect
+      annotations: { agent-workloads.io/title: Inspect repository }
       metadata:
         labels:
           agent-workloads.io/step: inspect
@@ -356,6 +357,7 @@ ${{- writeCredential() }}
 ${{- commitSettings() }}
     # Fetches the base commit with a read-only credential.
     - name: checkout
+      annotations: { agent-workloads.io/title: Check out the code }
       metadata:
         labels:
           agent-workloads.io/step: checkout
@@ -385,6 +387,7 @@ ${{- patch() }}
     # Has the command or the coding agent run, and then the check. Later steps trust neither its diff nor the check's result.
     # It is not retried: a command can have side effects, and a model costs money.
     - name: change
+      annotations: { agent-workloads.io/title: Make the change }
       metadata:
         labels:
           agent-workloads.io/step: change
@@ -430,6 +433,7 @@ ${{- (proxy() + fields("sandbox", "coding_agent_image", "2000m", "4Gi", sandboxD
               sizeLimit: 4Gi
     # Computes the diff against a clean checkout. It has no credential, and runs nothing from the repository.
     - name: propose
+      annotations: { agent-workloads.io/title: Compute the diff }
       metadata:
         labels:
           agent-workloads.io/step: propose
@@ -458,9 +462,11 @@ ${{- setting("BRANCH_PREFIX", "branch_prefix") }}
 ${{- setting("MAX_DIFF_KIB", "max_diff_kib") }}
     # Waits for a decision. No duration: it would approve when it ends.
     - name: review
+      annotations: { agent-workloads.io/title: Approval }
       suspend: {}
     # The only step that writes to the Git server. It applies the file that approvers saw. Retries are safe: it finds the branch and the pull request again.
     - name: pull-request
+      annotations: { agent-workloads.io/title: Open pull request }
       metadata:
         labels:
           agent-workloads.io/step: pull-request
@@ -714,9 +720,11 @@ ${{- userIds() }}
                   from: '{{inputs.artifacts.pages}}'
     # Waits for a decision. No duration: it would approve when it ends.
     - name: suspend-gate
+      annotations: { agent-workloads.io/title: Approval }
       suspend: {}
     # Reads the sites. Pages go to S3, progress to PostgreSQL: a retry reads no stored page again.
     - name: scraper
+      annotations: { agent-workloads.io/title: Read the sites }
       metadata:
         labels:
           agent-workloads.io/step: scraper
@@ -840,6 +848,7 @@ ${{- s3Credentials() }}
             mountPath: /etc/agent-workloads-ca
     # Captures the pages in a real browser, through the egress proxy of this pod (hence POD_IP).
     - name: screenshot
+      annotations: { agent-workloads.io/title: Take screenshots }
       metadata:
         labels:
           agent-workloads.io/step: screenshot
@@ -933,6 +942,7 @@ ${{- patch() }}
             mountPath: /etc/agent-workloads-ca
     # Reads the prices of the stored pages. The browser renders those that have none, as for the screenshots.
     - name: dom
+      annotations: { agent-workloads.io/title: Extract prices }
       metadata:
         labels:
           agent-workloads.io/step: dom
@@ -1078,6 +1088,7 @@ ${{- s3Credentials() }}
             mountPath: /agent/in
     # Lets the model read the pages that gave no row, and match product names across shops.
     - name: model-reading
+      annotations: { agent-workloads.io/title: Ask the model }
       metadata:
         labels:
           agent-workloads.io/step: model-reading
@@ -1217,6 +1228,7 @@ ${{- s3Credentials() }}
             mountPath: /agent/in
     # Runs the approved actions, and writes the report from the facts and the screenshots.
     - name: synthesis
+      annotations: { agent-workloads.io/title: Write the report }
       metadata:
         labels:
           agent-workloads.io/step: synthesis

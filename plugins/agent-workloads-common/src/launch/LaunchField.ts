@@ -22,6 +22,8 @@ export type LaunchField = {
   /** What the scaffolder says about a wrong value, for all rules or by rule. */
   errorMessage?: string | Partial<Record<'pattern' | 'contains', string>>;
   'ui:widget'?: 'textarea';
+  /** What the scaffolder sends for a cleared field. Without it, the default applies. */
+  'ui:emptyValue'?: '';
   'ui:autofocus'?: boolean;
   /** A field of the scaffolder, or of our plugin. Portals without it draw the field by its type. */
   'ui:field'?: string;

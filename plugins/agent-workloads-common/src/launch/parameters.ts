@@ -80,6 +80,10 @@ export function parameterField({
       maxLength,
       ...(required && { minLength: 1 }),
       ...BY_TYPE[type],
+      ...(preset &&
+        (type === 'string' || type === 'text') && {
+          'ui:emptyValue': '' as const,
+        }),
     }),
   };
 }

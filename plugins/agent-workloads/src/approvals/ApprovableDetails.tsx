@@ -3,7 +3,7 @@ import {
   type ProposedAction,
   labelsOf,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { getSharedKind } from '../gate/proposal/sharedFacts';
+import { getUnstatedKind } from '../gate/proposal/unstatedKind';
 import { RowFacts } from '../list/RowFacts';
 import { Facts } from '../shared/components/Facts';
 import { Muted } from '../shared/components/Muted';
@@ -18,7 +18,6 @@ export const ApprovableDetails = (props: {
 }) => {
   const { dossier, actions } = props;
   const t = useText();
-  const shared = getSharedKind(actions);
   const formatKind = (kind?: string) =>
     kind && t('gate.actions.kind', { kind });
   return (
@@ -35,14 +34,14 @@ export const ApprovableDetails = (props: {
             <Facts
               items={[
                 <bdi>{title}</bdi>,
-                kind !== shared && formatKind(kind),
+                formatKind(getUnstatedKind({ title, kind })),
                 ...values,
               ]}
             />
           </div>
         );
       })}
-      <RowFacts items={[formatKind(shared), formatReasons(t, dossier)]} />
+      <RowFacts items={[formatReasons(t, dossier)]} />
     </div>
   );
 };

@@ -11,12 +11,29 @@ import { ArgoLink } from '../shared/components/ArgoLink';
 
 type Props = {
   artifacts: readonly Artifact[];
+  /** By node ID. */
+  stepTitles?: ReadonlyMap<string, string>;
   onView(artifact: Artifact): void;
 };
 
 /** All stored files. */
-export const ArtifactTable = ({ artifacts, onView }: Props) => {
+export const ArtifactTable = ({ artifacts, stepTitles, onView }: Props) => {
   const t = useText();
+  const digest: Column<Artifact> = {
+    title: t('workload.artifacts.digest'),
+    width: 120,
+    isWideOnly: true,
+    render: ({ sha256 }) =>
+      sha256 ? (
+        <Tooltip title={`sha256:${sha256}`} interactive>
+          <span style={{ font: '0.8125rem monospace' }}>
+            {shortDigest(sha256)}
+          </span>
+        </Tooltip>
+      ) : (
+        '–'
+      ),
+  };
   const columns: Array<Column<Artifact>> = [
     {
       title: t('workload.artifacts.file'),
@@ -34,28 +51,16 @@ export const ArtifactTable = ({ artifacts, onView }: Props) => {
     {
       title: t('workload.artifacts.step'),
       width: '18%',
-      render: ({ step }) => <Clipped text={step} />,
+      render: ({ nodeId, step }) => (
+        <Clipped text={stepTitles?.get(nodeId) ?? step} />
+      ),
     },
     {
       title: t('workload.artifacts.size'),
       width: '10%',
       render: ({ bytes }) => (bytes === undefined ? '–' : formatBytes(bytes)),
     },
-    {
-      title: t('workload.artifacts.digest'),
-      width: 120,
-      isWideOnly: true,
-      render: ({ sha256 }) =>
-        sha256 ? (
-          <Tooltip title={`sha256:${sha256}`} interactive>
-            <span style={{ font: '0.8125rem monospace' }}>
-              {shortDigest(sha256)}
-            </span>
-          </Tooltip>
-        ) : (
-          '–'
-        ),
-    },
+    ...(artifacts.some(({ sha256 }) => sha256) ? [digest] : []),
     {
       title: t('workload.artifacts.actions'),
       align: 'right',

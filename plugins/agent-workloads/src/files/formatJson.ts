@@ -43,3 +43,20 @@ function shown(token: string): string {
   }
   return token.includes('\\') ? JSON.stringify(JSON.parse(token)) : token;
 }
+
+/** The fields of a JSON object, each with its value as `formatJson` writes it there. Undefined for any other text. */
+export function splitJsonFields(
+  text: string,
+): Array<{ name: string; json: string }> | undefined {
+  const formatted = formatJson(text);
+  if (!formatted?.startsWith('{')) return undefined;
+  if (formatted === '{}') return [];
+  // Strings have no line breaks, so the indentation tells the object's own fields from nested ones.
+  return formatted
+    .slice('{\n  '.length, -'\n}'.length)
+    .split(/,\n {2}(?=")/)
+    .map(field => {
+      const [key = '""'] = field.match(TOKENS) ?? [];
+      return { name: JSON.parse(key), json: field.slice(`${key}: `.length) };
+    });
+}

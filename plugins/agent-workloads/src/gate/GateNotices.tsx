@@ -10,6 +10,7 @@ import { RefText } from '../shared/components/RefText';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { LeftOverPolicyNotice } from './rules/LeftOverPolicyNotice';
+import { getStepTitle } from '../shared/format/stepTitle';
 
 const MAX_NAMED = 5;
 const NO_ANSWER = 'engine-unavailable';
@@ -78,7 +79,7 @@ export const GateNotices = (props: {
       {failed.length > 0 && (
         <Notice severity="warning" gutterBottom>
           {t('gate.notice.failed', { count: failed.length })}{' '}
-          {failed.slice(0, MAX_NAMED).map(({ id, displayName }, at) => (
+          {failed.slice(0, MAX_NAMED).map(({ id, ...step }, at) => (
             <Fragment key={id}>
               {at > 0 && ', '}
               <Link
@@ -86,7 +87,7 @@ export const GateNotices = (props: {
                 underline="always"
                 color="inherit"
               >
-                {displayName}
+                {getStepTitle(step)}
               </Link>
             </Fragment>
           ))}

@@ -348,8 +348,7 @@ export const gateMessages = {
   actions: {
     title: 'Proposed actions',
     confidence: 'Confidence {{value}}',
-    kind: 'Agent-reported kind: {{kind}}',
-    usualKind: 'Agent-reported kind, unless noted: {{kind}}',
+    kind: 'Kind: {{kind}}',
     completeness: 'Data {{value}} complete',
     destructive: 'Can’t be undone',
     maybeDestructive: 'This may not be reversible.',

@@ -7,7 +7,7 @@ import { useText } from '../shared/hooks/useText';
 import { FIGURES, useFigures } from './useFigures';
 import { WaitLink } from './WaitLink';
 
-/** The figures of the busiest pipelines or teams. */
+/** The figures of the busiest pipelines or teams, without columns that would have only zeros. */
 export function FigureTable<Row extends InsightFigures>(props: {
   kind: 'pipeline' | 'team';
   rows: readonly Row[];
@@ -28,7 +28,10 @@ export function FigureTable<Row extends InsightFigures>(props: {
     },
     ...FIGURES.filter(
       name =>
-        !['merged', 'answered'].includes(name) || rows.some(row => row[name]),
+        name === 'runs' ||
+        rows.some(
+          row => row[name] || (name === 'costUsd' && row.isCostLowerBound),
+        ),
     ).map(
       (name): Column<Row> => ({
         title: t(`insights.figure.${name}`),

@@ -80,6 +80,32 @@ describe('InsightsPage', () => {
     await expectNoA11yProblems(container);
   });
 
+  it('rounds a median the same way everywhere, and leaves out columns of zeros', async () => {
+    const wait = {
+      ...SCOPE,
+      name: 'one',
+      uid: 'u',
+      attempt: 1,
+      nodeId: 'gate',
+      objective: 'Refund',
+      seconds: 404,
+      isWaiting: false,
+    };
+    const team = figures({
+      approved: 1,
+      medianSeconds: 404,
+      longestWait: wait,
+    });
+    await renderInsights({ ...BUSY, teams: [team] });
+    const table = within(await screen.findByRole('table', { name: 'By team' }));
+    expect(table.getAllByRole('cell').map(cell => cell.textContent)).toEqual([
+      '0',
+      '1',
+      '7 min',
+      '7 min',
+    ]);
+  });
+
   it('says how many pipelines it leaves out', async () => {
     await renderInsights(BUSY);
     await screen.findByText('Showing the 10 with the most runs, of 1000');

@@ -13,7 +13,13 @@ export function useFigures() {
   const t = useText();
   const { duration } = useTimeFormat();
   const locale = localeFor(t('common.locale'), navigator.languages);
+  // The median is an estimate, so a second unit would claim too much. The longest wait is rounded alike, so that it is never the shorter one.
+  const formatWait = (seconds: number): string => {
+    const unit = [3600, 60].find(size => seconds >= 3 * size) ?? 1;
+    return duration(Math.round(seconds / unit) * unit * 1000);
+  };
   return {
+    formatWait,
     format(figures: InsightFigures, name: Figure): string {
       const { [name]: value, isCostLowerBound } = figures;
       if (name === 'costUsd')
@@ -21,13 +27,9 @@ export function useFigures() {
           ? formatCost(t, value, isCostLowerBound)
           : '–';
       if (value === undefined) return '–';
-      if (name !== 'medianSeconds') return value.toLocaleString(locale);
-      // The median is an estimate, so a second unit would claim too much.
-      const unit = [3600, 60].find(size => value >= 3 * size) ?? 1;
-      const longest = figures.longestWait?.seconds ?? Infinity;
-      return duration(
-        Math.min(Math.round(value / unit) * unit, longest) * 1000,
-      );
+      return name === 'medianSeconds'
+        ? formatWait(value)
+        : value.toLocaleString(locale);
     },
     /** A day such as 2026-12-24 is the same day in every time zone. */
     formatDay: (

@@ -62,6 +62,7 @@ describe('LaunchPage', () => {
         ],
       },
     );
+    await userEvent.clear(await field(/^Prefix/));
     await userEvent.type(await field(/^Prefix/), 'old');
     expect(await field(/^Title/)).not.toBeRequired();
     expect(container).not.toHaveTextContent(
@@ -77,6 +78,29 @@ describe('LaunchPage', () => {
       objective: 'Clean up',
       parameters: { prefix: 'old' },
     });
+  });
+
+  it('sends a cleared text empty, and leaves out untouched texts and cleared numbers', async () => {
+    const parameters = [
+      { name: 'suffix', default: '-dev', required: false },
+      { name: 'region', default: 'eu', required: false },
+      {
+        name: 'limit',
+        default: '5',
+        required: false,
+        type: 'integer' as const,
+      },
+    ];
+    const { api } = await renderPages(VISUAL, {
+      pipelines: [aPipeline({ connected: true, parameters })],
+    });
+    expect(await field(/^Suffix/)).toHaveValue('-dev');
+    await userEvent.clear(await field(/^Suffix/));
+    await userEvent.type(await field(/^Limit/), '1{Backspace}');
+    const launch = jest.spyOn(api, 'launch');
+    await press('Launch');
+    await waitFor(() => expect(launch).toHaveBeenCalled());
+    expect(launch.mock.calls[0]?.[0].parameters).toEqual({ suffix: '' });
   });
 
   it('folds parameters that have a default', async () => {
@@ -176,7 +200,7 @@ describe('LaunchPage', () => {
     const launch = jest.spyOn(api, 'launch');
     await press('Launch');
     expect(await screen.findByText(/^The pipeline has changed/)).toBeVisible();
-    expect(screen.getByPlaceholderText('Default: 50')).toBeVisible();
+    expect(screen.getByDisplayValue('50')).toBeVisible();
     expect(await field(/^Objective/)).toHaveValue('Look');
     expect(launch).not.toHaveBeenCalled();
     await press('Launch');
@@ -278,7 +302,7 @@ describe('LaunchPage', () => {
       await screen.findByText(/CPU and memory settings aren’t copied/),
     ).toBeVisible();
     expect(screen.getAllByPlaceholderText('Stays empty')).toHaveLength(2);
-    await userEvent.type(await field(/^Place/), 'x{Backspace}');
+    await userEvent.type(await field(/^Place/), 'Hello');
     expect(screen.getAllByPlaceholderText('Stays empty')).toHaveLength(1);
     const launch = jest.spyOn(api, 'launch');
     await press('Launch');

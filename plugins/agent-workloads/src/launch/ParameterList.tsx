@@ -23,7 +23,7 @@ const useStyles = makeStyles(theme => ({
 
 /** The parameters of a pipeline that people set. */
 export const ParameterList = (props: {
-  pipeline: Pick<PipelineView, 'parameters' | 'targetParameter' | 'connected'>;
+  pipeline: Pick<PipelineView, 'parameters' | 'connected'>;
   /** Default: all of them. */
   names?: readonly string[];
   values: Record<string, string>;
@@ -38,15 +38,17 @@ export const ParameterList = (props: {
       {parameterFields(pipeline)
         .filter(({ parameter }) => !names || names.includes(parameter.name))
         .map(({ parameter, field }) => {
-          // The form of a pipeline with a target has its default texts filled in.
-          const isFilledIn = Boolean(
-            pipeline.targetParameter && field['ui:widget'],
-          );
-          const hidesDefault =
-            isFilledIn || parameter.preselected !== undefined;
+          const { name, preselected } = parameter;
+          // A default text is filled in, so that people can clear it. An empty number or choice means the default.
+          const unset = (field['ui:widget'] && field.default) || '';
+          const value = Object.hasOwn(values, name)
+            ? parameterValue(values, name)
+            : unset;
+          const isPreselected = preselected !== undefined;
+          const hidesDefault = isPreselected || (unset !== '' && value !== '');
           return (
             <div
-              key={parameter.name}
+              key={name}
               className={
                 parameter.type === 'text' ? classes.wide : classes.narrow
               }
@@ -54,17 +56,15 @@ export const ParameterList = (props: {
               <SchemaField
                 schema={hidesDefault ? { ...field, default: undefined } : field}
                 required={parameter.required}
-                value={parameterValue(values, parameter.name)}
-                staysEmpty={values[parameter.name] === ''}
-                problem={getProblem(parameter.name)}
-                onChange={value => {
-                  const { [parameter.name]: _, ...others } = values;
-                  // Who clears a field wants the default.
-                  onChange(
-                    value || isFilledIn
-                      ? { ...others, [parameter.name]: value }
-                      : others,
-                  );
+                value={value}
+                staysEmpty={values[name] === ''}
+                problem={getProblem(name)}
+                onChange={typed => {
+                  const { [name]: _, ...others } = values;
+                  // The default isn't sent, so that a schedule follows later changes of it.
+                  const isSent =
+                    typed !== unset || (isPreselected && field['ui:widget']);
+                  onChange(isSent ? { ...others, [name]: typed } : others);
                 }}
               />
             </div>

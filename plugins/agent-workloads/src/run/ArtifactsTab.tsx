@@ -19,6 +19,7 @@ import {
   withClearTitles,
 } from '../files/artifacts';
 import type { AttemptProps } from './AttemptProps';
+import { useStepTitles } from './useStepTitles';
 
 /** The report, the images and all files of an attempt. */
 export const ArtifactsTab = ({ workload, attempt }: AttemptProps) => {
@@ -47,6 +48,7 @@ function Stored(props: AttemptProps & { items: Artifact[] }) {
   const t = useText();
   const record = useRecord(workload, attempt).data;
   const [viewed, setViewed] = useSearchParam('artifact');
+  const stepTitles = useStepTitles(props);
   const report = reportOf(items);
   const images = imagesOf(items);
   const shown = withClearTitles(items).find(
@@ -73,6 +75,7 @@ function Stored(props: AttemptProps & { items: Artifact[] }) {
       <Section title={t('workload.artifacts.files')} flush>
         <ArtifactTable
           artifacts={items}
+          stepTitles={stepTitles}
           onView={artifact => setViewed(artifactKey(artifact))}
         />
       </Section>

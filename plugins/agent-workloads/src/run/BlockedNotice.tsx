@@ -6,6 +6,7 @@ import { useAttempt } from '../shared/hooks/useWorkload';
 import { type BlockedSteps, blockedSteps } from './steps/blockedSteps';
 import { BlockedText } from './steps/BlockedText';
 import { useText } from '../shared/hooks/useText';
+import { getStepTitle } from '../shared/format/stepTitle';
 
 /** Says which steps of the current attempt can't start, why, and what to do. */
 export const BlockedNotice = (props: {
@@ -53,7 +54,7 @@ function Steps(props: BlockedSteps & { workload: WorkloadDetail }) {
         underline="always"
         color="inherit"
       >
-        {first.displayName}
+        {getStepTitle(first)}
       </Link>
       {steps.length > 1 &&
         ` ${t('workload.blocked.others', { count: steps.length - 1 })}`}

@@ -15,6 +15,7 @@ import { type ChangedInputs, RunInputs } from './RunInputs';
 import { useText } from '../shared/hooks/useText';
 import { useTries } from '../form/useTries';
 import { YamlSnippet } from '../shared/components/YamlSnippet';
+import { toHeadline } from '../shared/format/headline';
 
 type Outcome = {
   key: string;
@@ -88,7 +89,10 @@ export const ControlDialog = (props: {
     <ConfirmDialog
       title={
         runs.length === 1 && only
-          ? t('control.title', { action: name, name: only.name })
+          ? t('control.title', {
+              action: name,
+              name: toHeadline(only.objective) || only.name,
+            })
           : t('control.titleMany', {
               action: name,
               number: String(runs.length),

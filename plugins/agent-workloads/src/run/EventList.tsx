@@ -32,6 +32,7 @@ const useStyles = makeStyles(theme => ({
 export const EventList = (props: {
   events: readonly KeyedEvent[];
   label: string;
+  stepTitles: ReadonlyMap<string, string>;
   /** The page with the details of a step. */
   linkOf(id: string): string;
 }) => {
@@ -48,7 +49,11 @@ export const EventList = (props: {
               <RelativeTime at={event.at} />
             </Muted>
             <span>
-              <About about={event.about} linkOf={linkOf} />
+              <About
+                about={event.about}
+                stepTitles={props.stepTitles}
+                linkOf={linkOf}
+              />
             </span>
             <div>
               {event.message}{' '}
@@ -75,6 +80,7 @@ export const EventList = (props: {
 /** The step, or else the object in the cluster. */
 function About(props: {
   about: KeyedEvent['about'];
+  stepTitles: ReadonlyMap<string, string>;
   linkOf(id: string): string;
 }) {
   const { kind, name, step, nodeId } = props.about;
@@ -85,5 +91,11 @@ function About(props: {
       </>
     );
   }
-  return nodeId ? <Link to={props.linkOf(nodeId)}>{step}</Link> : <>{step}</>;
+  return nodeId ? (
+    <Link to={props.linkOf(nodeId)}>
+      {props.stepTitles.get(nodeId) ?? step}
+    </Link>
+  ) : (
+    <>{step}</>
+  );
 }

@@ -7,6 +7,7 @@ import { useText } from '../shared/hooks/useText';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useEvents } from '../shared/hooks/useWorkload';
 import { splitEvents } from './events';
+import { useStepTitles } from './useStepTitles';
 
 /** What Kubernetes and Argo reported about an attempt. Nothing once the cluster has deleted it. */
 export const EventsSection = ({ workload, attempt }: AttemptProps) => {
@@ -28,6 +29,7 @@ function Events(props: AttemptProps & { events: readonly RunEvent[] }) {
   const { workload, attempt, events } = props;
   const t = useText();
   const links = useLinks();
+  const stepTitles = useStepTitles({ workload, attempt });
   const { warnings, others } = splitEvents(events);
   const parts = [
     [t('workload.events.warnings'), warnings],
@@ -49,6 +51,7 @@ function Events(props: AttemptProps & { events: readonly RunEvent[] }) {
               <EventList
                 events={found}
                 label={title}
+                stepTitles={stepTitles}
                 linkOf={id => links.step(workload, attempt, id)}
               />
             </Section>

@@ -2,7 +2,6 @@ import { useState } from 'react';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isRequest } from '../gate/request';
 import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { attemptIn, useLinks } from '../shared/hooks/useLinks';
@@ -10,10 +9,9 @@ import { useText } from '../shared/hooks/useText';
 import { type ControlAction, refusalOf } from './controls';
 import { ControlDialog } from './ControlDialog';
 import { ControlMenu } from './ControlMenu';
-import type { RunTab } from './tabs';
 
 const useStyles = makeStyles(theme => ({
-  // Phones need the room for the title. The menu and the tabs lead to the same.
+  // Phones need the room for the title. The menu has the same action.
   wide: { [theme.breakpoints.down('xs')]: { display: 'none' } },
 }));
 
@@ -25,9 +23,8 @@ export const RunControls = (props: {
   workload: WorkloadDetail;
   /** The attempt that the page shows. */
   attempt: number;
-  tab: RunTab;
 }) => {
-  const { workload, attempt, tab } = props;
+  const { workload, attempt } = props;
   const t = useText();
   const classes = useStyles();
   const links = useLinks();
@@ -37,11 +34,6 @@ export const RunControls = (props: {
       ? links.launchAgain(workload, attemptIn(workload, attempt))
       : undefined;
   const isNewest = attempt === workload.attempt;
-  const hasResults =
-    isNewest &&
-    workload.phase === 'Completed' &&
-    !isRequest(workload) &&
-    tab !== 'artifacts';
   // Beside Approve and Reject, Stop would look like a third answer.
   const waitsForMe = workload.gates.some(gate => gate.waitingForMe);
   // Nobody can run a workload again that is only in the archive.
@@ -52,16 +44,6 @@ export const RunControls = (props: {
       : 'stop';
   return (
     <>
-      {hasResults && (
-        <ButtonLink
-          to={links.workload(workload, 'artifacts')}
-          variant="contained"
-          className={classes.wide}
-          color="primary"
-        >
-          {t('workload.banner.results')}
-        </ButtonLink>
-      )}
       {hasControls &&
         !(waitsForMe && likely === 'stop') &&
         refusalOf(workload, likely) === undefined && (

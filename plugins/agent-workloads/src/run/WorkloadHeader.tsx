@@ -23,7 +23,6 @@ import { getStateText } from '../shared/theme/tone';
 import { AttemptSwitch } from './AttemptSwitch';
 import { RunControls } from './RunControls';
 import { RunUsage } from './RunUsage';
-import type { RunTab } from './tabs';
 import { ArgoLink } from '../shared/components/ArgoLink';
 
 const useStyles = makeStyles(theme => ({
@@ -39,13 +38,12 @@ type Props = {
   /** The attempt that the page shows. */
   attempt: AttemptSummary;
   back: BackLink;
-  tab: RunTab;
   onAttempt(attempt: number): void;
 };
 
 /** Title and state of the workload, who started it, and what people can do with it. */
 export const WorkloadHeader = (props: Props) => {
-  const { workload, attempt, back, onAttempt, tab } = props;
+  const { workload, attempt, back, onAttempt } = props;
   const { objective } = props.record ?? workload;
   const t = useText();
   const headline = toHeadline(objective);
@@ -59,9 +57,7 @@ export const WorkloadHeader = (props: Props) => {
       // The state comes first, because narrow browser tabs show only the start.
       documentTitle={`${state} · ${title}`}
       back={back}
-      actions={
-        <RunControls workload={workload} attempt={attempt.attempt} tab={tab} />
-      }
+      actions={<RunControls workload={workload} attempt={attempt.attempt} />}
     >
       <ButtonRow style={{ marginTop: 6 }}>
         <StateLabel of={{ ...attempt, target: workload.target }} />

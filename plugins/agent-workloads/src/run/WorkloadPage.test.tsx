@@ -278,7 +278,7 @@ describe('WorkloadPage', () => {
       await screen.findByRole('link', { name: 'Visual analysis' }),
     ).toHaveAttribute(
       'href',
-      '/agent-workloads/pipelines/embedded/agent-workloads-demo/visual-analysis-template/policy',
+      '/agent-workloads/pipelines/embedded/agent-workloads-demo/visual-analysis-template/runs',
     );
     expect(screen.queryByText('Owner')).toBeNull();
     await userEvent.click(screen.getByRole('tab', { name: 'Details' }));
@@ -344,7 +344,7 @@ describe('WorkloadPage', () => {
     );
     await userEvent.click(screen.getByRole('menuitem', { name: /^Stop/ }));
     const dialog = await screen.findByRole('dialog', {
-      name: 'Stop: competitor-analysis',
+      name: /^Stop: Compare /,
     });
     expect(dialog).toHaveTextContent('closes its gates');
     await userEvent.click(within(dialog).getByRole('button', { name: 'Stop' }));

@@ -88,7 +88,6 @@ function Loaded(props: {
   return (
     <>
       <WorkloadHeader
-        tab={tab}
         workload={workload}
         record={record}
         attempt={attempt}

@@ -45,6 +45,11 @@ const SKELETON_DIGESTS: readonly string[] = [
   '468aa8da',
   '4c3535ae',
   'c1242c87',
+  '205ad002',
+  'a745e45a',
+  'e601cfb8',
+  '61ab533e',
+  'a48d2acc',
 ];
 
 /** The form shows them, or kubectl writes them. */
@@ -231,7 +236,10 @@ function toFormQuestion(
   if (type === 'number' && !choices)
     return { name, type, number: value === undefined ? value : Number(value) };
   if (type !== 'string') return undefined;
-  if (!choices) return { name, type: 'text', text: value };
+  if (!choices)
+    return value === ''
+      ? { name, type: 'text', optional: true }
+      : { name, type: 'text', text: value };
   const [first = ''] = choices;
   // The form splits a single line at its commas.
   const isPlain = choices.length > 1 || !first.includes(',');

@@ -26,6 +26,7 @@ import {
 } from './proposal';
 import { RequestedChange } from './RequestedChange';
 import { formatPercent, ownReason, type SharedFacts } from './sharedFacts';
+import { getUnstatedKind } from './unstatedKind';
 
 const useStyles = makeStyles(theme => ({
   item: {
@@ -122,6 +123,7 @@ export const ActionItem = memo((props: Props) => {
   const classes = useStyles();
   const isDropped = isExcluded || action.verdict === 'deny';
   const amount = getAmount(edited ?? action.parameters);
+  const kind = !action.use && getUnstatedKind(action);
   const shown = shownPart(action);
   // After a change, the list shows the old value beside the new one.
   const repeated = earlier || shown.isPart ? [] : getRepeatedNames(action);
@@ -218,9 +220,7 @@ export const ActionItem = memo((props: Props) => {
             pairs={pairs}
             earlier={shown.of(earlier?.parameters)}
           />
-          {action.kind && !action.use && action.kind !== shared.kind && (
-            <Muted>{t('gate.actions.kind', { kind: action.kind })}</Muted>
-          )}
+          {kind && <Muted>{t('gate.actions.kind', { kind })}</Muted>}
           {showsConfidence && (
             <Muted>
               {t(`gate.actions.${shared.confidenceBasis ?? 'confidence'}`, {
@@ -244,11 +244,19 @@ export const ActionItem = memo((props: Props) => {
           <RequestedChange action={action} requested={requested} />
         )}
         {objection && <ObjectionNote action={action} objection={objection} />}
-        <div dir="auto">{ownReason(action, shared)?.message}</div>
+        <div dir="auto">{formatReason(action, shared)}</div>
       </div>
     </li>
   );
 });
+
+/** The default policy starts its reason with what the action's chip already says. */
+function formatReason(action: JudgedAction, shared: SharedFacts): string {
+  const message = ownReason(action, shared)?.message ?? '';
+  return action.destructive
+    ? message.replace(/^This can't be undone\. /, '')
+    : message;
+}
 
 /** Only exceptions get a chip. */
 function listChips(t: Text, props: Props): Array<readonly [Tone, string]> {

@@ -6,8 +6,6 @@ import {
   type GateView,
   labelsOf,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Facts } from '../../shared/components/Facts';
-import { Muted } from '../../shared/components/Muted';
 import { Notice } from '../../shared/components/Notice';
 import type { OnSelect } from '../decision/useDraft';
 import {
@@ -194,25 +192,7 @@ export const ProposalSection = (props: {
       className={classes.root}
       aria-label={t('gate.proposal.title', { count: actions.length })}
     >
-      {(summary || shared.kind) && (
-        <p className={classes.text}>
-          <Facts
-            items={[
-              summary,
-              shared.kind && (
-                <Muted>
-                  {t(
-                    actions.every(({ kind }) => kind === shared.kind)
-                      ? 'gate.actions.kind'
-                      : 'gate.actions.usualKind',
-                    { kind: shared.kind },
-                  )}
-                </Muted>
-              ),
-            ]}
-          />
-        </p>
-      )}
+      {summary && <p className={classes.text}>{summary}</p>}
       {actions.length > MANY && (
         <div className={classes.tools}>
           <SearchField

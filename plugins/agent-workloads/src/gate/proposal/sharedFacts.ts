@@ -1,7 +1,4 @@
-import type {
-  GateDossier,
-  ProposedAction,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { GateDossier } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { JudgedAction } from './proposal';
 
 type Reason = NonNullable<JudgedAction['reason']>;
@@ -15,8 +12,6 @@ export interface SharedFacts {
   reasons: ReadonlyMap<Verdict | undefined, SharedReason>;
   /** Titles that several actions have. Only their ids tell them apart. */
   titles: ReadonlySet<string>;
-  /** The kind of all actions that show no other. */
-  kind?: string;
   /** The confidence of the whole proposal. */
   confidence?: number;
   confidenceBasis?: GateDossier['confidenceBasis'];
@@ -41,24 +36,9 @@ export function getSharedFacts(
   return {
     reasons: new Map(reasons),
     titles,
-    kind: getSharedKind(actions),
     confidence,
     confidenceBasis,
   };
-}
-
-/** The most common kind, if several actions have it. */
-export function getSharedKind(
-  actions: ReadonlyArray<Pick<ProposedAction, 'kind' | 'use'>>,
-): string | undefined {
-  const counts = new Map<string, number>();
-  for (const { kind, use } of actions) {
-    // People would take the common kind for that of this action.
-    if (!kind || use) return undefined;
-    counts.set(kind, (counts.get(kind) ?? 0) + 1);
-  }
-  const [[kind, count = 0] = []] = [...counts].sort((a, b) => b[1] - a[1]);
-  return count > 1 ? kind : undefined;
 }
 
 function commonReason(

@@ -75,10 +75,20 @@ it('loads the rules when somebody opens them, and begins with those that stopped
   );
 });
 
-it('shows the kind as the agent’s claim, unless Backstage runs the action', async () => {
-  await renderGate([early('done'), REVIEW]);
-  const claim = await screen.findByText('Agent-reported kind: refund');
-  expect(claim.closest('li')).toHaveTextContent('Refund 1');
+it('shows a kind that the title doesn’t state, unless Backstage runs the action', async () => {
+  await renderGate([early('done'), { ...REVIEW, kind: 'delete' }, REVIEW]);
+  const claim = await screen.findByText(/^Kind: /);
+  expect(claim.closest('li')).toHaveTextContent(/Refund 1.*Kind: delete/);
+});
+
+it('says once that an action can’t be undone', async () => {
+  const reason = {
+    code: 'destructive-action',
+    message: "This can't be undone. Be sure.",
+  };
+  await renderGate([ALLOW, { verdict: 'review', destructive: true, reason }]);
+  const row = (await screen.findByText('Be sure.')).closest('li');
+  expect(row?.textContent?.match(/be undone/g)).toHaveLength(1);
 });
 
 it('says once that a gate is a spot check', async () => {

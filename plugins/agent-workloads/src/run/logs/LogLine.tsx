@@ -1,4 +1,5 @@
 import { memo } from 'react';
+import { Link } from 'react-router-dom';
 import { makeStyles, useTheme } from '@material-ui/core/styles';
 import { type LogRecord, readRecord, readSpans, splitFound } from './logRecord';
 import { toneColor, toneTint } from '../../shared/theme/toneColors';
@@ -9,10 +10,29 @@ const MAX_SHOWN = 5_000;
 
 const useStyles = makeStyles(theme => ({
   line: {
+    display: 'flex',
+    alignItems: 'flex-start',
     minHeight: 20,
     padding: theme.spacing(0, 2),
     '&:hover': { backgroundColor: theme.palette.action.hover },
   },
+  number: {
+    flex: 'none',
+    boxSizing: 'content-box',
+    width: 'var(--line-number-width)',
+    marginLeft: theme.spacing(-2),
+    padding: theme.spacing(0, 2),
+    textAlign: 'right',
+    whiteSpace: 'nowrap',
+    color: theme.palette.text.secondary,
+    // Generated content isn't copied with the lines.
+    '&::before': { content: 'attr(data-number)' },
+    '&:hover, $chosen &': {
+      color: theme.palette.text.primary,
+      textDecoration: 'underline',
+    },
+  },
+  text: { minWidth: 0 },
   chosen: { backgroundColor: theme.palette.action.selected },
   found: {
     color: toneColor(theme, 'waiting'),
@@ -33,27 +53,48 @@ const useStyles = makeStyles(theme => ({
 
 /** One line of a log, with its colours. JSON shows its level and message, and folds the rest. */
 export const LogLine = memo(
-  (props: { text: string; search: string; chosen: boolean }) => {
-    const { text, search, chosen } = props;
+  (props: {
+    text: string;
+    search: string;
+    chosen: boolean;
+    number: number;
+    lineUrl?: string;
+  }) => {
+    const { text, search, chosen, number, lineUrl } = props;
+    const t = useText();
     const classes = useStyles();
     const theme = useTheme();
     const record = readRecord(text);
     const spans = record ? [] : readSpans(text.slice(0, MAX_SHOWN));
     return (
       <div className={`${classes.line} ${chosen ? classes.chosen : ''}`}>
-        {record && <JsonLine record={record} search={search} />}
-        {spans.map((span, index) => (
-          <span
-            key={index}
-            style={{
-              color: span.tone && toneColor(theme, span.tone),
-              fontWeight: span.bold ? 700 : undefined,
-            }}
-          >
-            <Found text={span.text} search={search} />
-          </span>
-        ))}
-        {!record && text.length > MAX_SHOWN && '…'}
+        {lineUrl && (
+          <Link
+            replace
+            to={`${lineUrl}${number}`}
+            className={classes.number}
+            data-number={number}
+            aria-label={t('workload.logs.line', { line: String(number) })}
+            aria-current={chosen || undefined}
+            // A tab stop on each line would trap keyboards. They reach a line through the search.
+            tabIndex={chosen ? 0 : -1}
+          />
+        )}
+        <div className={classes.text}>
+          {record && <JsonLine record={record} search={search} />}
+          {spans.map((span, index) => (
+            <span
+              key={index}
+              style={{
+                color: span.tone && toneColor(theme, span.tone),
+                fontWeight: span.bold ? 700 : undefined,
+              }}
+            >
+              <Found text={span.text} search={search} />
+            </span>
+          ))}
+          {!record && text.length > MAX_SHOWN && '…'}
+        </div>
       </div>
     );
   },

@@ -1,4 +1,4 @@
-import { type ReactNode, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import Button from '@material-ui/core/Button';
 import IconButton from '@material-ui/core/IconButton';
 import { makeStyles } from '@material-ui/core/styles';
@@ -11,16 +11,13 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Muted } from '../../shared/components/Muted';
 import { Notice } from '../../shared/components/Notice';
-import { useLog } from './useLog';
+import { useNumberedLog } from './useNumberedLog';
 import { useDownload } from '../../files/useDownload';
 import { lineCount, type LogBlock } from './logText';
 import { ControlBar } from '../../shared/components/ControlBar';
 import { LogView } from './LogView';
 import { SearchField } from '../../shared/components/SearchField';
 import { useText } from '../../shared/hooks/useText';
-
-/** The newest lines that the page loads. */
-const TAIL = 100_000;
 
 const useStyles = makeStyles(theme => ({
   found: { display: 'flex', alignItems: 'center' },
@@ -33,18 +30,29 @@ export const LogPanel = (props: {
   logRef: LogRef;
   /** Name of the step. */
   name: string;
+  label: string;
+  /** The line that the URL names, from 0. */
+  linked?: number;
+  /** The URL of a line, without its number. */
+  lineUrl: string;
   /** Whether the step is at work. */
   follow: boolean;
   choices: ReactNode;
 }) => {
-  const { logRef, name, follow, choices } = props;
+  const { logRef, name, follow, choices, linked } = props;
   const t = useText();
   const classes = useStyles();
-  const { log, state, error, retry } = useLog(logRef, { tail: TAIL, follow });
+  // Selecting another line must neither load the log again nor scroll it.
+  const [openAt, setOpenAt] = useState(linked);
+  const { log, state, error, retry, isNumbered, readAll, unpin } =
+    useNumberedLog(logRef, { follow, openAt });
   const { isBusy, download } = useDownload(`${name}.log`, api =>
     api.downloadLog(logRef),
   );
-  const [atEnd, setAtEnd] = useState(true);
+  const [atEnd, setAtEnd] = useState(linked === undefined);
+  useEffect(() => {
+    if (linked !== undefined) setAtEnd(false);
+  }, [linked]);
   const [wrap, setWrap] = useState(false);
   const [search, setSearch] = useState('');
   const [chosen, setChosen] = useState(0);
@@ -56,6 +64,13 @@ export const LogPanel = (props: {
     setChosen((chosen + by + matches.length) % matches.length);
   };
   const count = lineCount(log);
+  const skipped = log.blocks[0]?.first ?? 0;
+  const format = (value: number) => value.toLocaleString(t('common.locale'));
+  const showEnd = () => {
+    unpin();
+    setOpenAt(undefined);
+    setAtEnd(true);
+  };
   return (
     <>
       <ControlBar>
@@ -66,6 +81,7 @@ export const LogPanel = (props: {
           onChange={text => {
             setSearch(text);
             setChosen(0);
+            setOpenAt(undefined);
             setAtEnd(!text && follow);
           }}
         />
@@ -126,13 +142,35 @@ export const LogPanel = (props: {
           {error.message}
         </Notice>
       )}
-      {(log.cut || count >= TAIL) && (
+      {log.isFull && (
         <Muted as="div" className={classes.note}>
-          {t('workload.logs.newest', {
-            lines: count.toLocaleString(t('common.locale')),
-          })}
+          {t('workload.logs.range', {
+            first: format(skipped + 1),
+            last: format(skipped + count),
+          })}{' '}
+          <Button size="small" color="primary" onClick={showEnd}>
+            {t('workload.logs.showEnd')}
+          </Button>
         </Muted>
       )}
+      {!log.isFull && count > 0 && (log.cut || !isNumbered) && (
+        <Muted as="div" className={classes.note}>
+          {t('workload.logs.newest', { lines: format(count) })}{' '}
+          {!isNumbered && (
+            <Button size="small" color="primary" onClick={readAll}>
+              {t('workload.logs.showNumbers')}
+            </Button>
+          )}
+        </Muted>
+      )}
+      {state === 'ended' &&
+        isNumbered &&
+        linked !== undefined &&
+        linked >= skipped + count && (
+          <Muted as="div" className={classes.note}>
+            {t('workload.logs.noLine', { line: format(linked + 1) })}
+          </Muted>
+        )}
       {count === 0 && !error && (
         <Typography color="textSecondary" className={classes.note}>
           {t(
@@ -144,11 +182,13 @@ export const LogPanel = (props: {
       )}
       <LogView
         log={log}
-        label={t('workload.logs.title', { step: name })}
+        label={props.label}
         maxHeight="calc(100vh - 260px)"
         wrap={wrap}
         search={search}
-        line={search ? line : undefined}
+        line={search ? line : openAt}
+        linked={isNumbered ? linked : undefined}
+        lineUrl={isNumbered ? props.lineUrl : undefined}
         follow={atEnd && !search}
         onLeave={() => setAtEnd(false)}
       />

@@ -1,6 +1,6 @@
 import { memo, useEffect, useRef, useState } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
-import type { LogBlock, LogText } from './logText';
+import { lineCount, type LogBlock, type LogText } from './logText';
 import { LogLine } from './LogLine';
 
 const LINE_HEIGHT = 20;
@@ -27,8 +27,10 @@ const Block = memo(
     root: Element;
     search: string;
     line?: number;
+    linked?: number;
+    lineUrl?: string;
   }) => {
-    const { block, root, search, line } = props;
+    const { block, root, search, line, linked, lineUrl } = props;
     const element = useRef<HTMLDivElement>(null);
     const [near, setNear] = useState(
       typeof IntersectionObserver === 'undefined',
@@ -66,7 +68,9 @@ const Block = memo(
               key={block.first + index}
               text={text}
               search={search}
-              chosen={index === line}
+              chosen={index === linked || (search !== '' && index === line)}
+              number={block.first + index + 1}
+              lineUrl={lineUrl}
             />
           ))}
       </div>
@@ -82,6 +86,10 @@ type Props = {
   search?: string;
   /** Number of the line to show. */
   line?: number;
+  /** Number of the line to highlight. */
+  linked?: number;
+  /** The URL of a line, without its number. Without it, lines show no numbers. */
+  lineUrl?: string;
   /** Stays at the end when lines come. */
   follow?: boolean;
   /** Called when the reader scrolls away from the end. */
@@ -105,11 +113,16 @@ export const LogView = (props: Props) => {
     observer.observe(content.current);
     return () => observer.disconnect();
   }, [follow, root]);
+  const lastNumber = (log.blocks[0]?.first ?? 0) + lineCount(log);
+  const style = {
+    maxHeight: props.maxHeight,
+    '--line-number-width': `${String(lastNumber).length}ch`,
+  };
   return (
     <div
       ref={setRoot}
       className={`${classes.root} ${wrap ? classes.wrap : ''}`}
-      style={{ maxHeight: props.maxHeight }}
+      style={style}
       role="log"
       aria-label={props.label}
       // Screen readers would read all new lines.
@@ -130,16 +143,22 @@ export const LogView = (props: Props) => {
               block={block}
               root={root}
               search={search}
-              line={
-                line !== undefined &&
-                line >= block.first &&
-                line < block.first + block.lines.length
-                  ? line - block.first
-                  : undefined
-              }
+              line={findIndex(block, line)}
+              linked={findIndex(block, props.linked)}
+              lineUrl={props.lineUrl}
             />
           ))}
       </div>
     </div>
   );
 };
+
+/** Where a line is in a block, if it is there. */
+function findIndex(
+  { first, lines }: LogBlock,
+  line?: number,
+): number | undefined {
+  return line !== undefined && line >= first && line < first + lines.length
+    ? line - first
+    : undefined;
+}

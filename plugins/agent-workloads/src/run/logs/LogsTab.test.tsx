@@ -119,6 +119,53 @@ it('follows a step at work, and does not load its log again when it ends', async
   expect(read).toHaveBeenCalledTimes(1);
 });
 
+it('links to a line of one attempt, try and container', async () => {
+  const tries = [
+    { id: 'first', phase: 'Failed' as const },
+    { id: 'second', phase: 'Succeeded' as const },
+  ];
+  const read = given([aStep('dom', { tries, title: 'Extract prices' })], {
+    first: 'one\ntwo\nthree\n',
+  });
+  await renderPages(`${RUN}/logs?node=dom&try=first&container=wait&line=2`);
+  const view = within(
+    await screen.findByRole('log', { name: 'Log of Extract prices' }),
+  );
+  const linked = await view.findByRole('link', { current: true });
+  expect(linked.parentElement).toHaveTextContent(/^two$/);
+  await userEvent.click(view.getByRole('link', { name: 'Line 3' }));
+  expect(view.getByRole('link', { current: true })).toHaveAttribute(
+    'href',
+    expect.stringMatching(
+      /\/logs\?node=dom&try=first&container=wait&attempt=1&line=3$/,
+    ),
+  );
+  expect(read.mock.calls).toEqual([
+    [
+      expect.objectContaining({ nodeId: 'first', container: 'wait' }),
+      { follow: false },
+      expect.anything(),
+    ],
+  ]);
+});
+
+it('shows the end of a huge log without numbers, because they would be wrong', async () => {
+  given([aStep('talks')], {}).mockImplementation(async function* read(
+    _,
+    { tail },
+  ) {
+    yield tail ? 'the end\n' : `${'x'.repeat(20_000_000)}\nthe end\n`;
+  });
+  await renderPages(`${RUN}/logs`);
+  await waitFor(async () => expect(await log()).toHaveTextContent(/^the end$/));
+  expect(within(await log()).queryByRole('link')).not.toBeInTheDocument();
+  await userEvent.click(
+    screen.getByRole('button', { name: 'Show line numbers' }),
+  );
+  const link = await screen.findByRole('link', { name: 'Line 2' });
+  expect(link.parentElement).toHaveTextContent('the end');
+});
+
 it('says why there is no log', async () => {
   given([aStep('lost')], {});
   await renderPages(`${RUN}/logs`);

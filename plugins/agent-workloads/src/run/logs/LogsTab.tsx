@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { useSearchParams } from 'react-router-dom';
 import type {
   AttemptView,
   NodeView,
@@ -14,9 +15,12 @@ import { useText } from '../../shared/hooks/useText';
 import { useSearchParam } from '../../shared/hooks/useSearchParam';
 import { useAttempt } from '../../shared/hooks/useWorkload';
 import { isAtWork, mainStep, stepsWithLogs } from './logSteps';
+import { getStepTitle } from '../../shared/format/stepTitle';
 
 /** Argo runs these beside each step: `init` prepares its files, and `wait` stores its results. */
 const CONTAINERS = ['main', 'init', 'wait'] as const;
+
+type QueryChanges = Record<string, string | undefined>;
 
 /** The logs of an attempt's steps. */
 export const LogsTab = ({ workload, attempt }: AttemptProps) => {
@@ -35,7 +39,7 @@ export const LogsTab = ({ workload, attempt }: AttemptProps) => {
 function Logs(props: { workload: WorkloadDetail; view: AttemptView }) {
   const { workload, view } = props;
   const t = useText();
-  const [id, setId] = useSearchParam('node');
+  const [id] = useSearchParam('node');
   const steps = stepsWithLogs(view.nodes);
   const [first, setFirst] = useState<string>();
   // Other steps start and fail, but the reader stays with this one.
@@ -49,7 +53,6 @@ function Logs(props: { workload: WorkloadDetail; view: AttemptView }) {
       attempt={view.attempt}
       step={step}
       steps={steps}
-      onStep={setId}
     />
   ) : (
     <EmptyState
@@ -64,25 +67,49 @@ function StepLog(props: {
   attempt: number;
   step: NodeView;
   steps: readonly NodeView[];
-  onStep(id: string): void;
 }) {
-  const { workload, attempt, step, steps, onStep } = props;
+  const { workload, attempt, step, steps } = props;
   const t = useText();
-  const [container, setContainer] = useState<string>('main');
-  const [chosenTry, setTry] = useState<string>();
+  const [params, setParams] = useSearchParams();
+  // After a switch to another attempt, the URL still describes the earlier log.
+  const own = params.get('node') === step.id ? params : undefined;
+  const container =
+    CONTAINERS.find(name => name === own?.get('container')) ?? 'main';
+  const chosenTry = own?.get('try') ?? undefined;
+  const line = own?.get('line') ?? '';
   const { tries = [] } = step;
   const last = tries.at(-1);
   const shown = tries.find(each => each.id === chosenTry) ?? last ?? step;
+  const choose = (changes: QueryChanges) =>
+    setParams(
+      changeQuery(params, {
+        node: step.id,
+        try: chosenTry,
+        container,
+        ...changes,
+      }),
+      { replace: true },
+    );
+  // It names the attempt and the try, so that it leads to the same line after a retry.
+  const lineQuery = changeQuery(params, {
+    attempt: String(attempt),
+    node: step.id,
+    try: last && shown.id,
+    container,
+  });
+  const title = t('workload.logs.title', { step: getStepTitle(step) });
   const choices = (
     <>
       <Choice
         label={t('workload.logs.step')}
         value={step.id}
-        options={steps.map(({ id, displayName, phase }) => ({
+        options={steps.map(({ id, phase, ...each }) => ({
           value: id,
-          label: `${displayName} (${t(`common.nodePhase.${phase}`)})`,
+          label: `${getStepTitle(each)} (${t(`common.nodePhase.${phase}`)})`,
         }))}
-        onChange={onStep}
+        onChange={node =>
+          choose({ node, try: undefined, container: undefined })
+        }
       />
       {tries.length > 1 && (
         <Choice
@@ -92,7 +119,7 @@ function StepLog(props: {
             value: id,
             label: `${index + 1} (${t(`common.nodePhase.${phase}`)})`,
           }))}
-          onChange={setTry}
+          onChange={id => choose({ try: id })}
         />
       )}
       <Choice
@@ -102,19 +129,37 @@ function StepLog(props: {
           value: name,
           label: t(`workload.logs.containers.${name}`),
         }))}
-        onChange={setContainer}
+        onChange={name => choose({ container: name })}
       />
     </>
   );
   return (
-    <Section title={t('workload.logs.title', { step: step.displayName })} flush>
+    <Section title={title} flush>
       <LogPanel
         key={`${shown.id}/${container}`}
         logRef={{ workload, attempt, nodeId: shown.id, container }}
         name={step.displayName}
+        label={title}
+        linked={/^[1-9]\d{0,9}$/.test(line) ? Number(line) - 1 : undefined}
+        lineUrl={`?${lineQuery}&line=`}
         follow={isAtWork(shown)}
         choices={choices}
       />
     </Section>
   );
+}
+
+/** The query of a log, without a line. */
+function changeQuery(
+  params: URLSearchParams,
+  changes: QueryChanges,
+): URLSearchParams {
+  const next = new URLSearchParams(params);
+  next.delete('line');
+  for (const [name, value] of Object.entries(changes)) {
+    if (value === undefined) next.delete(name);
+    else next.set(name, value);
+  }
+  if (changes.container === 'main') next.delete('container');
+  return next;
 }

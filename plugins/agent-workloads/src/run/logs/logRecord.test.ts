@@ -53,3 +53,15 @@ it('reads a stored log without its colours, and keeps each state of a line', () 
 it('marks words between which a log has more than one space', () => {
   expect(splitFound('a  Straße', 'a strasse')).toEqual(['', 'a  Straße', '']);
 });
+
+it('keeps the digits of long numbers in every field', () => {
+  expect(
+    readRecord(
+      '{"ts":1767092349123456789,"msg":"a,\\n  \\"b","ids":[12345678901234567890,"x"],"price":1.10}',
+    ),
+  ).toEqual({
+    time: '1767092349123456789',
+    message: 'a,\n  "b',
+    rest: '{\n  "ids": [\n    12345678901234567890,\n    "x"\n  ],\n  "price": 1.10\n}',
+  });
+});

@@ -3,6 +3,7 @@ import {
   TERMINAL_CODE,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Tone } from '../../shared/theme/tone';
+import { splitJsonFields } from '../../files/formatJson';
 
 /** Part of a line in one style. */
 export interface LogSpan {
@@ -28,30 +29,29 @@ const MESSAGES = ['message', 'msg'];
 /** Reads a line of JSON that has a message. Undefined for all other lines. */
 export function readRecord(line: string): LogRecord | undefined {
   if (!line.startsWith('{') || !line.trimEnd().endsWith('}')) return undefined;
-  let fields: Map<string, unknown>;
-  try {
-    fields = new Map(Object.entries(JSON.parse(line)));
-  } catch {
-    return undefined;
-  }
-  const take = (names: readonly string[]) => {
-    const name = names.find(each => fields.has(each));
-    const value = name === undefined ? undefined : fields.get(name);
-    if (name === undefined || typeof value === 'object') return undefined;
-    fields.delete(name);
-    return String(value);
+  // Values stay text, because JSON.parse would round long numbers.
+  const fields = splitJsonFields(line) ?? [];
+  const take = (names: readonly string[]): string | undefined => {
+    const [field] = names.flatMap(name =>
+      fields.filter(each => each.name === name),
+    );
+    if (!field || /^(\{|\[|null)/.test(field.json)) return undefined;
+    fields.splice(fields.indexOf(field), 1);
+    return field.json.startsWith('"') ? JSON.parse(field.json) : field.json;
   };
   const message = take(MESSAGES);
   if (message === undefined) return undefined;
   const level = take(LEVELS);
+  const time = take(TIMES);
+  const rest = fields.map(
+    ({ name, json }) => `  ${JSON.stringify(name)}: ${json}`,
+  );
   return {
-    time: take(TIMES),
+    time,
     level,
     tone: toneOfLevel(level),
     message,
-    ...(fields.size > 0 && {
-      rest: JSON.stringify(Object.fromEntries(fields), undefined, 2),
-    }),
+    ...(rest.length > 0 && { rest: `{\n${rest.join(',\n')}\n}` }),
   };
 }
 

@@ -63,3 +63,11 @@ it('keeps little of a log with enormous lines', () => {
   expect(log.cut).toBe(true);
   expect(log.chars).toBeLessThanOrEqual(50_000_000);
 });
+
+it('keeps a pinned line with its number, and drops the newest lines instead', () => {
+  const log = addText(NO_LOG, numbers(0, 2000), 300, 750);
+  expect(log).toMatchObject({ cut: true, isFull: true });
+  expect(log.blocks.map(({ first }) => first)).toEqual([600, 700, 800, 900]);
+  expect(log.blocks[1]?.lines[50]).toBe('750');
+  expect(addText(log, 'later\n', 300, 750)).toBe(log);
+});

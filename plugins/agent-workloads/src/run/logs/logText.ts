@@ -18,16 +18,20 @@ export interface LogText {
   open: string;
   /** Whether older lines were left out. */
   cut: boolean;
+  /** Whether newer lines were left out to keep a pinned line. */
+  isFull?: boolean;
 }
 
 export const NO_LOG: LogText = { blocks: [], chars: 0, open: '', cut: false };
 
-/** Adds text to a log. Drops the oldest lines of a log that is too long. */
+/** Adds text to a log. Drops the oldest lines of a log that is too long, or the newest once only that keeps the line `pinned`. */
 export function addText(
   log: LogText,
   text: string,
   maxLines = MAX_LINES,
+  pinned = Infinity,
 ): LogText {
+  if (log.isFull) return log;
   const parts = (log.open + text).split(/\r?\n/);
   // The next part can begin with the end of this line.
   const open = (parts.pop() ?? '').replace(/^.*\r(?=.)/s, '');
@@ -45,18 +49,27 @@ export function addText(
     blocks.push({ first, lines: lines.slice(at, at + BLOCK) });
   let chars = log.chars + charsIn(lines);
   let dropped = 0;
+  let isFull = false;
   while (
     blocks.length - dropped > 1 &&
     (chars > MAX_CHARS || (blocks.length - dropped - 1) * BLOCK > maxLines)
   ) {
-    chars -= charsIn(blocks[dropped]?.lines ?? []);
-    dropped += 1;
+    // The block before the pinned line stays too, as its context.
+    const isNeeded = (blocks[dropped]?.first ?? 0) + 2 * BLOCK > pinned;
+    if (isNeeded && (blocks.at(-1)?.first ?? 0) > pinned) {
+      chars -= charsIn(blocks.pop()?.lines ?? []);
+      isFull = true;
+    } else {
+      chars -= charsIn(blocks[dropped]?.lines ?? []);
+      dropped += 1;
+    }
   }
   return {
     blocks: blocks.slice(dropped),
     chars,
     open,
     cut: log.cut || dropped > 0,
+    ...(isFull && { isFull }),
   };
 }
 

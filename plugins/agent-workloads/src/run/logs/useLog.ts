@@ -15,16 +15,25 @@ const RETRY_MS = 3_000;
 export type LogLoad = {
   log: LogText;
   state: 'loading' | 'following' | 'ended' | 'failed';
+  /** How many characters have come, including those of dropped lines. */
+  received: number;
   error?: Error;
   retry(): void;
 };
 
-const START: Omit<LogLoad, 'retry'> = { log: NO_LOG, state: 'loading' };
+const START: Omit<LogLoad, 'retry'> = {
+  log: NO_LOG,
+  state: 'loading',
+  received: 0,
+};
 
-/** The last lines of a step's log. With `follow`, also new ones until the step ends. `keep` limits them. */
+/**
+ * A step's log, or its last `tail` lines. With `follow`, also new ones until the step ends. `keep` limits them, and
+ * reading ends before the line `pinned` would be dropped.
+ */
 export function useLog(
   ref: LogRef,
-  options: { tail: number; follow: boolean; keep?: number },
+  options: { tail?: number; follow: boolean; keep?: number; pinned?: number },
 ): LogLoad {
   const api = useApi(agentWorkloadsApiRef);
   const [load, setLoad] = useState<Omit<LogLoad, 'retry'>>(START);
@@ -37,7 +46,7 @@ export function useLog(
     nodeId,
     container,
   });
-  const { tail, keep } = options;
+  const { tail, keep, pinned } = options;
   // The end of the step ends the log anyway. It must not load the log again.
   const follow = useRef(options.follow);
   follow.current = options.follow;
@@ -50,14 +59,21 @@ export function useLog(
       const query = { tail, follow: following };
       const parts = api.readLog(log, query, { signal });
       const state = following ? 'following' : 'loading';
-      await eachUpdate(parts, (text, first) =>
-        setLoad(before => ({
-          log: addText(first ? NO_LOG : before.log, text, keep),
-          state,
-        })),
-      );
+      let lines = NO_LOG;
+      let received = 0;
+      await eachUpdate(parts, text => {
+        if (signal.aborted) return;
+        lines = addText(lines, text, keep, pinned);
+        received += text.length;
+        setLoad({
+          log: lines,
+          received,
+          state: lines.isFull ? 'ended' : state,
+        });
+        if (lines.isFull) leaving.abort();
+      });
       signal.throwIfAborted();
-      setLoad(before => ({ log: endText(before.log), state: 'ended' }));
+      setLoad({ log: endText(lines), received, state: 'ended' });
     };
     const readAgain = async (): Promise<void> => {
       try {
@@ -69,7 +85,8 @@ export function useLog(
           if (!signal.aborted) await readAgain();
           return;
         }
-        setLoad(({ log: seen }) => ({
+        setLoad(({ log: seen, received }) => ({
+          received,
           log: endText(seen),
           state: 'failed',
           error: asError(cause),
@@ -79,7 +96,7 @@ export function useLog(
     setLoad(START);
     void readAgain();
     return () => leaving.abort();
-  }, [api, key, tail, keep, round]);
+  }, [api, key, tail, keep, pinned, round]);
   const retry = useCallback(() => setRound(before => before + 1), []);
   return { ...load, retry };
 }
@@ -92,7 +109,7 @@ function isPassing(cause: unknown): boolean {
 /** Passes on the text, but not each part of it alone. */
 async function eachUpdate(
   parts: AsyncIterable<string>,
-  onText: (text: string, first: boolean) => void,
+  onText: (text: string) => void,
 ): Promise<void> {
   let waiting = '';
   let first = true;
@@ -100,7 +117,7 @@ async function eachUpdate(
   const update = () => {
     clearTimeout(timer);
     timer = undefined;
-    if (waiting || first) onText(waiting, first);
+    if (waiting || first) onText(waiting);
     waiting = '';
     first = false;
   };

@@ -8,6 +8,7 @@ import type { GateStates } from './stepStates';
 import { stateOfStep } from '../../shared/theme/tone';
 import { ToneIcon } from '../../shared/components/ToneIcon';
 import { useText } from '../../shared/hooks/useText';
+import { getStepTitle } from '../../shared/format/stepTitle';
 
 /** People don't read longer lists. More letters narrow the list. */
 const filter = createFilterOptions<NodeView>({ limit: 30 });
@@ -30,7 +31,7 @@ export const StepFinder = ({ steps, gates, onChoose }: Props) => {
       onInputChange={(_, next, reason) => reason !== 'reset' && setText(next)}
       options={[...steps]}
       filterOptions={filter}
-      getOptionLabel={step => step.displayName}
+      getOptionLabel={step => getStepTitle(step)}
       onChange={(_, step) => {
         if (step) {
           setText('');
@@ -50,7 +51,7 @@ export const StepFinder = ({ steps, gates, onChoose }: Props) => {
             }}
           >
             <ToneIcon tone={state.tone} />
-            {step.displayName} ({t(state.text)})
+            {getStepTitle(step)} ({t(state.text)})
           </span>
         );
       }}

@@ -13,6 +13,7 @@ import { StepStateLabel } from '../../shared/components/PhaseLabel';
 import { SearchField } from '../../shared/components/SearchField';
 import { Elapsed } from '../../shared/components/Times';
 import { useText } from '../../shared/hooks/useText';
+import { getStepTitle } from '../../shared/format/stepTitle';
 
 /** `PAGE` steps are shown at first. A list of up to `SHORT` steps needs no search. */
 const PAGE = 100;
@@ -85,7 +86,9 @@ export const StepList = (props: Props) => {
   const matches = useMemo(() => {
     const wanted = toSearchText(text);
     return steps.filter(step =>
-      toSearchText(step.displayName).includes(wanted),
+      [getStepTitle(step), step.displayName].some(text =>
+        toSearchText(text).includes(wanted),
+      ),
     );
   }, [steps, text]);
   return (
@@ -110,7 +113,7 @@ export const StepList = (props: Props) => {
                 aria-pressed={step.id === chosen}
                 onClick={() => props.onChoose(step.id)}
               >
-                <span className={classes.name}>{step.displayName}</span>{' '}
+                <span className={classes.name}>{getStepTitle(step)}</span>{' '}
                 <StepStateLabel step={step} gate={gates.get(step.id)} />{' '}
                 <span className={classes.time}>
                   <Elapsed from={step.startedAt} to={step.finishedAt} />

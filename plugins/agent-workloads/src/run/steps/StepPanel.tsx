@@ -19,6 +19,7 @@ import { Section } from '../../shared/components/Section';
 import { Elapsed, RelativeTime } from '../../shared/components/Times';
 import { useText } from '../../shared/hooks/useText';
 import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
+import { getStepTitle } from '../../shared/format/stepTitle';
 
 const useStyles = makeStyles(theme => ({
   message: { marginTop: theme.spacing(2), overflowWrap: 'anywhere' },
@@ -81,7 +82,7 @@ export const StepPanel = ({
   const message = retry ?? answers ?? step.message;
   return (
     <Section
-      title={step.displayName}
+      title={getStepTitle(step)}
       aside={
         <>
           {gateLink && (
@@ -167,6 +168,7 @@ function StepFacts({ step, gate }: Pick<Props, 'step' | 'gate'>) {
         ],
         [t('workload.node.exitCode'), step.exitCode],
         [t('workload.node.tries'), step.attempts],
+        [t('workload.node.name'), step.title && step.displayName],
         [t('workload.node.template'), step.templateName],
       ]}
     />

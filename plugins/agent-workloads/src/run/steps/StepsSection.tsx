@@ -24,6 +24,7 @@ import { StepProgress } from './StepProgress';
 import { StepsToolbar } from './StepsToolbar';
 import { useGateStates } from './useGateStates';
 import { useStepsView } from './useStepsView';
+import { getStepTitle } from '../../shared/format/stepTitle';
 
 /** With fewer steps, people need no search. */
 const SEARCH_FROM = 12;
@@ -67,7 +68,7 @@ export const StepsSection = (props: {
       {working && (
         <StepProgress
           key={lastTry(working)}
-          name={working.displayName}
+          name={getStepTitle(working)}
           logRef={{ workload, attempt, nodeId: lastTry(working) }}
         />
       )}

@@ -3,6 +3,7 @@ import type {
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Line } from './layeredLayout';
+import { getStepTitle } from '../../shared/format/stepTitle';
 
 /** A box of the drawing: one step, or many similar ones. */
 export type StepBox = {
@@ -31,7 +32,7 @@ export function toStepBoxes(nodes: readonly NodeView[]): StepBoxes {
       ? [folded(key, steps)]
       : steps.map(step => ({
           id: step.name,
-          name: step.displayName,
+          name: getStepTitle(step),
           steps: [step],
         })),
   );

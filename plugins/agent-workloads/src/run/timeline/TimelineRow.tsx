@@ -15,6 +15,7 @@ import { useRowStyles, visuallyHidden } from './stepRows';
 import { Elapsed } from '../../shared/components/Times';
 import { toneColor } from '../../shared/theme/toneColors';
 import { useText } from '../../shared/hooks/useText';
+import { getStepTitle } from '../../shared/format/stepTitle';
 
 const useStyles = makeStyles(theme => ({
   track: { position: 'relative', height: 20 },
@@ -68,7 +69,7 @@ export const TimelineRow = memo(
     return (
       <div role="row" className={rows.row}>
         <div role="rowheader" className={rows.name}>
-          <Link to={props.to}>{step.displayName}</Link>
+          <Link to={props.to}>{getStepTitle(step)}</Link>
         </div>
         <div role="cell" className={rows.state}>
           <PlainState step={step} gate={props.gate} />

@@ -3,6 +3,7 @@ import type {
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { toTimeline } from './spans';
+import { getStepTitle } from '../../shared/format/stepTitle';
 
 type Attempt = Pick<AttemptView, 'nodes' | 'workflowName' | 'finishedAt'>;
 
@@ -45,7 +46,7 @@ function pairSteps(shown: Attempt, other: Attempt): StepPair[] {
   const others = byKey(other);
   const pairs = [...byKey(shown)].map(([key, step]) => ({
     key,
-    displayName: step.displayName,
+    displayName: getStepTitle(step),
     shown: step,
     other: others.get(key),
   }));
@@ -54,7 +55,7 @@ function pairSteps(shown: Attempt, other: Attempt): StepPair[] {
     .filter(([key]) => !shownKeys.has(key))
     .map(([key, step]) => ({
       key,
-      displayName: step.displayName,
+      displayName: getStepTitle(step),
       other: step,
     }));
   return [...pairs, ...missing];

@@ -22,20 +22,23 @@ export const Pager = (props: {
     ['previous', ChevronLeftIcon, trail.previous],
     ['next', ChevronRightIcon, trail.next(next)],
   ] as const;
+  const hasPages = buttons.some(([, , onClick]) => onClick);
+  if (!hasPages && !total) return null;
   return (
     <ButtonRow style={{ justifyContent: 'flex-end', padding: '4px 16px' }}>
       <Muted>{total}</Muted>
-      {buttons.map(([name, Icon, onClick]) => (
-        <IconButton
-          key={name}
-          size="small"
-          aria-label={t(`list.${name}`)}
-          disabled={!onClick}
-          onClick={onClick}
-        >
-          <Icon />
-        </IconButton>
-      ))}
+      {hasPages &&
+        buttons.map(([name, Icon, onClick]) => (
+          <IconButton
+            key={name}
+            size="small"
+            aria-label={t(`list.${name}`)}
+            disabled={!onClick}
+            onClick={onClick}
+          >
+            <Icon />
+          </IconButton>
+        ))}
     </ButtonRow>
   );
 };

@@ -9,7 +9,7 @@ export const PipelineLink = ({
 }: {
   workload: WithPipeline & Pick<WorkloadSummary, 'connection'>;
 }) => {
-  const to = useLinks().pipeline(pipelineOf(workload));
+  const to = useLinks().pipeline(pipelineOf(workload), 'runs');
   const name = workload.pipeline.title ?? workload.pipeline.name;
   return workload.connection ? <>{name}</> : <Link to={to}>{name}</Link>;
 };

@@ -26,7 +26,9 @@ describe('what is left', () => {
     [12 * MINUTE + 40 * SECOND, '12 minutes'],
     [40 * SECOND, '40 seconds'],
     [HOUR + 59 * MINUTE, '1 hour'],
-    [72 * HOUR - SECOND, '2 days'],
+    [72 * HOUR - SECOND, '3 days'],
+    [50 * HOUR, '2 days'],
+    [48 * HOUR - SECOND, '47 hours'],
   ])('says %d ms as %s', (ms, words) => {
     expect(timeFormat.left(ms)).toBe(words);
   });

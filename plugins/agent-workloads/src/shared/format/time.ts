@@ -19,7 +19,7 @@ const SIZES: ReadonlyArray<[Unit, number]> = [
 export type TimeFormat = {
   /** A duration in its two largest units, e.g. "1 hr 4 min" or "12 sec". */
   duration(ms: number): string;
-  /** The remaining time in its largest unit, e.g. "2 days". Rounds down, so that nobody misses a deadline. */
+  /** The remaining time in one unit, e.g. "3 days". The last two days count in hours and round down, so that nobody misses a deadline. */
   left(ms: number): string;
   /** E.g. "3 minutes ago" or "tomorrow". Days change at midnight in the time zone, or else in the browser's. */
   relative(
@@ -65,7 +65,7 @@ export function createTimeFormat(locale: string): TimeFormat {
     new Date(`2023-01-0${day + 1}T${time}Z`);
   return {
     duration: ms => formatShort(splitDuration(ms)),
-    left: ms => formatLong(splitDuration(ms).slice(0, 1)),
+    left: ms => formatLong(roundTimeLeft(ms)),
     relative(iso, now, style = 'long', timeZone) {
       const at = Date.parse(iso);
       const ms = at - now;
@@ -153,6 +153,12 @@ function isLocale(tag: string): boolean {
   } catch {
     return false;
   }
+}
+
+function roundTimeLeft(ms: number): Part[] {
+  if (ms >= 2 * DAY) return [{ unit: 'day', count: Math.round(ms / DAY) }];
+  if (ms >= DAY) return [{ unit: 'hour', count: Math.floor(ms / HOUR) }];
+  return splitDuration(ms).slice(0, 1);
 }
 
 function splitDuration(ms: number): Part[] {

@@ -48,7 +48,10 @@ export type Links = {
   batch(id: string): string;
   schedules(): string;
   pipelines(): string;
-  pipeline(ref: PipelineRef, tab?: 'policy' | 'budget'): string;
+  pipeline(
+    ref: PipelineRef,
+    tab?: 'runs' | 'schedules' | 'policy' | 'budget',
+  ): string;
   insights(): string;
   setup(): string;
   /** The runs that an emergency stop ended. Default: the newest stop. */

@@ -3,6 +3,7 @@ import type { ArgoWorkflowSpec, Workflow } from '../run/argo';
 import { computeDigest } from '../digest';
 import { isRecord } from '../run/nodeShape';
 import type { Connection } from '../connection/Connection';
+import { omitStepTitle } from './stepTitle';
 
 /** A digest takes milliseconds for a large pipeline. Objects in the caches never change. */
 const digestCache = new WeakMap<object, string>();
@@ -55,10 +56,24 @@ function getDigestInput({
   status,
 }: Workflow): Record<'spec' | 'stored' | 'templates', object> {
   return {
-    spec: omitControlFields(spec),
-    stored: omitControlFields(status?.storedWorkflowTemplateSpec ?? {}),
-    templates: status?.storedTemplates ?? {},
+    spec: omitControlFields(omitTitles(spec)),
+    stored: omitControlFields(
+      omitTitles(status?.storedWorkflowTemplateSpec ?? {}),
+    ),
+    templates: Object.fromEntries(
+      Object.entries(status?.storedTemplates ?? {}).map(([key, template]) => [
+        key,
+        omitStepTitle(template),
+      ]),
+    ),
   };
+}
+
+/** A title changes no step, so a pipeline that gains one still counts as approved before. */
+function omitTitles(spec: ArgoWorkflowSpec): ArgoWorkflowSpec {
+  return Array.isArray(spec.templates)
+    ? { ...spec, templates: spec.templates.map(omitStepTitle) }
+    : spec;
 }
 
 /** Removes the fields that pause and stop runs. Argo copies them, but they change no step. */

@@ -1,5 +1,6 @@
 import type { ArgoTask, ArgoTemplate, ArgoWorkflowSpec } from '../run/argo';
 import { listTaskDependencies } from './depends';
+import { readStepTitle } from './stepTitle';
 
 /** A step or gate that a pipeline will run. It may have no node yet. */
 export interface PlannedStep {
@@ -7,6 +8,7 @@ export interface PlannedStep {
   path: string;
   task: string;
   template: string;
+  title?: string;
   kind: 'step' | 'gate';
   /** True for a loop. It gets a node for each item. */
   loop: boolean;
@@ -105,10 +107,12 @@ class Planner {
     { path, groups, recursion }: StepLocation,
     loop: boolean,
   ): Expansion {
+    const title = readStepTitle(template);
     const step: PlannedStep = {
       path,
       task: task.name,
       template: template?.name ?? task.template ?? '',
+      ...(title && { title }),
       kind: template?.suspend ? 'gate' : 'step',
       loop,
       after: [],

@@ -152,6 +152,7 @@ function toPlannedNodeView(
     id: `planned:${step.path.replace(/^\./, '')}`,
     name: `${workflowName}${step.path}`,
     displayName: step.task || step.template,
+    ...(step.title && { title: step.title }),
     type: step.kind === 'gate' ? 'Suspend' : 'Pod',
     phase: group ? toSkippedPhase(group) : 'NotStarted',
     templateName: step.template,

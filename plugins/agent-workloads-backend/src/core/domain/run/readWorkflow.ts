@@ -27,6 +27,7 @@ import { correctStepGraph } from './correctStepGraph';
 import { listRunArtifacts } from './listRunArtifacts';
 import { planWorkflowSteps } from './planWorkflowSteps';
 import { listEffectiveParameters, type RunTrace, traceRun } from './runTrace';
+import { addStepTitles } from './addStepTitles';
 
 /** An Argo Workflow, translated into the backend's own model. */
 export interface Run {
@@ -103,10 +104,11 @@ export function readWorkflow(
   const suspends = describeSuspendNodes(workflow, nodes, connection);
   const graphOptions = { workflowName: metadata.name, nodes, plan };
   const planned = buildStepGraph(graphOptions);
-  const graph = correctStepGraph(planned, {
+  const corrected = correctStepGraph(planned, {
     ...graphOptions,
     linksExitHandler: isConnected,
-  }).map(view => {
+  });
+  const graph = addStepTitles(corrected, workflow, nodes).map(view => {
     const suspend = suspends.get(view.id);
     return suspend ? { ...view, suspend } : view;
   });

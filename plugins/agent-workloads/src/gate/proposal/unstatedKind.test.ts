@@ -1,0 +1,11 @@
+import { getUnstatedKind } from './unstatedKind';
+
+it.each([
+  ['Refund 20 EUR', 'refund', undefined],
+  ['Send email', 'send_email', undefined],
+  ['Refund 20 EUR', 'delete', 'delete'],
+  ['Do not delete', 'delete', 'delete'],
+  ['Payroll report', 'pay', 'pay'],
+])('beside "%s" of the kind %s, shows %s', (title, kind, shown) => {
+  expect(getUnstatedKind({ title, kind })).toBe(shown);
+});
