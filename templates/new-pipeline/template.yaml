@@ -2,8 +2,8 @@ apiVersion: scaffolder.backstage.io/v1beta3
 kind: Template
 metadata:
   name: new-pipeline
-  title: New pipeline
-  description: Run your own agent behind an approval gate. One step proposes actions, and another carries out the approved ones.
+  title: Agent pipeline
+  description: Run your own agent behind an approval gate.
   tags: [ai, agents, pipeline]
 spec:
   type: pipeline
@@ -11,8 +11,22 @@ spec:
   presentation:
     buttonLabels: { createButtonText: Apply }
   parameters:
-    - title: Name the pipeline
-      required: [name, title, owner, cluster, namespace]
+    - title: Settings
+      required: [name, title, owner, cluster, namespace, propose, act, mode, approvers, requiredApprovals, delivery]
+      # An app that hasn't registered this field shows the page without folds.
+      ui:field: AgentWorkloadForm
+      ui:options:
+        heading: New pipeline
+        changeHeading: Change pipeline
+        basisField: basis
+        folds:
+          - { title: Details, fields: [name, description, owner] }
+          - { title: Steps, fields: [propose.model, propose.internet, act.image, act.secret, act.internet] }
+          - { title: Parameters, fields: [parameters] }
+          - { title: Approval, fields: [mode, approvers, requiredApprovals] }
+          - { title: Budget, fields: [runUsd, runTokens, monthUsd] }
+          - { title: Delivery, fields: [delivery, repoUrl] }
+      ui:order: [title, '*', basis, summary]
       properties:
         name:
           title: Name
@@ -20,7 +34,7 @@ spec:
           type: string
           pattern: '^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$'
           ui:field: AgentWorkloadPipelineName
-          ui:autofocus: true
+          ui:options: { basisField: basis }
         title:
           title: Title
           type: string
@@ -28,6 +42,7 @@ spec:
           maxLength: 80
           pattern: '\S'
           errorMessage: { pattern: Enter a title that has more than spaces. }
+          ui:autofocus: true
         description:
           title: Description
           description: What the agent does, in one sentence.
@@ -53,28 +68,21 @@ spec:
           pattern: *label
           ui:field: AgentWorkloadEnvironmentPicker
           ui:options: { requires: mayAddPipeline }
-        draft: &draft { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
-    - title: Describe the agent
-      description: >-
-        The steps share files through `$AGENT_DIR`. The local cluster of `npm start` ignores images, so use the full path of your script there.
-      required: [propose, act]
-      properties:
         propose:
           title: Step that proposes actions
-          description: Writes `$AGENT_DIR/out/proposal.json`.
           type: object
           required: [image, command]
           properties:
             image:
               title: Image
-              description: For example `ghcr.io/acme/my-agent:1.0`.
+              description: For example `ghcr.io/acme/my-agent:1.0`. The cluster of `npm start` ignores images, so use full paths in commands there.
               type: string
               maxLength: 255
               pattern: &image '^[a-z0-9][-a-z0-9._/:@]*(:[-A-Za-z0-9._]+|@sha256:[0-9a-f]{64})$'
               errorMessage: { pattern: &imageProblem 'Enter an image with a tag, e.g. python:3.13-slim.' }
             command:
               title: Command
-              description: For example `python3 agent.py propose`. The step runs it with `sh -c`.
+              description: A shell command that proposes actions in `$AGENT_DIR/out/proposal.json`.
               type: string
               minLength: 1
               maxLength: 8000
@@ -98,7 +106,6 @@ spec:
               default: false
         act:
           title: Step that carries out approved actions
-          description: Runs after the gate and reads `$AGENT_DIR/in/approved.json`. It isn't retried if it fails.
           type: object
           required: [command]
           properties:
@@ -111,7 +118,7 @@ spec:
               errorMessage: { pattern: *imageProblem }
             command:
               title: Command after the gate
-              description: For example `python3 agent.py act`.
+              description: Carries out the actions in `$AGENT_DIR/in/approved.json`. It isn't retried.
               type: string
               minLength: 1
               maxLength: 8000
@@ -121,7 +128,7 @@ spec:
               ui:options: { rows: 2 }
             secret:
               title: Secret
-              description: A Secret in the environment. Its keys become environment variables of this step only.
+              description: A Secret in the environment. Its keys become environment variables, only after the gate.
               type: string
               pattern: '^(?!agent-workloads-litellm-master$)[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?$'
               errorMessage: { pattern: 'Use lowercase letters, digits, dots and dashes, e.g. crm-login. No step may read agent-workloads-litellm-master.' }
@@ -162,11 +169,12 @@ spec:
                       type: { enum: [text] }
                       text:
                         title: Default
-                        description: Leave empty to make the parameter required.
+                        description: Without one, the parameter is required unless it can be left empty.
                         type: string
                         maxLength: 1000
                         pattern: *noTags
                         errorMessage: { pattern: *tagsProblem }
+                      optional: { title: Can be left empty, type: boolean }
                   - properties:
                       type: { enum: [number] }
                       number:
@@ -192,10 +200,6 @@ spec:
                         title: Default to yes
                         type: boolean
                         default: false
-        draft: *draft
-    - title: Approval
-      required: [mode, approvers, requiredApprovals, delivery]
-      properties:
         mode:
           title: Approval mode
           type: string
@@ -265,7 +269,7 @@ spec:
           ui:field: AgentWorkloadSummary
           ui:widget: hidden
           ui:options: *changes
-        draft: *draft
+        draft: { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
       dependencies:
         delivery:
           oneOf:
@@ -333,26 +337,31 @@ spec:
     links:
       - title: Launch a workload
         icon: dashboard
-        if: ${{ parameters.delivery == 'apply' }}
+        if: ${{ parameters.delivery == 'apply' and steps.apply.output.mayLaunch }}
         url: ${{ steps.apply.output.url }}
       - title: Change the pipeline
         icon: edit
-        if: ${{ parameters.delivery == 'apply' }}
+        if: ${{ parameters.delivery == 'apply' and steps.apply.output.managers == '' }}
         url: /agent-workloads/change?cluster=${{ parameters.cluster }}&namespace=${{ parameters.namespace }}&pipeline=${{ parameters.name }}
       - title: Open the pull request
         icon: github
         if: ${{ parameters.delivery == 'pullRequest' }}
         url: ${{ steps.publish.output.remoteUrl }}
     text:
-      - title: The pipeline
+      - title: Next steps
         default: true
         if: ${{ parameters.delivery == 'apply' and steps.apply.output.managers == '' }}
         content: |
-          **${{ parameters.name }}** is ready for those who may launch in this environment. To change it, select **Change the pipeline**.
+          **${{ parameters.name }}** is ready.
+          {% if not steps.apply.output.mayLaunch %}
+          You don't have permission to launch workloads here. Ask the environment's owner, **${{ steps.apply.output.environmentOwner }}**.
+          {% endif %}
           {% for problem in steps.apply.output.problems %}
           - ${{ problem.message }}
           {%- endfor %}
-
+      - title: Manifest
+        if: ${{ parameters.delivery == 'apply' and steps.apply.output.managers == '' }}
+        content: |
           ````yaml
           ${{ steps.apply.output.manifest }}
           ````

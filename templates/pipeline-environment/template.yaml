@@ -2,8 +2,8 @@ apiVersion: scaffolder.backstage.io/v1beta3
 kind: Template
 metadata:
   name: pipeline-environment
-  title: Set up a pipeline environment
-  description: Create or change a namespace where a team runs pipelines, with quotas, network policies, services and an optional first pipeline.
+  title: Pipeline environment
+  description: A namespace where a team runs its agents.
   tags: [ai, agents, kubernetes, platform]
 spec:
   type: environment
@@ -11,141 +11,40 @@ spec:
   presentation:
     buttonLabels: { createButtonText: Apply }
   parameters:
-    - title: Name and owner
-      required: [title, owner]
-      properties:
-        title:
-          title: Title
-          description: The display name.
-          type: string
-          minLength: 1
-          maxLength: 100
-          pattern: '\S'
-          errorMessage: { pattern: Enter a title that has more than spaces. }
-          ui:autofocus: true
-        description:
-          title: Description
-          type: string
-          maxLength: 500
-        owner:
-          title: Owner
-          description: The team that runs pipelines here.
-          type: string
-          ui:field: AgentWorkloadEntityPicker
-          ui:options:
-            catalogFilter:
-              kind: Group
-        system:
-          title: System
-          description: The catalog system that the environment belongs to.
-          type: string
-          ui:field: AgentWorkloadEntityPicker
-          ui:options:
-            catalogFilter:
-              kind: System
-        pipeline:
-          title: Pipeline
-          description: Choose None to bring your own agent. You can't change this choice, but you can add pipelines later. An environment that changes components holds Git credentials, so people who launch there can't add any.
-          type: string
-          default: visual-analysis-template
-          enum: [visual-analysis-template, change-component, none]
-          enumNames: [Visual analysis, Change a component, None]
-          ui:widget: radio
-        draft: &draft { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
-      dependencies:
-        pipeline:
-          oneOf:
-            - properties:
-                pipeline: { enum: [visual-analysis-template] }
-                approvers:
-                  title: Approvers
-                  description: The group that approves runs of the first pipeline, unless the policy auto-approves them. A launch can only make the rules stricter.
-                  type: string
-                  default: group:default/approvers
-                  ui:field: AgentWorkloadEntityPicker
-                  ui:options:
-                    catalogFilter:
-                      kind: Group
-            - properties:
-                pipeline: { enum: [change-component, none] }
-    - title: Namespace and limits
-      required: [cluster, namespace]
-      properties:
-        cluster:
-          title: Cluster
-          type: string
-          ui:field: AgentWorkloadClusterPicker
-          ui:options: { basisField: basis }
-        namespace:
-          title: Namespace
-          type: string
-          minLength: 1
-          maxLength: 40
-          pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'
-          ui:field: AgentWorkloadNamespaceName
-          ui:options: { basisField: basis }
-          # The field shows its errors itself.
-          ui:hideError: true
-        cpu:
-          title: CPU limit
-          description: A run of an included pipeline needs up to 5 CPUs. Each installed service needs 1 to 2. Defaults to 16.
-          type: string
-          default: '16'
-          pattern: '^(?=.*[1-9])[0-9]+(\.[0-9]+)?m?$'
-          errorMessage: { pattern: 'Enter a number of CPUs, e.g. 8 or 0.5.' }
-        memory:
-          title: Memory limit
-          type: string
-          description: A run of an included pipeline needs up to 5 Gi. Each installed service needs up to 2 Gi. Defaults to 24Gi.
-          default: 24Gi
-          # A large number without a unit is in bytes.
-          pattern: '^(?=.*[1-9])([0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)|[0-9]{9,}(\.[0-9]+)?)$'
-          errorMessage: &sizeProblem { pattern: 'Enter a size with its unit, without a space, e.g. 24Gi.' }
-        pods:
-          title: Pod limit
-          description: Defaults to 40.
-          type: integer
-          default: 40
-          minimum: 5
-          maximum: 1000
-        storage:
-          title: Storage limit (all volumes)
-          description: Defaults to 20Gi.
-          type: string
-          default: 20Gi
-          pattern: '^[0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)?$'
-          errorMessage: *sizeProblem
-        draft: *draft
-      # A budget belongs to a pipeline. The form follows a field of an earlier page only in `allOf`.
-      dependencies: { pipeline: [] }
-      allOf:
-        - dependencies:
-            pipeline:
-              oneOf:
-                - properties:
-                    pipeline: { enum: [visual-analysis-template, change-component] }
-                    runUsd:
-                      title: Cost limit per run (USD)
-                      description: At the limit, the pipeline stops calling the model and asks for approval of what it has. Leave empty for no limit.
-                      type: number
-                      exclusiveMinimum: 0
-                    runTokens:
-                      title: Token limit per run
-                      description: Also works for models without a known price.
-                      type: integer
-                      minimum: 1
-                    monthUsd:
-                      title: Monthly budget (USD)
-                      description: When it's used up, new runs wait and the owner is asked for more.
-                      type: number
-                      exclusiveMinimum: 0
-                - properties:
-                    pipeline: { enum: [none] }
-    - title: Services
-      description: Choose where runs get each service.
-      required: [s3, litellm]
+    - title: Settings
+      required: [title, owner, cluster, namespace, s3, litellm, delivery]
+      # An app that hasn't registered this field shows the page without folds.
+      ui:field: AgentWorkloadForm
+      ui:options:
+        heading: New environment
+        changeHeading: Change environment
+        basisField: basis
+        fixedFields: [pipeline]
+        folds:
+          - { title: Details, fields: [namespace, description, system] }
+          - { title: Limits, fields: [cpu, memory, pods, storage, runUsd, runTokens, monthUsd] }
+          - title: Git
+            fields: [gitApiUrl, githubAppId, gitReadSecret, gitWriteSecret, gitNamespaces, commit*, branchPrefix, sign*, maxDiffKib, changeImage, codingAgent*]
+          - { title: Services, fields: [s3*, bucket, postgres*, browserless*, litellm*, modelName, upstream*, opa, removeData] }
+          - { title: Network, fields: [allowedHosts, proxyUrl, noProxy, serviceCidrs] }
+          - { title: Delivery, fields: [delivery, repoUrl] }
       # What a choice asks for stands right below it.
       ui:order:
+        - title
+        - owner
+        - pipeline
+        - approvers
+        - cluster
+        - namespace
+        - description
+        - system
+        - cpu
+        - memory
+        - pods
+        - storage
+        - runUsd
+        - runTokens
+        - monthUsd
         - updateNetworkRules
         - gitProvider
         - allowedRepositories
@@ -194,12 +93,95 @@ spec:
         - upstreamUrl
         - upstreamSecret
         - opa
+        - removeData
         - allowedHosts
         - proxyUrl
         - noProxy
         - serviceCidrs
+        - delivery
+        - repoUrl
         - '*'
+        - basis
+        - summary
       properties:
+        title:
+          title: Title
+          type: string
+          minLength: 1
+          maxLength: 100
+          pattern: '\S'
+          errorMessage: { pattern: Enter a title that has more than spaces. }
+          ui:autofocus: true
+        description:
+          title: Description
+          type: string
+          maxLength: 500
+        owner:
+          title: Owner
+          description: The team that runs pipelines here.
+          type: string
+          ui:field: AgentWorkloadEntityPicker
+          ui:options:
+            catalogFilter:
+              kind: Group
+        system:
+          title: System
+          description: The catalog system that the environment belongs to.
+          type: string
+          ui:field: AgentWorkloadEntityPicker
+          ui:options:
+            catalogFilter:
+              kind: System
+        pipeline:
+          title: What will run here?
+          description: You can't change this later.
+          type: string
+          default: visual-analysis-template
+          enum: [visual-analysis-template, change-component, none]
+          enumNames: [Visual analysis, Change a component, Our own agents]
+          ui:widget: radio
+        cluster:
+          title: Cluster
+          type: string
+          ui:field: AgentWorkloadClusterPicker
+          ui:options: { basisField: basis }
+        namespace:
+          title: Namespace
+          type: string
+          minLength: 1
+          maxLength: 40
+          pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'
+          ui:field: AgentWorkloadNamespaceName
+          ui:options: { basisField: basis }
+          # The field shows its errors itself.
+          ui:hideError: true
+        cpu:
+          title: CPU limit
+          description: A run of an included pipeline needs up to 5 CPUs. Each installed service needs 1 to 2.
+          type: string
+          default: '16'
+          pattern: '^(?=.*[1-9])[0-9]+(\.[0-9]+)?m?$'
+          errorMessage: { pattern: 'Enter a number of CPUs, e.g. 8 or 0.5.' }
+        memory:
+          title: Memory limit
+          type: string
+          description: A run of an included pipeline needs up to 5 Gi. Each installed service needs up to 2 Gi.
+          default: 24Gi
+          # A large number without a unit is in bytes.
+          pattern: '^(?=.*[1-9])([0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)|[0-9]{9,}(\.[0-9]+)?)$'
+          errorMessage: &sizeProblem { pattern: 'Enter a size with its unit, without a space, e.g. 24Gi.' }
+        pods:
+          title: Pod limit
+          type: integer
+          default: 40
+          minimum: 5
+          maximum: 1000
+        storage:
+          title: Storage limit (all volumes)
+          type: string
+          default: 20Gi
+          pattern: '^[0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)?$'
+          errorMessage: *sizeProblem
         s3:
           title: S3 storage for artifacts
           type: string
@@ -220,7 +202,7 @@ spec:
           errorMessage: { pattern: 'Enter 3 to 63 lowercase letters, digits, dots and hyphens, e.g. team-files.' }
         allowedHosts:
           title: Private hosts that steps may reach
-          description: Comma-separated, as host:port. Defaults to the value in app-config.yaml.
+          description: Comma-separated, as host:port. Leave empty for the platform's default.
           type: string
           ui:field: AgentWorkloadEnvironmentValue
           maxLength: 2000
@@ -228,7 +210,7 @@ spec:
           errorMessage: { pattern: 'Enter each host with its port and without https://, e.g. crm.example:443.' }
         proxyUrl:
           title: Outbound proxy
-          description: Needed if your network reaches the internet only through a proxy. Defaults to the value in app-config.yaml.
+          description: Needed if your network reaches the internet only through a proxy. Leave empty for the platform's default.
           type: string
           ui:field: AgentWorkloadEnvironmentValue
           maxLength: 2000
@@ -250,10 +232,39 @@ spec:
             title: CIDR range
             pattern: '^([0-9]{1,3}(\.[0-9]{1,3}){3}\/[0-9]{1,2}|[0-9a-f:]+\/[0-9]{1,3})$'
             errorMessage: { pattern: 'Enter a range, e.g. 10.1.2.0/24, or 10.1.2.3/32 for one address.' }
-        draft: *draft
+        basis:
+          title: What changes
+          type: string
+          ui:field: AgentWorkloadChanges
+          ui:options: &changes
+            ignoredFields: [basis, summary, removeData, delivery, repoUrl]
+            dataFields: [bucket, s3, s3Endpoint, postgres, postgresDsn]
+          ui:backstage: { review: { show: false } }
+        summary:
+          title: What changes
+          type: array
+          items: { type: string }
+          ui:field: AgentWorkloadSummary
+          ui:widget: hidden
+          ui:options: *changes
+        delivery:
+          title: Delivery
+          type: string
+          default: apply
+          enum: [apply, repository, pullRequest, show]
+          enumNames:
+            - Apply the environment now
+            - Apply the environment now, and save its manifests in a new repository
+            - Open a pull request for your GitOps tool to apply
+            - Show the manifests, to apply them with kubectl
+          ui:widget: radio
+        draft: { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
+      # The form keeps the answers to a choice that people took back. They have no effect, so the review hides them.
+      patternProperties:
+        '^((s3|postgres|browserless|litellm|upstream|model|repo|remove|git|change|coding|run|month)[A-Z]|(approvers|postgres|browserless|opa|allowedRepositories|networkRules)$)': { ui:backstage: { review: { show: false } } }
       # Backstage's review finds the titles of only one `oneOf` in a list of dependencies. So each choice has a list of its
       # own, and this one only names the choices.
-      dependencies: { s3: [], postgres: [], browserless: [], litellm: [], pipeline: [], networkRules: [] }
+      dependencies: { s3: [], postgres: [], browserless: [], litellm: [], pipeline: [], networkRules: [], basis: [], delivery: [] }
       allOf:
         # "Change this environment" gives this answer for an environment with the rules of an earlier version.
         - dependencies:
@@ -472,7 +483,7 @@ spec:
                       ui:widget: radio
                     allowedRepositories:
                       title: Allowed repositories
-                      description: Comma-separated URLs of repositories or organizations. Everybody who can launch here can read them.
+                      description: Comma-separated URLs of repositories or organizations. Everybody who can launch here can read them, but can't add pipelines.
                       type: string
                       maxLength: 2000
                       pattern: '^[\s,]*((https?|file)://[^\s,@]+([\s,]+|$))+$'
@@ -543,7 +554,7 @@ spec:
                       items: *namespaceItem
                     changeImage:
                       title: Image of the steps
-                      description: Your build of change-steps, with a tag or digest. Defaults to the value in app-config.yaml.
+                      description: Your build of change-steps, with a tag or digest. Leave empty for the platform's default.
                       type: string
                       ui:field: AgentWorkloadEnvironmentValue
                       maxLength: 500
@@ -598,70 +609,76 @@ spec:
                       ui:field: AgentWorkloadServicePicker
                       ui:options: { basisField: basis }
                     opa: *opa
-    - title: Apply or publish
-      required: [delivery]
-      properties:
-        basis:
-          title: What changes
-          type: string
-          ui:field: AgentWorkloadChanges
-          ui:options: &changes
-            ignoredFields: [basis, summary, removeData, delivery, repoUrl]
-            dataFields: [bucket, s3, s3Endpoint, postgres, postgresDsn]
-          ui:backstage: { review: { show: false } }
-        summary:
-          title: What changes
-          type: array
-          items: { type: string }
-          ui:field: AgentWorkloadSummary
-          ui:widget: hidden
-          ui:options: *changes
-        delivery:
-          title: Delivery
-          type: string
-          default: apply
-          enum: [apply, repository, pullRequest, show]
-          enumNames:
-            - Apply the environment now
-            - Apply the environment now, and save its manifests in a new repository
-            - Open a pull request for your GitOps tool to apply
-            - Show the manifests, to apply them with kubectl
-          ui:widget: radio
-        draft: *draft
-      # The form keeps the answers to a choice that people took back. They have no effect, so the review hides them.
-      patternProperties:
-        '^((s3|postgres|browserless|litellm|upstream|model|repo|remove|git|change|coding|run|month)[A-Z]|(approvers|postgres|browserless|opa|allowedRepositories|networkRules)$)': { ui:backstage: { review: { show: false } } }
-      dependencies:
-        basis:
-          oneOf:
-            - properties:
-                basis: { enum: [new, unreadable, ''] }
-            - properties:
-                basis: { pattern: '^([0-9a-f]{8}|unconfirmed)$' }
-                removeData:
-                  title: Delete the data of installed services that are no longer used
-                  description: Otherwise a replaced S3 server or database keeps running, so that you can copy its data first.
-                  type: boolean
-                  enum: [true, false]
-                  enumNames: ['Yes', 'No']
-                  default: false
-        delivery:
-          oneOf:
-            - properties:
-                delivery: { enum: [apply, show] }
-            - required: [repoUrl]
-              properties:
-                delivery: { enum: [repository] }
-                repoUrl: &repository
-                  title: Repository
-                  type: string
-                  ui:field: RepoUrlPicker
-                  ui:options:
-                    allowedHosts: [github.com]
-            - required: [repoUrl]
-              properties:
-                delivery: { enum: [pullRequest] }
-                repoUrl: *repository
+        - dependencies:
+            pipeline:
+              oneOf:
+                - properties:
+                    pipeline: { enum: [visual-analysis-template] }
+                    approvers:
+                      title: Approvers
+                      description: They decide what the policy doesn't auto-approve.
+                      type: string
+                      default: group:default/approvers
+                      ui:field: AgentWorkloadEntityPicker
+                      ui:options:
+                        catalogFilter:
+                          kind: Group
+                - properties:
+                    pipeline: { enum: [change-component, none] }
+        - dependencies:
+            pipeline:
+              oneOf:
+                - properties:
+                    pipeline: { enum: [visual-analysis-template, change-component] }
+                    runUsd:
+                      title: Cost limit per run (USD)
+                      description: At the limit, the pipeline stops calling the model and asks for approval of what it has. Leave empty for no limit.
+                      type: number
+                      exclusiveMinimum: 0
+                    runTokens:
+                      title: Token limit per run
+                      description: Also works for models without a known price.
+                      type: integer
+                      minimum: 1
+                    monthUsd:
+                      title: Monthly budget (USD)
+                      description: When it's used up, new runs wait and the owner is asked for more.
+                      type: number
+                      exclusiveMinimum: 0
+                - properties:
+                    pipeline: { enum: [none] }
+        - dependencies:
+            basis:
+              oneOf:
+                - properties:
+                    basis: { enum: [new, taken, unreadable, ''] }
+                - properties:
+                    basis: { pattern: '^([0-9a-f]{8}|unconfirmed)$' }
+                    removeData:
+                      title: Delete the data of installed services that are no longer used
+                      description: Otherwise a replaced S3 server or database keeps running, so that you can copy its data first.
+                      type: boolean
+                      enum: [true, false]
+                      enumNames: ['Yes', 'No']
+                      default: false
+        - dependencies:
+            delivery:
+              oneOf:
+                - properties:
+                    delivery: { enum: [apply, show] }
+                - required: [repoUrl]
+                  properties:
+                    delivery: { enum: [repository] }
+                    repoUrl: &repository
+                      title: Repository
+                      type: string
+                      ui:field: RepoUrlPicker
+                      ui:options:
+                        allowedHosts: [github.com]
+                - required: [repoUrl]
+                  properties:
+                    delivery: { enum: [pullRequest] }
+                    repoUrl: *repository
   steps:
     - id: values
       name: Check the values
@@ -806,8 +823,12 @@ spec:
     links:
       - title: Add a pipeline
         icon: scaffolder
-        if: ${{ parameters.pipeline == "none" and (parameters.delivery == "apply" or parameters.delivery == "repository") }}
+        if: ${{ parameters.pipeline == "none" and steps.trial.output.mayAddPipeline == true }}
         url: '/create/templates/default/new-pipeline?formData=${{ { cluster: parameters.cluster, namespace: parameters.namespace, owner: parameters.owner } | dump | urlencode }}'
+      - title: Launch a workload
+        icon: dashboard
+        if: ${{ parameters.pipeline != "none" and steps.trial.output.mayLaunch == true }}
+        url: /agent-workloads/launch?pipeline=${{ parameters.cluster }}/${{ parameters.namespace }}/WorkflowTemplate/${{ steps.values.output.values.pipeline }}
       - title: Open the environment
         icon: catalog
         if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
@@ -836,7 +857,11 @@ spec:
           ${{ steps.trial.output.report }}
 
           Namespace **${{ parameters.namespace }}** in cluster **${{ parameters.cluster }}** is set up. It appears in the catalog in a few seconds.
-          You can add pipelines, change it or remove it from there.
+          {% if parameters.pipeline == "none" and not steps.trial.output.mayAddPipeline %}
+          You don't have permission to add pipelines here. Ask the environment's owner, **${{ steps.trial.output.environmentOwner }}**.
+          {% elif parameters.pipeline != "none" and not steps.trial.output.mayLaunch %}
+          You don't have permission to launch workloads here. Ask the environment's owner, **${{ steps.trial.output.environmentOwner }}**.
+          {% endif %}
           {% if steps.apply.output.lacking.length %}
           **Before runs can work:**
           {% for each in steps.apply.output.lacking %}

@@ -2,6 +2,7 @@ import { createApp } from '@backstage/frontend-defaults';
 import catalogPlugin from '@backstage/plugin-catalog/alpha';
 import { scaffolderModuleWaitingTasks } from '@agent-workloads/backstage-plugin-agent-workloads/alpha';
 import { apiModule } from './api';
+import { createModule } from './create';
 import { docsModule } from './docs';
 import { homeModule } from './home';
 import { navModule } from './nav';
@@ -15,6 +16,7 @@ export const app = createApp({
   features: [
     catalogPlugin,
     apiModule,
+    createModule,
     docsModule,
     homeModule,
     navModule,

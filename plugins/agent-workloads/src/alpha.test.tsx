@@ -59,6 +59,7 @@ describe('the plugin in the new frontend system', () => {
       'AgentWorkloadEntityPicker',
       'AgentWorkloadEnvironmentPicker',
       'AgentWorkloadEnvironmentValue',
+      'AgentWorkloadForm',
       'AgentWorkloadNamedList',
       'AgentWorkloadNamespaceName',
       'AgentWorkloadParameters',

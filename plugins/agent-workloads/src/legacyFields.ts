@@ -11,6 +11,7 @@ import {
   entityPicker,
   environmentPicker,
   environmentValue,
+  form,
   namedList,
   namespaceName,
   parameters,
@@ -65,3 +66,5 @@ export const AgentWorkloadSummary = provide(summary);
 export const AgentWorkloadServicePicker = provide(servicePicker);
 /** Form field for an optional value of an environment. It shows the default. @public */
 export const AgentWorkloadEnvironmentValue = provide(environmentValue);
+/** Form field for a whole page of a template. It folds the fields that few people need. @public */
+export const AgentWorkloadForm = provide(form);

@@ -463,9 +463,10 @@ describe('templates/pipeline-environment', () => {
     for (const [choice, { oneOf }] of choices) {
       // These affect several parts of the page.
       if (['pipeline', 'basis', 'networkRules'].includes(choice)) continue;
-      const own = oneOf.flatMap(({ properties }) =>
+      const asked = oneOf.flatMap(({ properties }) =>
         Object.keys(properties as JsonObject).filter(key => key !== choice),
       );
+      const own = [...new Set(asked)];
       const at = page['ui:order'].indexOf(choice) + 1;
       expect(page['ui:order'].slice(at, at + own.length).sort()).toEqual(
         own.sort(),

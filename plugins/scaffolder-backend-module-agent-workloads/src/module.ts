@@ -55,7 +55,7 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
         const shared = readSharedServices(config);
         actions.addActions(
           createApplyAction(portal),
-          createApplyTemplateAction(portal),
+          createApplyTemplateAction({ ...portal, catalog }),
           createApprovalAction({
             ...portal,
             catalog,
@@ -79,7 +79,7 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
           createLaunchAction(portal),
           createPipelineValuesAction({ shared }),
           createShowManifestsAction(),
-          createTestEnvironmentAction(portal),
+          createTestEnvironmentAction({ ...portal, catalog }),
           createWaitAction({ ...portal, catalog }),
         );
       },

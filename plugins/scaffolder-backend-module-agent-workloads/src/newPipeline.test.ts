@@ -28,6 +28,7 @@ const PROPOSE = {
   command: 'python3 agent.py propose',
 };
 const ACT = { command: 'python3 agent.py act' };
+const RITA = { fieldManager: 'rita', mayGovern: () => false };
 const ANSWERS = {
   name: 'refunds',
   title: 'Refunds',
@@ -189,6 +190,16 @@ describe('what templates/new-pipeline makes', () => {
     expect(lintTemplate(pipeline, { safeSecrets })).toEqual([]);
   });
 
+  it('gives a text that can be left empty an empty default', async () => {
+    const parameters = [{ name: 'suffix', type: 'text', optional: true }];
+    const { pipeline } = await render({ parameters });
+    expect(pipeline.spec.arguments.parameters).toEqual([
+      { name: 'suffix', value: '' },
+    ]);
+    const { answers } = buildPipelineForm('embedded', pipeline, RITA);
+    expect(answers.parameters).toEqual(parameters);
+  });
+
   it('is short enough to read', async () => {
     const { text } = await render();
     expect(text.split('\n').length).toBeLessThan(70);
@@ -344,7 +355,7 @@ describe('a pipeline that the template made', () => {
     const { pipeline, step } = await render();
     delete step('propose').podSpecPatch;
     step('act').podSpecPatch += 'priority: 1';
-    expect(buildPipelineForm('embedded', pipeline, 'rita').notInForm).toEqual([
+    expect(buildPipelineForm('embedded', pipeline, RITA).notInForm).toEqual([
       'the step “act”',
     ]);
   });
@@ -354,7 +365,7 @@ describe('a pipeline that the template made', () => {
       fc.asyncProperty(everything, async changes => {
         const answers = { ...WHOLE, ...changes };
         const { pipeline } = await render({ ...answers, delivery: 'apply' });
-        const form = buildPipelineForm(answers.cluster, pipeline, 'rita');
+        const form = buildPipelineForm(answers.cluster, pipeline, RITA);
         expect(form).toMatchObject({ notInForm: [], managers: [] });
         expect(form.answers).toEqual(answers);
       }),
@@ -398,7 +409,7 @@ describe("the platform's rules", () => {
   it('count as edits only once somebody changes them', async () => {
     const pipeline = await renderWith(RULES);
     const listEdits = () =>
-      buildPipelineForm('embedded', pipeline, 'rita').notInForm;
+      buildPipelineForm('embedded', pipeline, RITA).notInForm;
     expect(listEdits()).toEqual([]);
     pipeline.spec.nodeSelector.pool = 'gpu';
     expect(listEdits()).toEqual(['“nodeSelector”']);

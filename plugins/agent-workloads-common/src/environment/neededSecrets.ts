@@ -20,7 +20,7 @@ const moreKeys = (name: string, answers: Readonly<Record<string, unknown>>) => [
 ];
 
 /**
- * The Secrets that people must create themselves for these answers of the template "Set up a pipeline environment".
+ * The Secrets that people must create themselves for these answers of the template "Pipeline environment".
  * @public
  */
 export function neededSecrets(

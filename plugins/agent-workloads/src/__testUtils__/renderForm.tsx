@@ -12,8 +12,10 @@ import { agentWorkloadsApiRef } from '../api';
 import {
   changes,
   clusterPicker,
+  draft,
   environmentPicker,
   environmentValue,
+  form,
   namedList,
   namespaceName,
   parameters,
@@ -31,6 +33,7 @@ const BOARD = 'group:default/board';
 
 const FIELDS = [
   clusterPicker,
+  draft,
   environmentPicker,
   pipelinePicker,
   parameters,
@@ -43,6 +46,7 @@ const FIELDS = [
   summary,
   servicePicker,
   environmentValue,
+  form,
 ].map(field => ({ ...field, schema: field.schema.schema }));
 
 /** Instead of the field that asks the catalog. */

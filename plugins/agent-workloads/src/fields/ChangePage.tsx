@@ -14,12 +14,11 @@ export const ChangePage = () => {
   const t = useText();
   const [params] = useSearchParams();
   const place = placeIn(Object.fromEntries(params));
+  const query = useExisting(place, place.pipeline !== undefined);
+  if (!place.cluster || !place.namespace)
+    return <Alert severity="warning">{t('fields.changes.gone')}</Alert>;
   return (
-    <Await
-      query={useExisting(place, place.pipeline !== undefined)}
-      failed={t('fields.changes.failed')}
-      skeleton={360}
-    >
+    <Await query={query} failed={t('fields.changes.failed')} skeleton={360}>
       {({ existing, refusal }) =>
         existing ? (
           <OpenForm {...existing.form} />

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
 import Checkbox from '@material-ui/core/Checkbox';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
@@ -9,44 +9,107 @@ import { Readable } from '../shared/components/Readable';
 import { useText } from '../shared/hooks/useText';
 import { ChangeList } from './ChangeList';
 import { EnvironmentHints } from './EnvironmentHints';
-import { isVersion, UNCONFIRMED, UNREAD } from './fieldProps';
+import {
+  type FormPlace,
+  isChange,
+  isVersion,
+  NEW,
+  placeIn,
+  TAKEN,
+  UNCONFIRMED,
+  UNREAD,
+} from './fieldProps';
 import { type ChangeOptions, useChanges } from './useChanges';
+import { useDerivedValue } from './useDerivedValue';
+import { type Existing, toTargetKey } from './useExisting';
 
 /** The task applies nothing then. It can still open a pull request. */
 const UNREADABLE = 'unreadable';
 
-/** The value for something that does not exist yet. */
-const NEW = 'new';
+/** Whether the form was opened to change this, or to try again to create it. Typing a name never starts a change. */
+function isOpenedFor(
+  { form }: Existing,
+  opened: FormPlace,
+  isPipeline: boolean,
+): boolean {
+  if (opened.basis === NEW) return opened.owner === form.answers.owner;
+  // Older links to a pipeline have no basis.
+  return isChange(opened) || (isPipeline && opened.basis === undefined);
+}
 
 /** Says what the form changes. The value is the version of what the user saw, or "new". */
 export const ChangesField = (
   props: FieldExtensionComponentProps<string, ChangeOptions>,
 ) => {
-  const { schema, formData, onChange } = props;
-  const { pipelineField, dataFields = [] } = props.uiSchema['ui:options'] ?? {};
+  const { schema, formData, registry } = props;
+  const options: ChangeOptions = props.uiSchema['ui:options'] ?? {};
+  const {
+    pipelineField,
+    namespaceField = 'namespace',
+    dataFields = [],
+  } = options;
+  const isPipeline = pipelineField !== undefined;
   const t = useText();
-  const [isConfirmed, setConfirmed] = useState(false);
-  const [opened] = useState(formData);
   const { query, answers, unused, changes } = useChanges(props);
   const { existing, refusal } = query.data ?? {};
-  const losesData = changes.some(({ field }) => dataFields.includes(field));
-  const isOutdated =
+  const place = placeIn(answers, options);
+  const [opened] = useState({ ...place, basis: formData });
+  const target = toTargetKey(place, isPipeline);
+  const isSameTarget = target === toTargetKey(opened, isPipeline);
+  // Otherwise an earlier page has checked the name.
+  const isNamedHere =
+    (pipelineField ?? namespaceField) in (registry.rootSchema.properties ?? {});
+  const isTaken =
+    isNamedHere &&
     existing !== undefined &&
-    isVersion(opened) &&
-    opened !== existing.form.basis;
-  const needsYes = losesData || isOutdated;
-  const basis = query.data ? existing?.form.basis ?? NEW : UNREAD;
-  const seen = refusal === undefined ? basis : UNREADABLE;
-  const value = needsYes && !isConfirmed ? UNCONFIRMED : seen;
-  // After every render: if two fields change at the same time, one change gets lost in the form.
-  useEffect(() => {
-    if (formData !== value) onChange(value);
-  });
+    !(isSameTarget && isOpenedFor(existing, opened, isPipeline));
+  const losses = changes.filter(({ field }) => dataFields.includes(field));
+  const losesData = losses.length > 0;
+  // After a reload, an unconfirmed form no longer knows its version.
+  const needsYes =
+    losesData || (isChange(opened) && opened.basis !== existing?.form.basis);
+  const isOutdated =
+    isVersion(opened.basis) && opened.basis !== existing?.form.basis;
+  // A confirmation doesn't cover losses that are added after it.
+  const [confirmed, setConfirmed] = useState<string>();
+  const toConfirm = JSON.stringify(losses);
+  const isConfirmed = confirmed === toConfirm;
+  const findValue = () => {
+    if (isTaken) return TAKEN;
+    if (existing)
+      return needsYes && !isConfirmed ? UNCONFIRMED : existing.form.basis;
+    if (query.data) return refusal === undefined ? NEW : UNREADABLE;
+    if (!isNamedHere) return UNREAD;
+    // The page's other fields must go on treating this as a change.
+    if (isSameTarget && isChange(opened)) return UNCONFIRMED;
+    return query.error ? UNREAD : NEW;
+  };
+  const value = findValue();
+  useDerivedValue(props, value);
+  if (isTaken) return null;
+  const hints = !isPipeline && target && (
+    <EnvironmentHints
+      answers={answers}
+      unused={unused}
+      before={existing?.form.answers}
+      kept={existing?.form.values}
+    />
+  );
+  const earlierRuns = query.data?.hasEarlierRuns && (
+    <Alert severity="warning">{t('fields.changes.earlier')}</Alert>
+  );
+  if (isNamedHere && value === NEW)
+    return (
+      <Readable>
+        {earlierRuns}
+        {hints}
+      </Readable>
+    );
   return (
     <Readable>
       <FormLabel>{schema.title ?? t('fields.changes.title')}</FormLabel>
       <Await query={query} failed={t('fields.changes.failed')} skeleton={56}>
-        {({ hasEarlierRuns }) =>
+        {() =>
           existing ? (
             <>
               <ChangeList {...existing} changes={changes} />
@@ -59,7 +122,9 @@ export const ChangesField = (
                     <Checkbox
                       color="primary"
                       checked={isConfirmed}
-                      onChange={(_, checked) => setConfirmed(checked)}
+                      onChange={(_, checked) =>
+                        setConfirmed(checked ? toConfirm : undefined)
+                      }
                     />
                   }
                   label={t(
@@ -79,21 +144,12 @@ export const ChangesField = (
                   {t('fields.changes.unreadable', { reason: refusal })}
                 </Alert>
               )}
-              {hasEarlierRuns && (
-                <Alert severity="warning">{t('fields.changes.earlier')}</Alert>
-              )}
+              {earlierRuns}
             </>
           )
         }
       </Await>
-      {pipelineField === undefined && (
-        <EnvironmentHints
-          answers={answers}
-          unused={unused}
-          before={existing?.form.answers}
-          kept={existing?.form.values}
-        />
-      )}
+      {hints}
     </Readable>
   );
 };

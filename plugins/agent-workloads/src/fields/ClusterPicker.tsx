@@ -4,14 +4,17 @@ import { useText } from '../shared/hooks/useText';
 import { type FieldProps, isChange, placeOf } from './fieldProps';
 import { Picker } from './Picker';
 
-/** Selects a cluster. The value is its name. */
+/** Selects a cluster. The value is its name. An only cluster is shown only if it's unreachable. */
 export const ClusterPicker = (props: FieldProps<string>) => {
   const t = useText();
+  const query = useClusters();
+  const { data, error } = query;
   return (
     <Picker
       {...props}
       disabled={props.disabled || isChange(placeOf(props))}
-      query={useClusters()}
+      query={query}
+      isHidden={data ? data.length === 1 && data[0]?.healthy : !error}
       own={{
         title: t('fields.cluster.title'),
         failed: t('fields.cluster.failed'),

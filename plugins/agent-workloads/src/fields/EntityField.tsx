@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { useRef } from 'react';
 import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
 import { PeoplePicker } from '../shared/components/PeoplePicker';
 import type { PeopleFilter } from '../shared/format/people';
@@ -8,6 +8,7 @@ import { useMissingEntities } from '../shared/hooks/useMissingEntities';
 import { useOwnGroup } from '../shared/hooks/usePeople';
 import { useText } from '../shared/hooks/useText';
 import { frameOf } from './fieldProps';
+import { useDerivedValue } from './useDerivedValue';
 
 type Options = {
   catalogFilter?: PeopleFilter[number];
@@ -26,12 +27,12 @@ export const EntityField = (
   // A template's default can name a group that this catalog doesn't have. Only full refs can be looked up.
   const missing = useMissingEntities(value.filter(ref => /:.+\//.test(ref)));
   const group = useOwnGroup();
-  const isDone = useRef(!ownGroup || props.formData !== undefined);
-  useEffect(() => {
-    if (isDone.current || !group) return;
-    isDone.current = true;
-    onChange(group);
-  });
+  const hadValue = useRef(false);
+  hadValue.current ||= props.formData !== undefined;
+  useDerivedValue(
+    props,
+    ownGroup && !hadValue.current ? group : props.formData,
+  );
   const { helperText, error, ...frame } = frameOf(props, { title: props.name });
   return (
     <Readable>

@@ -1,4 +1,3 @@
-import { useEffect, useRef } from 'react';
 import { Link } from '@backstage/core-components';
 import TextField from '@material-ui/core/TextField';
 import { Readable } from '../shared/components/Readable';
@@ -15,6 +14,8 @@ import {
 } from './checkNamespace';
 import { type FieldProps, frameOf, isChange, placeOf } from './fieldProps';
 import { useNamespaceCheck } from './useNamespaceCheck';
+import { useReveal } from './Fold';
+import { useSuggestedName } from './useSuggestedName';
 
 const TONES: Record<NamespaceCheck['state'], Tone> = {
   free: 'ok',
@@ -33,7 +34,13 @@ export const NamespaceName = (props: FieldProps<string>) => {
     title: t('fields.namespace.title'),
     help: t('fields.namespace.help'),
   });
-  const allowed = useSuggestion(props);
+  const { cluster, title = '' } = placeOf(props);
+  const chosen = useClusters().data?.find(each => each.name === cluster);
+  const allowed = chosen?.newNamespaces ?? [];
+  const onEdit = useSuggestedName(
+    props,
+    chosen && (suggestNamespace(title, allowed, maxLength) ?? ''),
+  );
   const invalid =
     name === '' ? undefined : namespaceNameProblem(name, maxLength);
   const problem =
@@ -69,7 +76,7 @@ export const NamespaceName = (props: FieldProps<string>) => {
         }
         FormHelperTextProps={{ error: problem !== undefined }}
         inputProps={{ spellCheck: false }}
-        onChange={event => props.onChange(event.target.value || undefined)}
+        onChange={event => onEdit(event.target.value)}
       />
       <div aria-live="polite">
         {name !== '' && !invalid && <LiveCheck {...props} name={name} />}
@@ -78,24 +85,6 @@ export const NamespaceName = (props: FieldProps<string>) => {
   );
 };
 
-/** Starts with a name made from the title. Returns the globs of allowed names. */
-function useSuggestion(props: FieldProps<string>): readonly string[] {
-  const { formData, schema, onChange } = props;
-  const { maxLength = MAX_LENGTH } = schema;
-  const { cluster, title = '' } = placeOf(props);
-  const clusters = useClusters().data;
-  const clusterOfForm = clusters?.find(({ name }) => name === cluster);
-  const allowed = clusterOfForm?.newNamespaces ?? [];
-  const isDone = useRef(formData !== undefined);
-  useEffect(() => {
-    if (isDone.current || !clusterOfForm) return;
-    isDone.current = true;
-    const name = suggestNamespace(title, allowed, maxLength);
-    if (name) onChange(name);
-  });
-  return allowed;
-}
-
 function LiveCheck(props: FieldProps<string> & { name: string }) {
   const { name: namespace } = props;
   const { cluster = '', owner, basis } = placeOf(props);
@@ -103,6 +92,7 @@ function LiveCheck(props: FieldProps<string> & { name: string }) {
   const t = useText();
   const links = useLinks();
   const { state, detail = '' } = useNamespaceCheck(place) ?? {};
+  useReveal(state === 'taken' || state === 'refused' || state === 'again');
   const waiting = cluster ? 'checking' : 'first';
   return (
     <>

@@ -65,7 +65,7 @@ function Parameters(
       Object.fromEntries(
         Object.entries(next).flatMap(([name, value]) => {
           const parameter = own.get(name);
-          return value && parameter
+          return parameter
             ? [[name, sentText(parameterField(parameter), value)]]
             : [];
         }),

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect } from 'react';
+import type { ReactNode } from 'react';
 import MenuItem from '@material-ui/core/MenuItem';
 import { makeStyles } from '@material-ui/core/styles';
 import TextField from '@material-ui/core/TextField';
@@ -11,6 +11,7 @@ import type { ServerQuery } from '../shared/hooks/useServerQuery';
 import { Readable } from '../shared/components/Readable';
 import { useText } from '../shared/hooks/useText';
 import { type FieldProps, frameOf } from './fieldProps';
+import { useDerivedValue } from './useDerivedValue';
 
 /** What a field offers for the other answers in the form. */
 export type Offer = {
@@ -54,21 +55,18 @@ export function Picker<T>(
     query: ServerQuery<T>;
     own: { title: string; help?: string; failed: string };
     offer(value: T): Offer;
+    /** Only selects, and shows nothing. */
+    isHidden?: boolean;
   },
 ) {
-  const { query, own, offer, formData, onChange } = props;
+  const { query, own, offer, formData } = props;
   const t = useText();
   const data = query.data;
-  // Runs after every render: if two fields change at the same time, one change gets lost in the form.
-  useEffect(() => {
-    if (data === undefined) return;
-    const values = offer(data)
-      .choices.filter(each => !each.disabled || each.value === formData)
-      .map(({ value }) => value);
-    if (formData !== undefined && values.includes(formData)) return;
-    const next = values.length === 1 ? values[0] : undefined;
-    if (next !== formData) onChange(next);
-  });
+  useDerivedValue(
+    props,
+    data === undefined ? formData : selectValue(offer(data), formData),
+  );
+  if (props.isHidden) return null;
   return (
     <Readable>
       <Await query={query} failed={own.failed} skeleton={56}>
@@ -84,6 +82,12 @@ export function Picker<T>(
       </Await>
     </Readable>
   );
+}
+
+function selectValue({ choices }: Offer, current?: string): string | undefined {
+  if (choices.some(({ value }) => value === current)) return current;
+  const [first, second] = choices.filter(({ disabled }) => !disabled);
+  return second ? undefined : first?.value;
 }
 
 function Choices(

@@ -5,14 +5,26 @@ import { StatusLabel } from '../shared/components/StatusLabel';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useSettled } from '../shared/hooks/useSettled';
 import { useText } from '../shared/hooks/useText';
-import { type FieldProps, frameOf, placeOf } from './fieldProps';
+import { type FieldProps, frameOf, isChange, placeOf } from './fieldProps';
 import { useExisting } from './useExisting';
+import { useReveal } from './Fold';
+import { slugify } from './slugify';
+import { useSuggestedName } from './useSuggestedName';
+
+const MAX_LENGTH = 40;
+
+const suggestName = (title: string): string =>
+  slugify(title)
+    .replace(/^[^a-z]+/, '')
+    .slice(0, MAX_LENGTH)
+    .replace(/-$/, '');
 
 /** Name for a pipeline. Says while the user types whether the pipeline exists. */
 export const PipelineName = (props: FieldProps<string>) => {
-  const { formData: name = '', onChange } = props;
+  const { formData: name = '' } = props;
   const t = useText();
-  const { cluster, namespace } = placeOf(props);
+  const { cluster, namespace, title = '', basis } = placeOf(props);
+  const onEdit = useSuggestedName(props, suggestName(title));
   const isSettled = useSettled(name) === name;
   return (
     <Readable>
@@ -22,10 +34,10 @@ export const PipelineName = (props: FieldProps<string>) => {
         autoComplete="off"
         value={name}
         inputProps={{ spellCheck: false }}
-        onChange={event => onChange(event.target.value || undefined)}
+        onChange={event => onEdit(event.target.value)}
       />
       <div aria-live="polite">
-        {cluster && namespace && name && isSettled && (
+        {cluster && namespace && name && isSettled && !isChange({ basis }) && (
           <LiveCheck place={{ cluster, namespace, pipeline: name }} />
         )}
       </div>
@@ -40,6 +52,7 @@ function LiveCheck(props: {
   const t = useText();
   const links = useLinks();
   const { data, error } = useExisting(place, true);
+  useReveal(data?.existing !== undefined);
   if (!error && !data?.existing) return null;
   return (
     <StatusLabel plain sentence tone="waiting">

@@ -1,16 +1,16 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { useClusters } from '../shared/hooks/useClusters';
 import { type FieldProps, isChange, placeOf } from './fieldProps';
 import type { FormPart } from './listChanges';
+import { useDerivedValue } from './useDerivedValue';
 
-const RETRY_MS = 100;
 const INSTALLING = ['install', 'versitygw'];
 /** The default that each field last had. The form keeps a value when its page is left and another pipeline is chosen. */
 const lastDefaults = new Map<string, unknown>();
 
 /** Selects where a service comes from, without the choices that would fail in the cluster. The field is named after the service. */
 export const ServicePicker = (props: FieldProps<string>) => {
-  const { name, schema, uiSchema, formData, onChange } = props;
+  const { name, schema, uiSchema, formData } = props;
   const place = placeOf(props);
   const cluster = useClusters().data?.find(each => each.name === place.cluster);
   // An existing environment can always keep what it has.
@@ -26,21 +26,17 @@ export const ServicePicker = (props: FieldProps<string>) => {
   const { enum: all = [], enumNames } = schema as FormPart;
   const choices = all.map(String).filter(isOffered);
   const key = `${place.namespace}/${name}`;
-  const isLeftOver =
-    !isChange(place) &&
-    (lastDefaults.get(key) ?? schema.default) !== schema.default;
+  const lastDefault = useRef(lastDefaults.get(key) ?? schema.default);
+  const isLeftOver = !isChange(place) && lastDefault.current !== schema.default;
   const wanted = isLeftOver ? schema.default : formData;
   const selected = choices.find(each => each === wanted) ?? choices[0];
+  useDerivedValue(props, selected);
   useEffect(() => {
-    if (selected === formData) {
-      lastDefaults.set(key, schema.default);
-      return undefined;
-    }
-    onChange(selected);
-    // If two fields change at the same time, the form loses one change, and may not render that field again.
-    const retry = setInterval(() => onChange(selected), RETRY_MS);
-    return () => clearInterval(retry);
+    if (selected !== formData) return;
+    lastDefault.current = schema.default;
+    lastDefaults.set(key, schema.default);
   });
+  if (choices.length === 1) return null;
   const offered = {
     ...schema,
     enum: choices,

@@ -1,4 +1,3 @@
-import { useEffect } from 'react';
 import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
 import { useEnvironment } from '../shared/hooks/useEnvironments';
 import { useText } from '../shared/hooks/useText';
@@ -7,6 +6,7 @@ import { placeIn } from './fieldProps';
 import { differentLines } from './listChanges';
 import { listRemovalEffects } from './RemovalField';
 import { type ChangeOptions, useChanges } from './useChanges';
+import { useDerivedValue } from './useDerivedValue';
 
 /** The lines become part of the draft in the URL. */
 const MAX_VALUE_LENGTH = 120;
@@ -34,7 +34,7 @@ function RemovalSummary(props: Props) {
     props.uiSchema['ui:options'],
   );
   const { data } = useEnvironment(place);
-  useAnswer(props, listRemovalEffects(t, place.namespace ?? '', data));
+  useDerivedValue(props, listRemovalEffects(t, place.namespace ?? '', data));
   return null;
 }
 
@@ -62,13 +62,6 @@ function ChangeSummary(props: Props) {
       ? [formatChangesTitle(t, existing.form), ...lines]
       : [t('fields.changes.none')];
   };
-  useAnswer(props, listLines());
+  useDerivedValue(props, listLines());
   return null;
-}
-
-function useAnswer({ formData = [], onChange }: Props, lines: string[]): void {
-  // After every render: if two fields change at the same time, one change gets lost in the form.
-  useEffect(() => {
-    if (formData.join('\n') !== lines.join('\n')) onChange(lines);
-  });
 }

@@ -5,6 +5,8 @@ import {
   LABELS,
   type RequestOptions,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { TAKEN, UNREAD } from './fieldProps';
+import { slugify } from './slugify';
 
 /** Result of the check of a new environment's name. */
 export type NamespaceCheck = {
@@ -48,15 +50,10 @@ export function suggestNamespace(
   globs: readonly string[],
   maxLength: number,
 ): string | undefined {
-  const words = title
-    .normalize('NFKD')
-    .replace(/\p{M}/gu, '')
-    .toLowerCase()
-    .replace(/ß/g, 'ss')
-    .match(/[a-z0-9]+/g);
+  const slug = slugify(title);
   const glob = globs.find(each => each.endsWith('*'));
-  if (!words || !glob) return undefined;
-  const [prefix, slug] = [glob.slice(0, -1), words.join('-')];
+  if (!slug || !glob) return undefined;
+  const prefix = glob.slice(0, -1);
   const name = slug.startsWith(prefix) ? slug : prefix + slug;
   return name.slice(0, maxLength).replace(/-+$/, '');
 }
@@ -67,7 +64,9 @@ function mayApplyAgain(
   { owner, basis }: NamespacePlace,
 ): boolean {
   const isOwner = owner !== undefined && environment.owner === owner;
-  return basis === undefined || basis === 'new' ? isOwner : basis !== '';
+  return basis === undefined || basis === 'new'
+    ? isOwner
+    : basis !== UNREAD && basis !== TAKEN;
 }
 
 /**

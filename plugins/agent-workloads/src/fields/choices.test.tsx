@@ -1,4 +1,5 @@
 import { screen, waitFor } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
 import { anEnvironment } from '../../dev/examples';
 import { page, renderForm } from '../__testUtils__/renderForm';
 
@@ -76,18 +77,24 @@ describe('the services of an environment', () => {
       .map(radio => radio.closest('label')?.textContent);
 
   it('are those that work in the cluster, with its defaults', async () => {
-    await renderForm([form], { clusters, initial: { cluster } });
+    const { created } = await renderForm([form], {
+      clusters,
+      initial: { cluster },
+    });
     expect(
       await screen.findByPlaceholderText('http://proxy.example'),
     ).toHaveValue('');
-    await waitFor(() =>
-      expect(listRadios(true)).toEqual([
-        'Shared S3',
-        'Own database',
-        'Own model',
-      ]),
-    );
+    expect(listRadios(true)).toEqual(['Shared S3']);
     expect(listRadios(false)).toEqual(['Own S3']);
+    for (const name of ['Review', 'Create'])
+      await userEvent.click(await screen.findByRole('button', { name }));
+    // Both fields changed their value at the same time.
+    expect(created).toHaveBeenCalledWith({
+      cluster,
+      s3: 'shared',
+      postgres: 'bring',
+      litellm: 'bring',
+    });
   });
 
   it('include what an existing environment has', async () => {

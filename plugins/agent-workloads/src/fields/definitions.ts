@@ -6,6 +6,7 @@ import { EntityField } from './EntityField';
 import { EnvironmentPicker } from './EnvironmentPicker';
 import { EnvironmentValue } from './EnvironmentValue';
 import type { FormPlace } from './fieldProps';
+import { FoldedForm } from './FoldedForm';
 import { NamedList } from './NamedList';
 import { NamespaceName } from './NamespaceName';
 import { ParametersField } from './ParametersField';
@@ -165,7 +166,7 @@ export const pipelineName = {
   component: PipelineName,
   schema: makeFieldSchema({
     output: z => z.string(),
-    uiOptions: sources('cluster', 'namespace'),
+    uiOptions: sources('cluster', 'namespace', 'title', 'basis'),
   }),
 };
 export const namedList = {
@@ -200,6 +201,31 @@ export const summary = {
         removal: z
           .boolean()
           .describe('Summarize the removal of the environment, not a change')
+          .optional(),
+      }),
+  }),
+};
+export const form = {
+  name: 'AgentWorkloadForm',
+  component: FoldedForm,
+  schema: makeFieldSchema({
+    output: z => z.record(z.unknown()),
+    uiOptions: z =>
+      sources('basis')(z).extend({
+        heading: z.string().describe('Heading of the page').optional(),
+        changeHeading: z
+          .string()
+          .describe('Heading while the form changes something that exists')
+          .optional(),
+        fixedFields: z
+          .array(z.string())
+          .describe('Fields that are disabled in a change')
+          .optional(),
+        folds: z
+          .array(z.object({ title: z.string(), fields: z.array(z.string()) }))
+          .describe(
+            'Folded sections. A field is a name, a path such as `act.image`, or a prefix such as `s3*`',
+          )
           .optional(),
       }),
   }),

@@ -34,4 +34,5 @@ export const formFields = [
   extension('summary', 'summary'),
   extension('service', 'servicePicker'),
   extension('environment-value', 'environmentValue'),
+  extension('form', 'form'),
 ];

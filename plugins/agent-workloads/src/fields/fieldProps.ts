@@ -53,6 +53,10 @@ export const placeOf = <T>({
 /** Values of `AgentWorkloadChanges` with which the form does not go on. */
 export const UNREAD = '';
 export const UNCONFIRMED = 'unconfirmed';
+export const TAKEN = 'taken';
+
+/** The value of `AgentWorkloadChanges` for something that does not exist yet. */
+export const NEW = 'new';
 
 /** Programs and earlier tries have other words than the version of something. */
 export const isVersion = (basis = ''): boolean => /^[0-9a-f]{8}$/.test(basis);

@@ -11,6 +11,7 @@ import {
   type ServerQuery,
   useServerQuery,
 } from '../shared/hooks/useServerQuery';
+import { useSettled } from '../shared/hooks/useSettled';
 import { useText } from '../shared/hooks/useText';
 import type { FormPlace } from './fieldProps';
 import type { FormPart } from './listChanges';
@@ -43,31 +44,60 @@ export function useExisting(
   const t = useText();
   const scaffolder = useApi(scaffolderApiRef);
   const read = isPipeline ? readPipeline : readEnvironment;
-  return useServerQuery(['existing', place], async (api, options) => {
-    const found = await read(api, place, options).catch(
-      (cause): Read | undefined => {
-        if (cause instanceof ApiError && cause.status === 404) return undefined;
-        if (cause instanceof ApiError && cause.status === 403)
-          return { refusal: cause.message, uses: {} };
-        throw cause;
-      },
-    );
-    if (!found) {
-      const { cluster, namespace } = place;
-      const query = { cluster, namespace, archived: true, limit: 1 };
-      const earlier = isPipeline
-        ? []
-        : (await api.listWorkloads(query, options)).items;
-      return { hasEarlierRuns: earlier.length > 0 };
-    }
-    const { form, refusal, ...rest } = found;
-    if (!form) return { refusal: refusal || t('fields.changes.refused') };
-    const { steps } = await scaffolder.getTemplateParameterSchema(
-      form.template,
-    );
-    const pages = steps.map(step => step.schema as FormPart);
-    return { existing: { form, pages, ...rest } };
-  });
+  const key = toTargetKey(place, isPipeline);
+  const isSettled = useSettled(key) === key;
+  return useServerQuery(
+    ['existing', key],
+    async (api, options) => {
+      const found = await read(api, place, options).catch(
+        (cause): Read | undefined => {
+          if (cause instanceof ApiError && cause.status === 404)
+            return undefined;
+          if (cause instanceof ApiError && cause.status === 403)
+            return { refusal: cause.message, uses: {} };
+          throw cause;
+        },
+      );
+      if (!found) {
+        const { cluster, namespace } = place;
+        const query = { cluster, namespace, archived: true, limit: 1 };
+        const earlier = isPipeline
+          ? []
+          : (await api.listWorkloads(query, options)).items;
+        return { hasEarlierRuns: earlier.length > 0 };
+      }
+      const { form, refusal, ...rest } = found;
+      if (!form) return { refusal: refusal || t('fields.changes.refused') };
+      const { steps } = await scaffolder.getTemplateParameterSchema(
+        form.template,
+      );
+      const pages = steps.map(step => step.schema as FormPart);
+      return { existing: { form, pages, ...rest } };
+    },
+    { enabled: isSettled && key !== undefined },
+  );
+}
+
+/** Identifies the environment or pipeline of a form. Undefined until the form names one. */
+export function toTargetKey(
+  { cluster, namespace, pipeline }: FormPlace,
+  isPipeline: boolean,
+): string | undefined {
+  const parts = [cluster, namespace, ...(isPipeline ? [pipeline] : [])];
+  return parts.every(Boolean) ? parts.join('/') : undefined;
+}
+
+/** Whether the environment or pipeline is known not to exist. */
+export function isAbsent(
+  api: AgentWorkloadsApi,
+  place: FormPlace,
+  isPipeline: boolean,
+): Promise<boolean> {
+  const read = isPipeline ? readPipeline : readEnvironment;
+  return read(api, place, {}).then(
+    () => false,
+    cause => cause instanceof ApiError && cause.status === 404,
+  );
 }
 
 type Read = Pick<Found, 'refusal'> &

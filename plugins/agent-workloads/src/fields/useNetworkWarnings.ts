@@ -1,5 +1,6 @@
 import { CHANGE_PIPELINE } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useServerQuery } from '../shared/hooks/useServerQuery';
+import { useSettled } from '../shared/hooks/useSettled';
 import { useText } from '../shared/hooks/useText';
 import { placeIn } from './fieldProps';
 import type { Answers } from './listChanges';
@@ -46,15 +47,17 @@ export function useNetworkWarnings(
   const t = useText();
   const { cluster = '', namespace = '' } = placeIn(answers);
   const values = toNetworkValues(answers, kept);
+  const key = JSON.stringify([cluster, namespace, values]);
+  const settledKey = useSettled(key);
   const { data, error } = useServerQuery(
-    ['network-preview', cluster, namespace, values],
+    ['network-preview', settledKey],
     (api, options) =>
       api.previewEnvironmentNetwork(
         { cluster, namespace },
         { values },
         options,
       ),
-    { enabled: cluster !== '' && namespace !== '' },
+    { enabled: key === settledKey && cluster !== '' && namespace !== '' },
   );
   return error
     ? [t('fields.changes.networkUnchecked', { reason: error.message })]

@@ -19,15 +19,23 @@ import {
 import {
   type FormPlace,
   type FormSources,
+  NEW,
   placeIn,
+  TAKEN,
   UNCONFIRMED,
   UNREAD,
 } from './fieldProps';
 import type { Named } from './NamedList';
 import type { ParameterValues } from './ParametersField';
 import { pipelineAt, takesPages } from './pipelinesIn';
+import { isAbsent } from './useExisting';
 
-type Tools = { api: AgentWorkloadsApi; t: Text; place: FormPlace };
+type Tools = {
+  api: AgentWorkloadsApi;
+  t: Text;
+  place: FormPlace;
+  options: FormSources;
+};
 
 /** Makes a validator from a function that finds problems. It runs outside of React. */
 const validator =
@@ -45,8 +53,9 @@ const validator =
     // The fields on the page have already loaded them.
     if (!api || !texts?.ready)
       throw new Error('The texts of this form are not loaded yet. Try again.');
-    const place = placeIn(formData, uiSchema?.['ui:options']);
-    const problems = await find(value, { api, t: texts.t, place });
+    const options = uiSchema?.['ui:options'] ?? {};
+    const place = placeIn(formData, options);
+    const problems = await find(value, { api, t: texts.t, place, options });
     for (const problem of new Set(problems))
       if (problem !== undefined) validation.addError(problem);
   };
@@ -107,7 +116,12 @@ export const validateNamespaceName = validator<string>(
 
 /** Refuses to go on while the user does not know what changes. */
 export const validateChanges = validator<string>(
-  async (value = UNREAD, { t }) => {
+  async (value = UNREAD, { api, t, place, options }) => {
+    const isPipeline = options.pipelineField !== undefined;
+    // People can submit a name before the field has looked it up.
+    if (value === NEW && !(await isAbsent(api, place, isPipeline)))
+      return [t('fields.changes.notNew')];
+    if (value === TAKEN) return [t('fields.changes.taken')];
     if (value === UNREAD) return [t('fields.changes.unread')];
     return value === UNCONFIRMED ? [t('fields.changes.unconfirmed')] : [];
   },

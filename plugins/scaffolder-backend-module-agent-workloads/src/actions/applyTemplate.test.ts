@@ -68,6 +68,20 @@ function backend(problems: LintProblem[] = []) {
         return res(ctx.json({ problems }));
       },
     ),
+    rest.get(`${BASE}/environments`, (_, res, ctx) =>
+      res(
+        ctx.json({
+          items: [
+            {
+              cluster: 'embedded',
+              namespace: 'team-a',
+              owner: 'research',
+              mayLaunch: false,
+            },
+          ],
+        }),
+      ),
+    ),
     keep(planned, 'plan'),
     keep(applied, 'apply'),
   );
@@ -106,6 +120,8 @@ describe('argo:workflow-template:apply', () => {
       namespace: 'team-a',
       name: 'analysis',
       managers: '',
+      mayLaunch: false,
+      environmentOwner: 'research',
       manifest: expect.stringContaining('labels: { a: c, team: a }'),
       outcome: 'configured',
       problems: [WARNING],

@@ -16,13 +16,15 @@ import {
   plainly,
   type Portal,
 } from '../support';
+import type { People } from '../support/people';
 import { toJsonObject } from '../support/jsonObject';
 import { examples } from './applyTemplate.examples';
 import { applyManifests } from './applyManifests';
 import { checkBasis } from './checkBasis';
+import { readAccess } from './readAccess';
 
 /** Lints a WorkflowTemplate and applies it if there are no errors. */
-export const createApplyTemplateAction = (portal: Portal) =>
+export const createApplyTemplateAction = (portal: Portal & Partial<People>) =>
   createTemplateAction({
     id: 'argo:workflow-template:apply',
     description:
@@ -82,6 +84,14 @@ export const createApplyTemplateAction = (portal: Portal) =>
             )
             .describe('What the lint found'),
         url: z => z.string().describe('Path of the page that launches it'),
+        mayLaunch: z =>
+          z
+            .boolean()
+            .describe('False if the user may not launch in the environment'),
+        environmentOwner: z =>
+          z
+            .string()
+            .describe("The name of the environment's owner, as Markdown"),
         manifest: z => z.string().describe('The WorkflowTemplate as YAML'),
         managers: z =>
           z
@@ -121,6 +131,9 @@ export const createApplyTemplateAction = (portal: Portal) =>
           ctx.output('manifest', readableYaml(manifest.object));
           ctx.output('url', launchPath(cluster, input.namespace, name));
           const { namespace } = input;
+          const access = await readAccess(portal, ctx, { cluster, namespace });
+          ctx.output('mayLaunch', access.mayLaunch);
+          ctx.output('environmentOwner', access.environmentOwner);
           const what = `the pipeline ${name}`;
           const tools = await checkBasis(ctx, input, what, async () =>
             portal.api.getPipelineForm(

@@ -58,6 +58,6 @@ function assertSeen(
   throw new ConflictError(
     `Somebody ${
       form ? done : 'removed'
-    } ${what} after you opened the form, so nothing is changed. Select “Start over”: the last page of the form shows the difference`,
+    } ${what} after you opened the form, so nothing is changed. Select “Start over”: the form shows the difference`,
   );
 }

@@ -10,6 +10,7 @@ const action = createTestEnvironmentAction(portal);
 
 async function runWith(status: number, body: object) {
   server.use(
+    rest.get(`${BASE}/environments`, (_, res, ctx) => res(ctx.status(403))),
     rest.all(`${BASE}/environments/embedded/team-a/trial`, (_, res, ctx) =>
       res(ctx.status(status), ctx.json(body)),
     ),
@@ -50,6 +51,10 @@ describe('agent-workload:environment:test', () => {
       await runWith(409, { error, response: { statusCode: 409 } }),
     ).toEqual({
       passed: false,
+      // Unknown permissions hide no link.
+      mayLaunch: true,
+      mayAddPipeline: true,
+      environmentOwner: 'your platform team',
       report: expect.stringMatching(/wasn't tested.*emergency stop/),
     });
   });

@@ -18,7 +18,9 @@ import {
   type Pace,
   type Portal,
 } from '../support';
+import type { People } from '../support/people';
 import { examples } from './testEnvironment.examples';
+import { readAccess } from './readAccess';
 
 /** The backend's caches need a moment to find a new environment. */
 const DISCOVERY_SECONDS = 30;
@@ -78,7 +80,7 @@ function formatTrial({ state, checks, network }: EnvironmentTrial): string {
 }
 
 /** Runs an environment's trial. It never fails the task, because the environment exists either way. */
-export const createTestEnvironmentAction = (portal: Portal) =>
+export const createTestEnvironmentAction = (portal: Portal & Partial<People>) =>
   createTemplateAction({
     id: 'agent-workload:environment:test',
     description:
@@ -92,6 +94,18 @@ export const createTestEnvironmentAction = (portal: Portal) =>
       },
       output: {
         passed: z => z.boolean().describe('Whether the trial run passed'),
+        mayLaunch: z =>
+          z
+            .boolean()
+            .describe('False if the user may not launch in the environment'),
+        environmentOwner: z =>
+          z
+            .string()
+            .describe("The name of the environment's owner, as Markdown"),
+        mayAddPipeline: z =>
+          z
+            .boolean()
+            .describe('False if the user may not add a pipeline to it'),
         report: z =>
           z.string().describe('The result of each check, as Markdown'),
       },
@@ -120,5 +134,9 @@ export const createTestEnvironmentAction = (portal: Portal) =>
             )}\n\nTo try again, ${REPEAT}.`,
           );
         }
+        const access = await readAccess(portal, ctx, ref);
+        ctx.output('mayAddPipeline', access.mayAddPipeline);
+        ctx.output('mayLaunch', access.mayLaunch);
+        ctx.output('environmentOwner', access.environmentOwner);
       }),
   });

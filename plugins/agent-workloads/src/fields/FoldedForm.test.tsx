@@ -1,0 +1,172 @@
+// eslint-disable-next-line no-restricted-imports
+import { readFileSync } from 'node:fs';
+import { screen, waitFor } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { parse } from 'yaml';
+import { anEnvironment } from '../../dev/examples';
+import { renderForm } from '../__testUtils__/renderForm';
+
+const CLUSTER = {
+  name: 'embedded',
+  namespaces: [],
+  healthy: true,
+  newNamespaces: ['team-*'],
+  sharedServices: ['s3', 'postgres', 'browserless', 'litellm'],
+};
+const owner = 'group:default/board';
+const PRICES = {
+  title: 'Prices',
+  owner,
+  cluster: 'embedded',
+  namespace: 'team-prices',
+  pipeline: 'none',
+  s3: 'shared',
+};
+const form = {
+  template: 'template:default/pipeline-environment',
+  answers: PRICES,
+  basis: '1a2b3c4d',
+  managers: [],
+  notInForm: [],
+};
+const WITH_PRICES = {
+  environments: [anEnvironment({ namespace: PRICES.namespace, owner })],
+  answers: new Map([
+    ['/environments/embedded/team-prices', { form, checks: [] }],
+  ]),
+};
+
+function renderTemplate(
+  name: string,
+  options: Parameters<typeof renderForm>[1] = {},
+  pageField = 'AgentWorkloadForm',
+) {
+  const file = `${__dirname}/../../../../templates/${name}/template.yaml`;
+  const pages = parse(readFileSync(file, 'utf8')).spec.parameters;
+  expect(pages).toHaveLength(1);
+  const schema = { ...pages[0], 'ui:field': pageField };
+  return renderForm([{ title: 'Page', schema }], {
+    clusters: [CLUSTER],
+    initial: { owner },
+    ...options,
+  });
+}
+
+const press = async (name: string) =>
+  userEvent.click(
+    await screen.findByText(name, { selector: 'button, button *, summary' }),
+  );
+async function fill(label: RegExp, text: string) {
+  await userEvent.clear(await screen.findByLabelText(label));
+  await userEvent.paste(text);
+}
+const listOpenFolds = () =>
+  [...document.querySelectorAll('details[open] > summary')].map(
+    each => each.textContent,
+  );
+
+// The form warns about `enumNames` on every render, but Backstage's review needs them.
+beforeEach(() => {
+  jest.spyOn(console, 'warn').mockImplementation(() => {});
+});
+afterEach(() => jest.restoreAllMocks());
+
+describe('the environment template', () => {
+  it.each(['AgentWorkloadForm', 'NotRegistered'])(
+    'needs only three answers, with %s',
+    async pageField => {
+      const { created } = await renderTemplate(
+        'pipeline-environment',
+        {},
+        pageField,
+      );
+      await fill(/^Title/, 'Pri');
+      await fill(/^Title/, 'Prices');
+      await userEvent.click(screen.getByLabelText('Our own agents'));
+      expect(listOpenFolds()).toEqual([]);
+      expect(screen.queryByText('Cluster')).toBeNull();
+      await press('Review');
+      await press('Create');
+      expect(screen.getByText('No database')).toBeVisible();
+      expect(screen.queryByText('Approvers')).toBeNull();
+      expect(created.mock.calls[0][0]).toMatchObject({
+        ...PRICES,
+        postgres: 'none',
+        browserless: 'none',
+        litellm: 'none',
+        cpu: '16',
+        basis: 'new',
+      });
+    },
+  );
+
+  it('shows required values that the cluster has no default for', async () => {
+    await renderTemplate('pipeline-environment', {
+      clusters: [{ ...CLUSTER, sharedServices: [], newNamespaces: [] }],
+      initial: { title: 'Prices' },
+    });
+    await waitFor(() =>
+      expect(listOpenFolds()).toEqual(['Details', 'Services']),
+    );
+    expect(screen.getByLabelText(/^S3 endpoint URL/)).toBeVisible();
+  });
+
+  it('opens a fold that has an error', async () => {
+    await renderTemplate('pipeline-environment', {
+      initial: { ...PRICES, cpu: 'many' },
+    });
+    await press('Review');
+    await waitFor(() => expect(listOpenFolds()).toEqual(['Limits']));
+  });
+
+  it('does not turn into a change when a title leads to an existing name', async () => {
+    await renderTemplate('pipeline-environment', WITH_PRICES);
+    await fill(/^Title/, 'Prices');
+    await screen.findByText(/already has this name/);
+    await press('Review');
+    await screen.findAllByText(/This name is taken/);
+    expect(listOpenFolds()).toEqual(['Details']);
+    expect(screen.getByText('New environment')).toBeVisible();
+  });
+
+  it('says that it changes something, keeps the name, and asks about each loss', async () => {
+    const { created } = await renderTemplate('pipeline-environment', {
+      ...WITH_PRICES,
+      initial: { ...PRICES, basis: form.basis, bucket: 'other' },
+    });
+    expect(screen.getByText('Change environment')).toBeVisible();
+    await fill(/^Title/, 'Costs');
+    const findConfirmation = () => screen.findByLabelText(/^I understand/);
+    await userEvent.click(await findConfirmation());
+    await press('Services');
+    await fill(/^Bucket/, 'third');
+    expect(await findConfirmation()).not.toBeChecked();
+    await userEvent.click(await findConfirmation());
+    await press('Review');
+    await press('Create');
+    expect(created.mock.calls[0][0]).toMatchObject({
+      namespace: 'team-prices',
+      basis: form.basis,
+      summary: expect.arrayContaining(['Title: Prices → Costs']),
+    });
+  });
+});
+
+it('the pipeline template needs a title, an image and two commands', async () => {
+  const { created } = await renderTemplate('new-pipeline', WITH_PRICES);
+  await fill(/^Title/, '2 Refund agents');
+  await fill(/^Image\W*$/, 'python:3');
+  await fill(/^Command\W*$/, 'propose');
+  await fill(/^Command after/, 'act');
+  expect(screen.getByLabelText('Secret')).not.toBeVisible();
+  await press('Review');
+  await press('Create');
+  expect(created.mock.calls[0][0]).toMatchObject({
+    name: 'refund-agents',
+    namespace: 'team-prices',
+    propose: { image: 'python:3', command: 'propose', internet: false },
+    act: { command: 'act', internet: true },
+    mode: 'Manual',
+    basis: 'new',
+  });
+});

@@ -1,0 +1,114 @@
+import { useRef } from 'react';
+import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
+import { makeStyles } from '@material-ui/core/styles';
+import Typography from '@material-ui/core/Typography';
+import { Readable } from '../shared/components/Readable';
+import { type FormSources, isChange, placeIn } from './fieldProps';
+import { Fold, useReveal } from './Fold';
+import { type FormField, listFormFields, matchesPath } from './listFormFields';
+
+type Options = FormSources & {
+  heading?: string;
+  changeHeading?: string;
+  fixedFields?: string[];
+  folds?: Array<{ title: string; fields: string[] }>;
+};
+type Props = FieldExtensionComponentProps<FormField['formData'], Options>;
+
+/** These follow the title, and open their fold themselves if they can't. */
+const NAME_FIELDS: unknown[] = [
+  'AgentWorkloadNamespaceName',
+  'AgentWorkloadPipelineName',
+];
+
+const useStyles = makeStyles(theme => ({
+  page: { maxWidth: 720, margin: '0 auto', overflowWrap: 'anywhere' },
+  folds: { marginBottom: theme.spacing(2) },
+  field: {
+    '& > div > div': { display: 'flex', flexDirection: 'column' },
+    // A field that shows nothing takes no space.
+    '& > div > div:not(:empty)': { marginBottom: theme.spacing(2.5) },
+  },
+}));
+
+/** A whole page of a template: the fields that no fold names, then the folds, then the list of changes. */
+export const FoldedForm = (props: Props) => {
+  const options: Options = props.uiSchema['ui:options'] ?? {};
+  const { folds = [], fixedFields = [], basisField } = options;
+  const classes = useStyles();
+  const isChanging = isChange(placeIn(props.formData, options));
+  const heading = (isChanging && options.changeHeading) || options.heading;
+  const fields = listFormFields(
+    props,
+    folds.flatMap(fold => fold.fields),
+  );
+  const findFold = ({ path }: FormField) =>
+    folds.find(fold => fold.fields.some(each => matchesPath(each, path)));
+  const unfolded = fields.filter(field => !findFold(field));
+  const renderField = (field: FormField) => (
+    <div key={field.path} className={classes.field}>
+      <Field
+        page={props}
+        field={field}
+        isFixed={isChanging && fixedFields.includes(field.path)}
+      />
+    </div>
+  );
+  return (
+    <Readable>
+      <div className={classes.page}>
+        {heading && (
+          <Typography variant="h5" component="h3" gutterBottom>
+            {heading}
+          </Typography>
+        )}
+        {unfolded.filter(({ path }) => path !== basisField).map(renderField)}
+        <div className={classes.folds}>
+          {folds.map(fold => {
+            const own = fields.filter(field => findFold(field) === fold);
+            return (
+              own.length > 0 && (
+                <Fold key={fold.title} title={fold.title}>
+                  {own.map(renderField)}
+                </Fold>
+              )
+            );
+          })}
+        </div>
+        {unfolded.filter(({ path }) => path === basisField).map(renderField)}
+      </div>
+    </Readable>
+  );
+};
+
+/** Whether there's a message anywhere in the form's tree of errors. */
+function hasErrors(errors: unknown): boolean {
+  return (
+    typeof errors === 'string' || Object.values(errors ?? {}).some(hasErrors)
+  );
+}
+
+function Field(props: { page: Props; field: FormField; isFixed: boolean }) {
+  const { page, field, isFixed } = props;
+  const { SchemaField } = page.registry.fields;
+  const isMissing =
+    field.required === true &&
+    field.formData === undefined &&
+    !NAME_FIELDS.includes(field.uiSchema['ui:field']);
+  useReveal(isMissing || hasErrors(field.errorSchema));
+  // SchemaField doesn't render again for a new function, so it would merge its value into outdated answers.
+  const latest = useRef(field);
+  latest.current = field;
+  return SchemaField ? (
+    <SchemaField
+      {...field}
+      registry={page.registry}
+      formContext={page.formContext}
+      disabled={page.disabled || isFixed}
+      readonly={page.readonly}
+      onChange={(...change) => latest.current.onChange(...change)}
+      onBlur={page.onBlur}
+      onFocus={page.onFocus}
+    />
+  ) : null;
+}
