@@ -241,13 +241,13 @@ export const PAGES: Shown[] = [
     name: 'run-waiting',
     ...asAdam,
     path: own(`${pathOf(RUNS.waiting)}/overview`),
-    says: 'scraper',
+    says: 'Read the sites',
   },
   {
     name: 'run-completed',
     ...asRita,
     path: own(pathOf(RUNS.completed)),
-    says: 'synthesis',
+    says: 'Write the report',
   },
   {
     name: 'run-rejected',
@@ -327,7 +327,7 @@ export const PAGES: Shown[] = [
     name: 'timeline',
     ...asRita,
     path: own(`${pathOf(RUNS.completed)}/timeline`),
-    says: 'synthesis',
+    says: 'Write the report',
   },
   {
     name: 'timeline-waiting',

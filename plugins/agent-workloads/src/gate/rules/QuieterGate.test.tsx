@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event';
 import {
   type GateView,
   type PortalResult,
+  type ProposedAction,
   SPOT_CHECK_REASON_CODE,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ADAM, aGate, anOffer, aWorkload, RITA } from '../../../dev/examples';
@@ -12,7 +13,8 @@ import { renderPages } from '../../__testUtils__';
 const GATE = '/embedded/agent-workloads-demo/competitor-analysis/gate';
 const NOW = Date.now();
 
-type Facts = NonNullable<Changes['judged']>[number];
+type Facts = NonNullable<Changes['judged']>[number] &
+  Pick<ProposedAction, 'kind' | 'destructive'>;
 
 const REVIEW: Facts = {
   verdict: 'review',
@@ -32,10 +34,11 @@ function renderGate(
   change: Partial<GateView> = {},
   others: Changes = {},
 ) {
-  const actions = judged.map((_, place) => ({
+  const actions = judged.map(({ kind = 'refund', destructive }, place) => ({
     id: `r${place}`,
     title: `Refund ${place}`,
-    kind: 'refund',
+    kind,
+    destructive,
     ...(judged[place]?.portal && { use: 'shop:refund' }),
     parameters: { amount: 10, currency: 'EUR' },
   }));

@@ -5,6 +5,8 @@ import { type LogRecord, readRecord, readSpans, splitFound } from './logRecord';
 import { toneColor, toneTint } from '../../shared/theme/toneColors';
 import { useText } from '../../shared/hooks/useText';
 
+/** The smallest size that WCAG allows for a link, which each line's number is. */
+export const LINE_HEIGHT = 24;
 /** Browsers need long to draw longer lines. The download has them. */
 const MAX_SHOWN = 5_000;
 
@@ -12,7 +14,7 @@ const useStyles = makeStyles(theme => ({
   line: {
     display: 'flex',
     alignItems: 'flex-start',
-    minHeight: 20,
+    minHeight: LINE_HEIGHT,
     padding: theme.spacing(0, 2),
     '&:hover': { backgroundColor: theme.palette.action.hover },
   },

@@ -1,9 +1,8 @@
 import { memo, useEffect, useRef, useState } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import { lineCount, type LogBlock, type LogText } from './logText';
-import { LogLine } from './LogLine';
+import { LINE_HEIGHT, LogLine } from './LogLine';
 
-const LINE_HEIGHT = 20;
 /** Renders blocks before they come into view. */
 const MARGIN = '1200px 0px';
 

@@ -5,7 +5,10 @@ const numbers = (from: number, to: number) =>
   Array.from({ length: to - from }, (_, n) => `${from + n}\n`).join('');
 
 it('joins lines that arrive in parts', () => {
-  const log = ['a\nb', 'c\r\n', '\nd'].reduce(addText, NO_LOG);
+  const log = ['a\nb', 'c\r\n', '\nd'].reduce(
+    (before, text) => addText(before, text),
+    NO_LOG,
+  );
   expect(linesOf(log)).toEqual(['a', 'bc', '']);
   expect(linesOf(endText(log))).toEqual(['a', 'bc', '', 'd']);
 });
