@@ -20,19 +20,22 @@ export function FigureTable<Row extends InsightFigures>(props: {
   const rows = props.rows.slice(0, limit);
   const title = t(`insights.by.${props.kind}`);
   const counts = { shown: String(rows.length), total: String(props.total) };
+  const figures = FIGURES.filter(
+    name =>
+      name === 'runs' ||
+      rows.some(
+        row => row[name] || (name === 'costUsd' && row.isCostLowerBound),
+      ),
+  );
+  // The name and the wait are about twice as wide as a figure.
+  const wide = `${200 / (figures.length + 4)}%`;
   const columns: Array<Column<Row>> = [
     {
       title: t(`insights.column.${props.kind}`),
-      width: '16%',
+      width: wide,
       render: props.renderName,
     },
-    ...FIGURES.filter(
-      name =>
-        name === 'runs' ||
-        rows.some(
-          row => row[name] || (name === 'costUsd' && row.isCostLowerBound),
-        ),
-    ).map(
+    ...figures.map(
       (name): Column<Row> => ({
         title: t(`insights.figure.${name}`),
         align: 'right',
@@ -42,7 +45,7 @@ export function FigureTable<Row extends InsightFigures>(props: {
     {
       title: t('insights.longestWait'),
       align: 'right',
-      width: '11%',
+      width: wide,
       render: row =>
         row.longestWait ? <WaitLink wait={row.longestWait} /> : '–',
     },

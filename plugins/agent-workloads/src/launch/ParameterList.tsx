@@ -45,7 +45,8 @@ export const ParameterList = (props: {
             ? parameterValue(values, name)
             : unset;
           const isPreselected = preselected !== undefined;
-          const hidesDefault = isPreselected || (unset !== '' && value !== '');
+          const hidesDefault =
+            isPreselected || (unset !== '' && value === unset);
           return (
             <div
               key={name}

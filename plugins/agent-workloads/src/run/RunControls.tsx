@@ -9,6 +9,7 @@ import { useText } from '../shared/hooks/useText';
 import { type ControlAction, refusalOf } from './controls';
 import { ControlDialog } from './ControlDialog';
 import { ControlMenu } from './ControlMenu';
+import { useSearchParam } from '../shared/hooks/useSearchParam';
 
 const useStyles = makeStyles(theme => ({
   // Phones need the room for the title. The menu has the same action.
@@ -29,6 +30,12 @@ export const RunControls = (props: {
   const classes = useStyles();
   const links = useLinks();
   const [openAction, setOpenAction] = useState<ControlAction>();
+  const [attemptInUrl, setAttemptInUrl] = useSearchParam('attempt');
+  const open = (action: ControlAction) => {
+    // A link to a log line names its attempt, which would keep the page from showing the next one.
+    if (action === 'runAgain' && attemptInUrl) setAttemptInUrl(undefined);
+    setOpenAction(action);
+  };
   const copyLink =
     useMayLaunch(workload) && !workload.external
       ? links.launchAgain(workload, attemptIn(workload, attempt))
@@ -51,17 +58,13 @@ export const RunControls = (props: {
             variant="outlined"
             color="primary"
             className={classes.wide}
-            onClick={() => setOpenAction(likely)}
+            onClick={() => open(likely)}
           >
             {t(`control.${likely}`)}
           </Button>
         )}
       {hasControls && (
-        <ControlMenu
-          workload={workload}
-          copyLink={copyLink}
-          onChoose={setOpenAction}
-        />
+        <ControlMenu workload={workload} copyLink={copyLink} onChoose={open} />
       )}
       {!hasControls && copyLink && (
         <ButtonLink to={copyLink} variant="outlined" color="primary">

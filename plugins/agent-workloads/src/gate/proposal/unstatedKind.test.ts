@@ -2,7 +2,8 @@ import { getUnstatedKind } from './unstatedKind';
 
 it.each([
   ['Refund 20 EUR', 'refund', undefined],
-  ['Send email', 'send_email', undefined],
+  ['Send an email', 'send_email', undefined],
+  ['Send an email', 'send_money', 'send_money'],
   ['Refund 20 EUR', 'delete', 'delete'],
   ['Do not delete', 'delete', 'delete'],
   ['Payroll report', 'pay', 'pay'],

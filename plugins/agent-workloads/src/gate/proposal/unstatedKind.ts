@@ -1,12 +1,19 @@
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
-const toWords = (text: string) =>
-  `${text} `.toLowerCase().replace(/[-_.:\s]+/g, ' ');
+const toWords = (text: string) => text.toLowerCase().split(/[-_.:\s]+/);
 
-/** An action's kind, unless its title starts with it. The next step acts on the kind, so a title must not hide it. */
+/**
+ * An action's kind, unless its title starts with the same word and has the others too. The next step acts on the kind,
+ * so a title must not hide it.
+ */
 export function getUnstatedKind({
   kind,
   title,
 }: Pick<ProposedAction, 'kind' | 'title'>): string | undefined {
-  return kind && !toWords(title).startsWith(toWords(kind)) ? kind : undefined;
+  if (!kind) return undefined;
+  const [verb, ...others] = toWords(kind);
+  const words = toWords(title);
+  const isStated =
+    words[0] === verb && others.every(word => words.includes(word));
+  return isStated ? undefined : kind;
 }

@@ -16,7 +16,7 @@ const useStyles = makeStyles(theme => ({
     alignItems: 'flex-start',
     minHeight: LINE_HEIGHT,
     padding: theme.spacing(0, 2),
-    '&:hover': { backgroundColor: theme.palette.action.hover },
+    '&:hover': { backgroundColor: theme.palette.background.default },
   },
   number: {
     flex: 'none',
@@ -35,7 +35,11 @@ const useStyles = makeStyles(theme => ({
     },
   },
   text: { minWidth: 0 },
-  chosen: { backgroundColor: theme.palette.action.selected },
+  // The usual color of a selection is too light behind colored text in the dark theme.
+  chosen: {
+    backgroundColor: theme.palette.background.default,
+    boxShadow: `inset 4px 0 ${theme.palette.primary.main}`,
+  },
   found: {
     color: toneColor(theme, 'waiting'),
     backgroundColor: toneTint(theme, 'waiting'),

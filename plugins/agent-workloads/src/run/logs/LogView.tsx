@@ -10,7 +10,7 @@ const useStyles = makeStyles(theme => ({
   root: {
     overflow: 'auto',
     padding: theme.spacing(1, 0),
-    fontFamily: 'monospace',
+    fontFamily: 'ui-monospace, Menlo, Consolas, "Liberation Mono", monospace',
     fontSize: '0.8125rem',
     lineHeight: `${LINE_HEIGHT}px`,
     whiteSpace: 'pre',
