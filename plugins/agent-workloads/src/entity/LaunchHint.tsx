@@ -13,11 +13,7 @@ export function LaunchHint({ place }: { place?: EnvironmentRef }) {
     <Muted as="div">
       {environment.owner
         ? t('entity.askOwner', {
-            owner: (
-              <u>
-                <EntityLink entityRef={environment.owner} />
-              </u>
-            ),
+            owner: <EntityLink entityRef={environment.owner} />,
           })
         : t('entity.askAdministrator')}
     </Muted>

@@ -12,6 +12,9 @@ import { StatusLabel } from '../shared/components/StatusLabel';
 import { TitleLink } from '../shared/components/TitleLink';
 import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
+import { ButtonRow } from '../shared/components/ButtonRow';
+import { DividedList } from '../shared/components/DividedList';
+import { useIsNarrow } from '../shared/hooks/useIsNarrow';
 
 /** The pipelines of one environment, with their last results and unfinished runs. */
 export function PipelineTable(props: {
@@ -21,6 +24,7 @@ export function PipelineTable(props: {
   const { group, activity } = props;
   const t = useText();
   const links = useLinks();
+  const isNarrow = useIsNarrow();
   // Otherwise the heading explains it once for all rows.
   const mayLaunch = group.environment?.mayLaunch ?? true;
   const launch = t('launch.submit.button');
@@ -85,6 +89,34 @@ export function PipelineTable(props: {
         ),
     },
   ];
+  if (isNarrow)
+    return (
+      <DividedList inset aria-label={group.title}>
+        {group.pipelines.map(pipeline => {
+          const [title, results, active, action] = columns
+            .filter(({ isWideOnly }) => !isWideOnly)
+            .map(({ render }) => render(pipeline));
+          return (
+            <li key={pipelineKey(pipeline)}>
+              <ButtonRow>
+                <div style={{ flex: 1, minWidth: 0 }}>{title}</div>
+                {action}
+              </ButtonRow>
+              <ButtonRow
+                style={{
+                  marginTop: 8,
+                  alignItems: 'flex-start',
+                  justifyContent: 'space-between',
+                }}
+              >
+                <div>{results}</div>
+                {active}
+              </ButtonRow>
+            </li>
+          );
+        })}
+      </DividedList>
+    );
   return (
     <DataTable
       label={group.title}

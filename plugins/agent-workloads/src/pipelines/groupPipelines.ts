@@ -31,8 +31,9 @@ export function groupPipelines(
     groups.set(key, group);
     return group;
   };
+  const collator = new Intl.Collator(undefined, { numeric: true });
   const byTitle = (a: { title: string }, b: { title: string }) =>
-    a.title.localeCompare(b.title);
+    collator.compare(a.title, b.title);
   for (const environment of environments)
     Object.assign(getGroup(environment), {
       environment,
