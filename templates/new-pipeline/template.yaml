@@ -28,6 +28,22 @@ spec:
           - { title: Delivery, fields: [delivery, repoUrl] }
       ui:order: [title, '*', basis, summary]
       properties:
+        # First, so that the review starts with the summary.
+        basis:
+          title: What changes
+          type: string
+          ui:field: AgentWorkloadChanges
+          ui:options: &changes
+            pipelineField: name
+            ignoredFields: [basis, summary, delivery, repoUrl]
+          ui:backstage: { review: { show: false } }
+        summary:
+          title: What changes
+          type: array
+          items: { type: string }
+          ui:field: AgentWorkloadSummary
+          ui:widget: hidden
+          ui:options: *changes
         name:
           title: Name
           description: Use lowercase letters, digits and dashes. Start with a letter.
@@ -68,6 +84,7 @@ spec:
           pattern: *label
           ui:field: AgentWorkloadEnvironmentPicker
           ui:options: { requires: mayAddPipeline }
+          ui:description: ''
         propose:
           title: Step that proposes actions
           type: object
@@ -75,7 +92,7 @@ spec:
           properties:
             image:
               title: Image
-              description: For example `ghcr.io/acme/my-agent:1.0`. The cluster of `npm start` ignores images, so use full paths in commands there.
+              description: For example `ghcr.io/acme/my-agent:1.0`. `npm start` ignores images, so use full paths there.
               type: string
               maxLength: 255
               pattern: &image '^[a-z0-9][-a-z0-9._/:@]*(:[-A-Za-z0-9._]+|@sha256:[0-9a-f]{64})$'
@@ -254,21 +271,6 @@ spec:
             - Apply the pipeline now
             - Open a pull request for your GitOps tool to apply
           ui:widget: radio
-        basis:
-          title: What changes
-          type: string
-          ui:field: AgentWorkloadChanges
-          ui:options: &changes
-            pipelineField: name
-            ignoredFields: [basis, summary, delivery, repoUrl]
-          ui:backstage: { review: { show: false } }
-        summary:
-          title: What changes
-          type: array
-          items: { type: string }
-          ui:field: AgentWorkloadSummary
-          ui:widget: hidden
-          ui:options: *changes
         draft: { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
       dependencies:
         delivery:
@@ -284,6 +286,14 @@ spec:
                   ui:field: RepoUrlPicker
                   ui:options:
                     allowedHosts: [github.com]
+      # The review leaves out these folded fields while they have their defaults.
+      allOf:
+        - if: { properties: { propose: { properties: { model: { const: false }, internet: { const: false } } } } }
+          then: { properties: { propose: { properties: { model: &notInReview { ui:backstage: { review: { show: false } } }, internet: *notInReview } } } }
+        - if: { properties: { parameters: { maxItems: 0 } } }
+          then: { properties: { parameters: *notInReview } }
+        - if: { properties: { mode: { const: Manual }, requiredApprovals: { const: 1 }, delivery: { const: apply } } }
+          then: { properties: { mode: *notInReview, requiredApprovals: *notInReview, delivery: *notInReview } }
   steps:
     - id: values
       name: Read the platform's rules

@@ -104,6 +104,22 @@ spec:
         - basis
         - summary
       properties:
+        # First, so that the review starts with the summary.
+        basis:
+          title: What changes
+          type: string
+          ui:field: AgentWorkloadChanges
+          ui:options: &changes
+            ignoredFields: [basis, summary, removeData, delivery, repoUrl]
+            dataFields: [bucket, s3, s3Endpoint, postgres, postgresDsn]
+          ui:backstage: { review: { show: false } }
+        summary:
+          title: What changes
+          type: array
+          items: { type: string }
+          ui:field: AgentWorkloadSummary
+          ui:widget: hidden
+          ui:options: *changes
         title:
           title: Title
           type: string
@@ -232,21 +248,6 @@ spec:
             title: CIDR range
             pattern: '^([0-9]{1,3}(\.[0-9]{1,3}){3}\/[0-9]{1,2}|[0-9a-f:]+\/[0-9]{1,3})$'
             errorMessage: { pattern: 'Enter a range, e.g. 10.1.2.0/24, or 10.1.2.3/32 for one address.' }
-        basis:
-          title: What changes
-          type: string
-          ui:field: AgentWorkloadChanges
-          ui:options: &changes
-            ignoredFields: [basis, summary, removeData, delivery, repoUrl]
-            dataFields: [bucket, s3, s3Endpoint, postgres, postgresDsn]
-          ui:backstage: { review: { show: false } }
-        summary:
-          title: What changes
-          type: array
-          items: { type: string }
-          ui:field: AgentWorkloadSummary
-          ui:widget: hidden
-          ui:options: *changes
         delivery:
           title: Delivery
           type: string
@@ -261,7 +262,7 @@ spec:
         draft: { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
       # The form keeps the answers to a choice that people took back. They have no effect, so the review hides them.
       patternProperties:
-        '^((s3|postgres|browserless|litellm|upstream|model|repo|remove|git|change|coding|run|month)[A-Z]|(approvers|postgres|browserless|opa|allowedRepositories|networkRules)$)': { ui:backstage: { review: { show: false } } }
+        '^((s3|postgres|browserless|litellm|upstream|model|repo|remove|git|github|commit|branch|sign|max|change|coding|run|month)[A-Z]|(approvers|postgres|browserless|opa|allowedRepositories|networkRules)$)': { ui:backstage: { review: { show: false } } }
       # Backstage's review finds the titles of only one `oneOf` in a list of dependencies. So each choice has a list of its
       # own, and this one only names the choices.
       dependencies: { s3: [], postgres: [], browserless: [], litellm: [], pipeline: [], networkRules: [], basis: [], delivery: [] }
@@ -474,6 +475,9 @@ spec:
                 - required: [gitProvider, allowedRepositories]
                   properties:
                     pipeline: { enum: [change-component] }
+                    # Without choices, the field shows nothing, and clears the answer for another pipeline.
+                    postgres: &unused { type: string, ui:field: AgentWorkloadServicePicker, ui:backstage: { review: { show: false } } }
+                    browserless: *unused
                     gitProvider:
                       title: Git provider
                       type: string
@@ -483,7 +487,7 @@ spec:
                       ui:widget: radio
                     allowedRepositories:
                       title: Allowed repositories
-                      description: Comma-separated URLs of repositories or organizations. Everybody who can launch here can read them, but can't add pipelines.
+                      description: Comma-separated repository or organization URLs. Launchers can read them, but can't add pipelines.
                       type: string
                       maxLength: 2000
                       pattern: '^[\s,]*((https?|file)://[^\s,@]+([\s,]+|$))+$'
@@ -656,7 +660,7 @@ spec:
                     basis: { pattern: '^([0-9a-f]{8}|unconfirmed)$' }
                     removeData:
                       title: Delete the data of installed services that are no longer used
-                      description: Otherwise a replaced S3 server or database keeps running, so that you can copy its data first.
+                      description: By default, a replaced S3 server or database keeps running, so that you can copy its data first.
                       type: boolean
                       enum: [true, false]
                       enumNames: ['Yes', 'No']
@@ -679,6 +683,17 @@ spec:
                   properties:
                     delivery: { enum: [pullRequest] }
                     repoUrl: *repository
+        # The review leaves out folded fields that have their defaults.
+        - if: { properties: { cpu: { const: '16' }, memory: { const: 24Gi }, pods: { const: 40 }, storage: { const: 20Gi } } }
+          then: { properties: { cpu: &notInReview { ui:backstage: { review: { show: false } } }, memory: *notInReview, pods: *notInReview, storage: *notInReview } }
+        - if:
+            properties: { s3: { const: shared }, opa: { const: portal } }
+            anyOf:
+              - properties: { pipeline: { const: visual-analysis-template }, postgres: { const: shared }, browserless: { const: shared }, litellm: { const: shared } }
+              - properties: { pipeline: { const: none }, postgres: { const: none }, browserless: { const: none }, litellm: { const: none } }
+          then: { properties: { s3: *notInReview, postgres: *notInReview, browserless: *notInReview, litellm: *notInReview, opa: *notInReview } }
+        - if: { properties: { serviceCidrs: { maxItems: 0 } } }
+          then: { properties: { serviceCidrs: *notInReview } }
   steps:
     - id: values
       name: Check the values

@@ -437,8 +437,8 @@ describe('templates/pipeline-environment', () => {
   it('asks for what a choice needs right below that choice, in words of its own', () => {
     const [page] = template.spec.parameters;
     const choices: Array<[string, { oneOf: JsonObject[] }]> =
-      page.allOf.flatMap((part: { dependencies: object }) =>
-        Object.entries(part.dependencies),
+      page.allOf.flatMap((part: { dependencies?: object }) =>
+        Object.entries(part.dependencies ?? {}),
       );
     const fields: Array<[string, { title: string }]> = [
       ...Object.entries<{ title: string }>(page.properties).filter(

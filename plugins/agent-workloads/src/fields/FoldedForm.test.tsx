@@ -87,8 +87,8 @@ describe('the environment template', () => {
       expect(screen.queryByText('Cluster')).toBeNull();
       await press('Review');
       await press('Create');
-      expect(screen.getByText('No database')).toBeVisible();
-      expect(screen.queryByText('Approvers')).toBeNull();
+      expect(screen.getByText('team-prices')).toBeVisible();
+      expect(screen.queryByText(/Approvers|CPU|No database/)).toBeNull();
       expect(created.mock.calls[0][0]).toMatchObject({
         ...PRICES,
         postgres: 'none',
@@ -109,6 +109,9 @@ describe('the environment template', () => {
       expect(listOpenFolds()).toEqual(['Details', 'Services']),
     );
     expect(screen.getByLabelText(/^S3 endpoint URL/)).toBeVisible();
+    expect(screen.getByLabelText(/^Database DSN/)).toBeVisible();
+    await userEvent.click(screen.getByLabelText('Change a component'));
+    expect(screen.queryByLabelText(/^Database DSN/)).toBeNull();
   });
 
   it('opens a fold that has an error', async () => {

@@ -3,6 +3,7 @@ import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import { Readable } from '../shared/components/Readable';
+import { isEqual } from '../shared/isEqual';
 import { type FormSources, isChange, placeIn } from './fieldProps';
 import { Fold, useReveal } from './Fold';
 import { type FormField, listFormFields, matchesPath } from './listFormFields';
@@ -23,6 +24,7 @@ const NAME_FIELDS: unknown[] = [
 
 const useStyles = makeStyles(theme => ({
   page: { maxWidth: 720, margin: '0 auto', overflowWrap: 'anywhere' },
+  heading: { marginBottom: theme.spacing(3) },
   folds: { marginBottom: theme.spacing(2) },
   field: {
     '& > div > div': { display: 'flex', flexDirection: 'column' },
@@ -41,24 +43,21 @@ export const FoldedForm = (props: Props) => {
   const fields = listFormFields(
     props,
     folds.flatMap(fold => fold.fields),
-  );
+  ).filter(({ path }) => !(isChanging && fixedFields.includes(path)));
+  const page = { ...props, registry: usePageRegistry(props.registry) };
   const findFold = ({ path }: FormField) =>
     folds.find(fold => fold.fields.some(each => matchesPath(each, path)));
   const unfolded = fields.filter(field => !findFold(field));
   const renderField = (field: FormField) => (
     <div key={field.path} className={classes.field}>
-      <Field
-        page={props}
-        field={field}
-        isFixed={isChanging && fixedFields.includes(field.path)}
-      />
+      <Field page={page} field={field} />
     </div>
   );
   return (
     <Readable>
       <div className={classes.page}>
         {heading && (
-          <Typography variant="h5" component="h3" gutterBottom>
+          <Typography variant="h5" component="h3" className={classes.heading}>
             {heading}
           </Typography>
         )}
@@ -81,6 +80,26 @@ export const FoldedForm = (props: Props) => {
   );
 };
 
+function ListTitle({ id, title }: { id: string; title: string }) {
+  return (
+    <Typography id={id} variant="body1" component="h4">
+      {title}
+    </Typography>
+  );
+}
+
+function usePageRegistry(registry: Props['registry']): Props['registry'] {
+  // Backstage copies the schema on every keystroke, and each field would compare all of it.
+  const rootSchema = useRef(registry.rootSchema);
+  if (!isEqual(rootSchema.current, registry.rootSchema))
+    rootSchema.current = registry.rootSchema;
+  return {
+    ...registry,
+    rootSchema: rootSchema.current,
+    templates: { ...registry.templates, TitleFieldTemplate: ListTitle },
+  };
+}
+
 /** Whether there's a message anywhere in the form's tree of errors. */
 function hasErrors(errors: unknown): boolean {
   return (
@@ -88,8 +107,8 @@ function hasErrors(errors: unknown): boolean {
   );
 }
 
-function Field(props: { page: Props; field: FormField; isFixed: boolean }) {
-  const { page, field, isFixed } = props;
+function Field(props: { page: Props; field: FormField }) {
+  const { page, field } = props;
   const { SchemaField } = page.registry.fields;
   const isMissing =
     field.required === true &&
@@ -104,7 +123,7 @@ function Field(props: { page: Props; field: FormField; isFixed: boolean }) {
       {...field}
       registry={page.registry}
       formContext={page.formContext}
-      disabled={page.disabled || isFixed}
+      disabled={page.disabled}
       readonly={page.readonly}
       onChange={(...change) => latest.current.onChange(...change)}
       onBlur={page.onBlur}

@@ -29,14 +29,15 @@ export const ServicePicker = (props: FieldProps<string>) => {
   const lastDefault = useRef(lastDefaults.get(key) ?? schema.default);
   const isLeftOver = !isChange(place) && lastDefault.current !== schema.default;
   const wanted = isLeftOver ? schema.default : formData;
-  const selected = choices.find(each => each === wanted) ?? choices[0];
+  const selected =
+    choices.find(each => each === wanted) ?? choices[0] ?? present;
   useDerivedValue(props, selected);
   useEffect(() => {
     if (selected !== formData) return;
     lastDefault.current = schema.default;
     lastDefaults.set(key, schema.default);
   });
-  if (choices.length === 1) return null;
+  if (choices.length <= 1) return null;
   const offered = {
     ...schema,
     enum: choices,

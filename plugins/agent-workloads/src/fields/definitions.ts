@@ -219,7 +219,7 @@ export const form = {
           .optional(),
         fixedFields: z
           .array(z.string())
-          .describe('Fields that are disabled in a change')
+          .describe('Fields that are hidden in a change')
           .optional(),
         folds: z
           .array(z.object({ title: z.string(), fields: z.array(z.string()) }))
