@@ -161,7 +161,7 @@ describe('matching', () => {
     ).toEqual(Array(3).fill(`Tent: ${ALONE}`));
   });
 
-  it('compares plans for each billing period', () => {
+  it("doesn't match two vendors' plans by their name", () => {
     const plans = (month: number) =>
       page(
         'Pricing',
@@ -174,10 +174,17 @@ describe('matching', () => {
           )
           .join(''),
       );
-    expect(tableOf({ [A]: plans(10), [B]: plans(8) }).slice(1, 3)).toEqual([
-      'Solo | 10.00 EUR per month | 8.00 EUR per month | 2.00 EUR (20 %) cheaper at b.example',
-      'Solo | 100.00 EUR per year | 100.00 EUR per year | same price',
-    ]);
+    expect(tableOf({ [A]: plans(10), [B]: plans(8) }).slice(1, 5)).toEqual(
+      [
+        '10.00 EUR per month | –',
+        '100.00 EUR per year | –',
+        '– | 8.00 EUR per month',
+        '– | 100.00 EUR per year',
+      ].map(
+        prices =>
+          `Solo | ${prices} | not compared: each vendor defines its own plans`,
+      ),
+    );
   });
 
   it('names the shop that a verdict leaves out', () => {

@@ -4,8 +4,10 @@ import {
   gtinKey,
   haveDifferentGtins,
   haveDifferentSizes,
+  haveSameTerms,
+  isPlan,
   nameKey,
-  termsKey,
+  variantKey,
 } from './identity';
 import { shopUrl } from './shops';
 
@@ -25,7 +27,10 @@ export function buildRows(listings: readonly Listing[]): Row[] {
     ]),
   );
   const byModel = ({ modelMatch }: Listing) => modelMatch;
-  for (const keyOf of [gtinKey, nameKey, byModel]) {
+  // Two vendors' "Enterprise" plans have only the word in common.
+  const byName = (listing: Listing) =>
+    isPlan(listing) ? undefined : nameKey(listing);
+  for (const keyOf of [gtinKey, byName, byModel]) {
     const groups = groupBy<Listing, unknown>(listings, keyOf);
     groups.delete(undefined);
     for (const group of groups.values()) {
@@ -56,7 +61,8 @@ function canJoin(row: Row, other: Row): boolean {
     other.listings.every(
       b =>
         shopUrl(a) !== shopUrl(b) &&
-        termsKey(a) === termsKey(b) &&
+        variantKey(a) === variantKey(b) &&
+        haveSameTerms(a, b) &&
         !haveDifferentGtins(a, b) &&
         (Boolean(a.gtin && b.gtin) || !haveDifferentSizes(a, b)),
     ),
@@ -65,7 +71,10 @@ function canJoin(row: Row, other: Row): boolean {
 
 /** `leftOut` has the listings of the row that the verdict says nothing about. */
 export type Verdict =
-  | { kind: 'not-compared'; why: 'one-price' | 'currency' | 'unclear-currency' }
+  | {
+      kind: 'not-compared';
+      why: 'one-price' | 'plan' | 'currency' | 'unclear-currency';
+    }
   | { kind: 'same'; isLowerBound: boolean; leftOut: Listing[] }
   | {
       kind: 'cheaper';
@@ -80,7 +89,11 @@ export type Verdict =
 /** Compares only amounts in the same known currency. With several currencies, the most common one counts. */
 export function comparePrices({ listings }: Row): Verdict {
   const priced = listings.filter(({ price }) => price !== undefined);
-  if (priced.length < 2) return { kind: 'not-compared', why: 'one-price' };
+  if (priced.length < 2)
+    return {
+      kind: 'not-compared',
+      why: listings.some(isPlan) ? 'plan' : 'one-price',
+    };
   const known = priced.filter(({ currency }) => currency);
   const [compared = []] = [
     ...groupBy(known, ({ currency }) => currency).values(),

@@ -53,6 +53,7 @@ const KINDS: Record<Change['kind'], string> = {
   cheaper: 'cheaper',
   dearer: 'more expensive',
   'other-currency': 'in another currency',
+  'other-terms': 'on different terms',
   gone: 'gone',
   back: 'back',
   new: 'new',

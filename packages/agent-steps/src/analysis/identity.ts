@@ -1,4 +1,5 @@
 import type { Listing } from '../model/facts';
+import type { Offer } from '../model/pageFacts';
 
 /** Ignores case and punctuation. `+` and `#` stay, because "Pro+" is not "Pro". */
 export function normalizeName(name: string): string {
@@ -10,13 +11,44 @@ export function normalizeName(name: string): string {
   return words?.join(' ') ?? name;
 }
 
-/** Prices are comparable only on equal terms: a monthly price is not a yearly one, and used is not new. */
-export function termsKey({ period, isUsed }: Listing): string {
+/** Tells the listings of one product apart: a monthly price is not a yearly one, and used is not new. */
+export function variantKey({ period, isUsed }: Listing): string {
   return `${period ?? ''} ${isUsed ? 'used' : 'new'}`;
 }
 
 export function nameKey(listing: Listing): string {
-  return `${termsKey(listing)} ${normalizeName(listing.name)}`;
+  return `${variantKey(listing)} ${normalizeName(listing.name)}`;
+}
+
+export function isPlan({ period }: Offer): boolean {
+  return period !== undefined;
+}
+
+/** Identifies a vendor's plan, however it is billed. */
+export function planKey(listing: Listing): string | undefined {
+  return isPlan(listing)
+    ? `${listing.site} ${normalizeName(listing.name)}`
+    : undefined;
+}
+
+/** A term that only one side states is a difference. Earlier versions recorded no terms, so theirs fit any. */
+export function haveSameTerms(a: Offer, b: Offer): boolean {
+  return (
+    haveSameBilling(a, b) &&
+    (!a.terms || !b.terms || a.terms.unit === b.terms.unit)
+  );
+}
+
+export function haveSameBilling(a: Offer, b: Offer): boolean {
+  return (
+    a.period === b.period &&
+    (!a.terms || !b.terms || getCommitment(a) === getCommitment(b))
+  );
+}
+
+/** A price per year implies its commitment. A price per month doesn't. */
+export function getCommitment({ period, terms }: Offer): string | undefined {
+  return terms?.commitment ?? (period === 'year' ? 'billed yearly' : undefined);
 }
 
 /** A UPC is the same number as an EAN with a leading zero. */

@@ -1,7 +1,9 @@
+import { haveSameTerms } from '../analysis/identity';
 import { currenciesOf } from '../extract/currencies';
 import type { Baseline, PublishedListing } from '../model/baseline';
-import type { Change, Changes, Listing } from '../model/facts';
+import type { Change, Changes, FactsPage, Listing } from '../model/facts';
 import type { PagesFile } from '../model/pages';
+import { findPlansOnOtherBilling } from './otherBilling';
 import { pairListings } from './pairListings';
 
 /** Half-price sales stay below it. */
@@ -13,6 +15,7 @@ const ORDER: Array<Change['kind']> = [
   'cheaper',
   'dearer',
   'other-currency',
+  'other-terms',
   'gone',
   'back',
   'new',
@@ -20,12 +23,14 @@ const ORDER: Array<Change['kind']> = [
 
 /**
  * A published listing is gone only if its page no longer exists, or if its site was read completely without finding it.
- * Otherwise it is unchecked. Listings of target URLs that the run no longer has are neither.
+ * Otherwise it is unchecked, as is a plan that a toggle may hide.
+ * Listings of target URLs that the run no longer has are neither.
  */
 export function diffBaseline(
   baseline: Baseline,
   run: {
     listings: readonly Listing[];
+    pages: readonly FactsPage[];
     crawl: Pick<PagesFile, 'pages' | 'targetUrls'>;
     /** Target URLs whose crawl has gaps. */
     incomplete: ReadonlySet<string>;
@@ -40,11 +45,26 @@ export function diffBaseline(
       .filter(({ outcome }) => outcome === 'missing')
       .map(({ url }) => url),
   );
-  const isGone = ({ url, site }: Listing) =>
-    missing.has(url) || !run.incomplete.has(site);
-  const absent = onlyBefore.filter(
-    ({ goneSince, site }) => !goneSince && run.crawl.targetUrls.includes(site),
+  const hiddenPlans = new Map(
+    run.pages.map(({ finalUrl, facts }) => [finalUrl, facts?.hiddenPlans]),
   );
+  const isHidden = ({ url, name }: Listing) =>
+    hiddenPlans.get(url)?.includes(name);
+  const absent = onlyBefore
+    .filter(
+      ({ goneSince, site }) =>
+        !goneSince && run.crawl.targetUrls.includes(site),
+    )
+    // Earlier versions, which recorded no terms, also listed hidden plans.
+    .filter(listing => listing.terms || !isHidden(listing));
+  const onOtherBilling = findPlansOnOtherBilling(absent, run.listings, pairs);
+  const isGone = (listing: Listing) =>
+    missing.has(listing.url) ||
+    !(
+      run.incomplete.has(listing.site) ||
+      onOtherBilling.has(listing) ||
+      isHidden(listing)
+    );
   const entries: Change[] = [
     ...pairs.flatMap(([before, after]) => toChange(before, after) ?? []),
     ...absent.filter(isGone).map(before => ({ kind: 'gone' as const, before })),
@@ -75,7 +95,10 @@ export function carryDoubts(
     const before = earlier.get(listing);
     if (!before || !haveSameCurrency(before, listing)) return listing;
     const ratio = (listing.price ?? 0) / (before.price ?? 0);
-    if (Math.max(ratio, 1 / ratio) > MAX_PLAUSIBLE_FACTOR)
+    if (
+      haveSameTerms(before, listing) &&
+      Math.max(ratio, 1 / ratio) > MAX_PLAUSIBLE_FACTOR
+    )
       return { ...listing, doubt: listing.doubt ?? JUMP };
     const { settledDoubt } = before;
     return settledDoubt ? { ...listing, settledDoubt } : listing;
@@ -89,6 +112,8 @@ export function toChange(
   if (before.goneSince) return { kind: 'back', before, after };
   if (!haveSameCurrency(before, after))
     return { kind: 'other-currency', before, after };
+  if (!haveSameTerms(before, after))
+    return { kind: 'other-terms', before, after };
   const difference = (after.price ?? 0) - (before.price ?? 0);
   if (difference === 0) return undefined;
   return { kind: difference < 0 ? 'cheaper' : 'dearer', before, after };

@@ -3,7 +3,8 @@ import {
   gtinKey,
   haveDifferentGtins,
   nameKey,
-  termsKey,
+  planKey,
+  variantKey,
 } from '../analysis/identity';
 import type { Listing } from '../model/facts';
 
@@ -14,8 +15,9 @@ const KEYS: KeyOf[] = [
   listing => `${listing.url} ${nameKey(listing)}`,
   listing =>
     gtinKey(listing) &&
-    `${listing.site} ${termsKey(listing)} ${gtinKey(listing)}`,
+    `${listing.site} ${variantKey(listing)} ${gtinKey(listing)}`,
   listing => `${listing.site} ${nameKey(listing)}`,
+  planKey,
 ];
 
 /** Finds each earlier listing among the later ones. */
@@ -42,7 +44,7 @@ export function pairListings<Before extends Listing, After extends Listing>(
 
 /** The URL identifies a renamed product only if the page has no other product, as a page of plans has. */
 function byOwnPage(...runs: Array<readonly Listing[]>): KeyOf {
-  const keyOf = (listing: Listing) => `${termsKey(listing)} ${listing.url}`;
+  const keyOf = (listing: Listing) => `${variantKey(listing)} ${listing.url}`;
   const shared = new Set(
     runs.flatMap(listings =>
       [...groupBy(listings, keyOf)]

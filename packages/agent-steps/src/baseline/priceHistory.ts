@@ -1,3 +1,4 @@
+import { haveSameTerms } from '../analysis/identity';
 import type { Baseline } from '../model/baseline';
 import type { Listing } from '../model/facts';
 import { haveSameCurrency } from './diffBaseline';
@@ -28,14 +29,22 @@ export function buildPriceHistory(
   const traces = (newest?.listings ?? []).map((listing): Listing[] => [
     listing,
   ]);
+  // A line starts where the plan's current terms do.
+  const starts = new Set<Listing>();
   for (const { listings } of older) {
     const byOldest = new Map(
       traces.flatMap(trace => (trace[0] ? [[trace[0], trace] as const] : [])),
     );
     const { pairs } = pairListings(listings, [...byOldest.keys()]);
-    for (const [before, after] of pairs)
-      if (before.seenAt !== after.seenAt && haveSameCurrency(before, after))
+    for (const [before, after] of pairs) {
+      if (!haveSameTerms(before, after)) starts.add(after);
+      if (
+        !starts.has(after) &&
+        before.seenAt !== after.seenAt &&
+        haveSameCurrency(before, after)
+      )
         byOldest.get(after)?.unshift(before);
+    }
   }
   const all = traces.flatMap(trace => toLine(trace) ?? []);
   const moved = all.filter(line => swing(line) > 0);

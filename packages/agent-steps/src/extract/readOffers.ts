@@ -5,6 +5,7 @@ import { type RankedPrice, rankPrices, TRUSTED_SCORE } from './mainPrice';
 import { type Markup, selectOwnProducts } from './markup';
 import { ancestorsOf, type Page, subtreeOf } from './parsePage';
 import { readPlans } from './plans';
+import { readTermsAfter } from './planTerms';
 import { chooseProductOffer } from './productOffer';
 import type { MarkedOffer, MarkedProduct } from './schemaProducts';
 import {
@@ -17,7 +18,7 @@ import {
 import { readVisiblePrices, type VisiblePrice } from './visiblePrices';
 import * as words from './vocabulary';
 
-type Result = Pick<PageFacts, 'kind' | 'offers'>;
+type Result = Pick<PageFacts, 'kind' | 'offers' | 'hiddenPlans'>;
 
 /** What the readers have found, before anything is decided. */
 interface Evidence {
@@ -51,8 +52,9 @@ export function readOffers(
   url: string,
 ): Result {
   const evidence = gatherEvidence(page, markup, heading, url);
-  const plans = readPlans(page, evidence.prices);
-  if (isPricingPage(evidence, plans)) return { kind: 'plans', offers: plans };
+  const { plans, hiddenPlans } = readPlans(page, evidence.prices);
+  if (isPricingPage(evidence, plans))
+    return { kind: 'plans', offers: plans, hiddenPlans };
 
   const { own, listed } = evidence;
   const isProduct = isProductPage(evidence);
@@ -77,7 +79,9 @@ export function readOffers(
     const gtin =
       offer.gtin ?? own.find(({ offers }) => offers.length === 0)?.gtin;
     const size = own.length === 1 ? own[0]?.size : undefined;
-    return { kind: 'product', offers: [{ ...offer, gtin, size }] };
+    const price = evidence.visible.find(({ amount }) => amount === offer.price);
+    const terms = offer.period && readTermsAfter(page.text, price);
+    return { kind: 'product', offers: [{ ...offer, gtin, size, terms }] };
   }
   if (isBotCheck(page, heading.name)) return { kind: 'bot-check', offers: [] };
   if (isProduct || hasUnreadPrice(evidence))

@@ -172,7 +172,7 @@ function isStruck(element: PageElement): boolean {
   );
 }
 
-function isHidden({ tag, attributes }: PageElement): boolean {
+export function isHidden({ tag, attributes }: PageElement): boolean {
   return (
     tag === 'option' ||
     attributes.hidden !== undefined ||

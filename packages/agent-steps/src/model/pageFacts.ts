@@ -22,6 +22,14 @@ export const BILLING_PERIODS = [
   'year',
 ] as const;
 
+const planTermsSchema = z.object({
+  /** What the price is per, besides its period, in the page's words, e.g. `user`. */
+  unit: z.string().optional(),
+  /** For example `billed yearly` or `2-year contract`. */
+  commitment: z.string().optional(),
+});
+export type PlanTerms = z.infer<typeof planTermsSchema>;
+
 /** A product or plan with its price, as a page offers it. */
 export const offerSchema = productSchema.extend({
   /** The price before a discount. */
@@ -38,6 +46,8 @@ export const offerSchema = productSchema.extend({
   currencySign: z.string().optional(),
   /** What the price of a plan is for. A plan with two periods is two offers. */
   period: z.enum(BILLING_PERIODS).optional(),
+  /** Of a plan. Empty if the page states none, and missing in data of earlier versions. */
+  terms: planTermsSchema.optional(),
   /** On a category page: the absolute http(s) URL of the product's own page. */
   link: z.string().optional(),
   source: z
@@ -84,6 +94,8 @@ export const pageFactsSchema = z.object({
     .default('other'),
   /** What the page itself sells, each with a price: one offer on a product page, several on the other kinds. */
   offers: z.array(offerSchema).default([]),
+  /** On a page of plans: the names of those that visitors can't see. */
+  hiddenPlans: z.array(z.string()).optional(),
   /** On a category page: where its list continues. */
   nextPage: z.string().optional(),
   /** On a category page: a button adds more products. */

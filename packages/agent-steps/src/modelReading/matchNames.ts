@@ -1,5 +1,7 @@
 import { z } from 'zod';
 import { buildRows } from '../analysis/compare';
+import { groupBy } from '../analysis/groupBy';
+import { isPlan, nameKey } from '../analysis/identity';
 import { shopName, shopUrl } from '../analysis/shops';
 import type { Listing } from '../model/facts';
 import type { ModelRequest } from '../ports';
@@ -12,9 +14,16 @@ const answerSchema = z.object({ matches: z.array(z.unknown()).default([]) });
 /** One listing of each product that some shop still lacks. The shops take turns if there are too many. */
 export function chooseCandidates(listings: readonly Listing[]): Listing[] {
   const shops = new Set(listings.map(shopUrl));
+  // The model sees little more than names, so it would match these by the name alone.
+  const sharedTiers = new Set(
+    [...groupBy(listings.filter(isPlan), nameKey).values()]
+      .filter(same => new Set(same.map(shopUrl)).size > 1)
+      .flat(),
+  );
   const open = buildRows(listings)
     .filter(row => row.listings.length < shops.size)
-    .flatMap(row => row.listings[0] ?? []);
+    .flatMap(row => row.listings[0] ?? [])
+    .filter(listing => !sharedTiers.has(listing));
   const candidates = [...shops].flatMap(shop =>
     open
       .filter(listing => shopUrl(listing) === shop)
@@ -27,6 +36,7 @@ export function matchRequest(candidates: readonly Listing[]): ModelRequest {
   return jsonRequest(
     [
       'You get products of several shops. Find those that are the very same product under different names: same brand, model, size and quantity. If you are not sure, leave them out.',
+      'Plans match only if the shops sell the same service of the same vendor on the same terms. Similar tiers, such as Pro and Professional, are no match.',
       'Use this form, with one list of ids for each product: {"matches": [[id, id]]}.',
     ].join('\n'),
     candidates.map((listing, id) => ({
@@ -34,6 +44,7 @@ export function matchRequest(candidates: readonly Listing[]): ModelRequest {
       shop: shopName(shopUrl(listing)),
       name: listing.name,
       period: listing.period,
+      terms: listing.terms,
     })),
   );
 }

@@ -1,8 +1,13 @@
 import { z } from 'zod';
 import { normalizeName } from '../analysis/identity';
-import { findPrices, parseAmount } from '../extract/prices';
+import { readTermsAfter } from '../extract/planTerms';
+import { findPrices, locatePrices, parseAmount } from '../extract/prices';
 import type { FactsFile, FactsPage } from '../model/facts';
-import { BILLING_PERIODS, type Offer } from '../model/pageFacts';
+import {
+  BILLING_PERIODS,
+  type Offer,
+  type PlanTerms,
+} from '../model/pageFacts';
 import type { ModelRequest } from '../ports';
 import { jsonRequest, parseJsonAnswer } from './json';
 
@@ -73,7 +78,25 @@ function verifyOffer(suggestion: unknown, excerpt: string): Offer | undefined {
   if (price === undefined || !(shown || others.includes(price)))
     return undefined;
   const { currency, sign: currencySign } = shown ?? {};
-  return { name, price, currency, currencySign, period, source: 'model' };
+  const terms = period && findTerms(excerpt, name, price);
+  return {
+    name,
+    price,
+    currency,
+    currencySign,
+    period,
+    terms,
+    source: 'model',
+  };
+}
+
+/** Like the currency, the terms come from the page. */
+function findTerms(excerpt: string, name: string, price: number): PlanTerms {
+  const text = excerpt.slice(Math.max(0, excerpt.indexOf(name)));
+  const found = locatePrices(text, text.length).find(
+    ({ amount }) => amount === price,
+  );
+  return readTermsAfter(text, found);
 }
 
 /** Whole words count, except in scripts that write no spaces between them. */

@@ -28,6 +28,9 @@ export function renderCsv({ listings }: FactsFile): string {
       ]
         .filter(Boolean)
         .join(' '),
+      // New columns go last, because spreadsheets refer to columns by position.
+      unit: listing.terms?.unit,
+      commitment: listing.terms?.commitment,
     })),
   );
   return stringify(records, {

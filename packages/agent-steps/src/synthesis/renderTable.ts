@@ -12,6 +12,7 @@ import {
 } from '../analysis/format';
 import { findDoubt } from '../analysis/doubts';
 import { groupBy } from '../analysis/groupBy';
+import { isPlan } from '../analysis/identity';
 import { shopName, shopUrl } from '../analysis/shops';
 import type { FactsFile, Listing, Shop } from '../model/facts';
 import { escapeMarkdown, limitedTable, link } from './markdown';
@@ -61,6 +62,7 @@ function renderByShop(rows: readonly Row[], shops: readonly Shop[]): string[] {
       ...shops.map(({ url, isComplete }) => {
         const listing = row.listings.find(one => shopUrl(one) === url);
         if (listing) return renderPrice(listing, row);
+        if (row.listings.some(isPlan)) return '–';
         return isComplete ? 'not found' : 'not found (shop not fully read)';
       }),
       ...(compares ? [renderVerdict(comparePrices(row))] : []),
@@ -110,6 +112,7 @@ export function renderPrice(listing: Listing, row?: Row): string {
 
 const NOT_COMPARED = {
   'one-price': 'not compared: only one price found',
+  plan: 'not compared: each vendor defines its own plans',
   currency: 'not compared: different currencies',
   'unclear-currency': 'not compared: unclear currency',
 };
