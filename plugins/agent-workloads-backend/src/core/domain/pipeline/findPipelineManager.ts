@@ -34,6 +34,9 @@ export function isPartOfEnvironment(pipeline: ManagedPipeline): boolean {
   const { labels = {} } = pipeline.metadata;
   return (
     labels['app.kubernetes.io/part-of'] === 'agent-workloads' &&
-    listPipelineManagers(pipeline).includes(PLATFORM_MANAGER)
+    // A user's copy of a shipped pipeline has the label too.
+    listPipelineManagers(pipeline)
+      .filter(isBackendFieldManager)
+      .every(manager => manager === PLATFORM_MANAGER)
   );
 }
