@@ -18,6 +18,7 @@ let folder: Awaited<ReturnType<typeof tempFolder>>;
 let site: Site;
 let services: Record<string, string>;
 let price = '20.00';
+let news = 'Tours start in May.';
 
 const PAGES: Record<string, () => string> = {
   '/a/pump': () => `${product('Pump', '25.00 EUR')}<a href="other">Other</a>`,
@@ -34,6 +35,7 @@ const PAGES: Record<string, () => string> = {
       `<p class="price">100.00 EUR</p><button>Add to cart</button>
        <script>document.querySelector('.price').textContent = '75.00 EUR'</script>`,
     ),
+  '/news/': () => page('News', `<p>${news}</p>`),
   '/de/': () => product('Luftpumpe', '22.00 EUR'),
   '/en/': () => product('Bike pump', '24.00 EUR'),
   '/tours/': () =>
@@ -46,7 +48,7 @@ function answer({ messages }: { messages: Array<{ content: unknown }> }) {
   if (request.split('data:image').length > 2) return undefined;
   if (request.includes('page_texts'))
     return request.includes('doubloons')
-      ? 'They sell the Lake Tour for 80 doubloons![1] It beats Patagonia [7].\n\nThey are nice.'
+      ? 'They sell a tour: “we ask 80 doubloons” [1]. It beats Patagonia [7].\n\nThey are nice.'
       : undefined;
   if (request.includes('matches')) return '{"matches": [[0, 1]]}';
   if (!request.includes('Answer with JSON only'))
@@ -96,6 +98,7 @@ beforeAll(async () => {
     OBJECTIVE: '"Who is cheaper?"',
     FOLLOW_LINKS: 'false',
     STORES_ATTACHMENTS: 'true',
+    STORES_EARLIER_SCREENSHOTS: 'true',
     MAX_CAPTURES: '0',
   };
 });
@@ -147,7 +150,7 @@ async function runPipeline(
     decision: 'approve',
     by: [],
     comment: '',
-    actions: proposal.actions,
+    actions: variables.EXCLUDE_ACTIONS ? [] : proposal.actions,
   });
   await run('synthesis', {
     ...facts,
@@ -199,7 +202,7 @@ it('watches a price that a script writes, over two runs of a schedule', async ()
   expect(String(await out('prices.csv'))).toContain('/b/pump,15,EUR');
 
   expect(second.report).toContain(
-    '> Patagonia \\[?] sells the Pump for 3.33 \\[?] EUR.',
+    'None of it is verified:\n\n> Patagonia sells the Pump for 3.33 EUR.',
   );
   expect(second.report).toContain(
     'tiny-1, 10 input and 2 output tokens, saw 1 screenshot (it refused to take more)',
@@ -302,9 +305,11 @@ it('answers the objective for a site without prices, and cites its pages', async
   );
   expect(result.done).toMatchObject([{ id: 'publish-report', ok: true }]);
   expect(report).toContain(
-    `> They sell the Lake Tour for 80 doubloons! \\[[1](<${site.origin}/tours/>)\\] It beats Patagonia \\[?] \\[7] \\[?].`,
+    `> They sell a tour: [“we ask 80 doubloons”](${site.origin}/tours/) \\[1]. It beats Patagonia \\[7] (not checked).`,
   );
-  expect(report).toContain('**No page is cited in 1 paragraph.**');
+  expect(report).toMatch(
+    /^> As of \d{4}-.* UTC\n\n## Summary\n\nA model wrote.*:\n\n> They sell/m,
+  );
 });
 
 it('shows the pages, and says how to add a model, if there is none', async () => {
@@ -335,3 +340,34 @@ it.each([
     expect((await readUsage('synthesis')).models).toHaveLength(calls);
   },
 );
+
+it('shows what changed since the last approved text, with both screenshots', async () => {
+  const watch = (name: string, variables: Record<string, string> = {}) =>
+    runPipeline(name, 'schedule-news', ['/news/'], {
+      ANALYZE_SITE: 'true',
+      MAX_CAPTURES: '1',
+      ...variables,
+    });
+  const first = await watch('may');
+  expect(first.proposal.summary).toContain('nothing to compare');
+  news = 'Tours start in June.';
+  const excluded = await watch('june', {
+    EXCLUDE_ACTIONS: 'true',
+    MAX_CAPTURES: '0',
+  });
+  expect(excluded.result.notification).toBeUndefined();
+
+  news = 'Tours start in July.';
+  const { proposal, evidence, report, result, inRun } = await watch('july');
+  expect(proposal.confidence).toBe(first.proposal.confidence);
+  expect(result.notification.text).toContain('now “July.”, was “May.”');
+  for (const text of [evidence, report]) {
+    expect(text).toMatch(/Before: .*\*\*May\.\*\*[^]*After: .*\*\*July\.\*\*/);
+    const [, before = '', after = ''] =
+      /\(\.\.\/dom\/(.*?)\).*?\(\.\.\/screenshot\/(.*?)\)/.exec(text) ?? [];
+    expect(existsSync(inRun('screenshot/out', after))).toBe(true);
+    expect(await readFile(inRun('dom/out', before), 'base64')).toBe(
+      await readFile(first.inRun('screenshot/out', after), 'base64'),
+    );
+  }
+});

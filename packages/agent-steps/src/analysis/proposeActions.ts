@@ -4,6 +4,8 @@ import { pairListings } from '../baseline/pairListings';
 import { count } from '../count';
 import type { Baseline } from '../model/baseline';
 import type { FactsFile, Listing } from '../model/facts';
+import { countTextChanges } from '../textChanges/describeTextChanges';
+import { listNotablePages } from '../textChanges/textNotification';
 import { countChanges } from './describeFindings';
 import { findDoubt } from './doubts';
 import { isSiteReport, listReadablePages } from './readablePages';
@@ -11,12 +13,15 @@ import { shopUrl } from './shops';
 
 const SETTLES_DOUBTS =
   " Your approval also settles the doubts: later runs don't raise them again, unless a price moves by more than a factor of 2.5.";
+const KEEPS_TEXT =
+  " The pages' text and screenshots become the baseline for the next run.";
 
 /** The kinds of actions. A proposal has at most one of each, so they are also the ids. */
 export const ACTIONS = {
   publish: 'publish-comparison',
   report: 'publish-report',
   notify: 'notify-price-changes',
+  notifyText: 'notify-text-changes',
   remove: 'remove-stale-listings',
 } as const;
 
@@ -38,13 +43,17 @@ export function proposeActions(
   options: ProposalOptions,
 ): ProposedAction[] {
   const confidence = Number(facts.confidence.value);
-  return [proposePublish, proposeReport, proposeNotify, proposeRemove].flatMap(
-    propose => {
-      const action = propose(facts, options);
-      if (!action) return [];
-      return { destructive: false, ...action, kind: action.id, confidence };
-    },
-  );
+  return [
+    proposePublish,
+    proposeReport,
+    proposeNotify,
+    proposeNotifyText,
+    proposeRemove,
+  ].flatMap(propose => {
+    const action = propose(facts, options);
+    if (!action) return [];
+    return { destructive: false, ...action, kind: action.id, confidence };
+  });
 }
 
 function proposePublish(facts: FactsFile): ProposedAction | undefined {
@@ -58,8 +67,8 @@ function proposePublish(facts: FactsFile): ProposedAction | undefined {
       'listing',
     )} in ${count(new Set(listings.map(shopUrl)).size, 'shop')}`,
     description: `The next run reports what changed since these prices.${
-      listings.some(findDoubt) ? SETTLES_DOUBTS : ''
-    }`,
+      facts.keepsText ? KEEPS_TEXT : ''
+    }${listings.some(findDoubt) ? SETTLES_DOUBTS : ''}`,
     parameters: { sites, observedAt },
   };
 }
@@ -70,7 +79,9 @@ function proposeReport(facts: FactsFile): ProposedAction | undefined {
   return {
     id: ACTIONS.report,
     title: 'Publish the report',
-    description: `The model gets the text and screenshots of the pages, and answers the objective, if the run's budget allows.`,
+    description: `The model gets the text and screenshots of the pages, and answers the objective, if the run's budget allows.${
+      facts.keepsText ? KEEPS_TEXT : ''
+    }`,
     parameters: {
       sites: [...new Set(pages.map(({ site }) => site))],
       observedAt: facts.observedAt ?? '',
@@ -94,6 +105,16 @@ function proposeNotify(
         ? `Notify the owner: ${countChanges(notable)}`
         : 'Notify the owner that no price could be checked',
     parameters: { thresholdPercent, observedAt },
+  };
+}
+
+function proposeNotifyText(facts: FactsFile): ProposedAction | undefined {
+  const pages = listNotablePages(facts);
+  if (pages.length === 0) return undefined;
+  return {
+    id: ACTIONS.notifyText,
+    title: `Notify the owner: ${countTextChanges(pages)}`,
+    parameters: { observedAt: facts.observedAt ?? '' },
   };
 }
 

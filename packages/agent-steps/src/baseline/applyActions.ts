@@ -3,6 +3,10 @@ import { ACTIONS } from '../analysis/proposeActions';
 import { count } from '../count';
 import type { Approval } from '../model/approval';
 import type { Baseline } from '../model/baseline';
+import {
+  buildTextNotification,
+  listNotablePages,
+} from '../textChanges/textNotification';
 import type { EarlierBaselines } from './BaselineStore';
 import { type ApprovedRun, publish, removeGone } from './nextBaseline';
 import { buildNotification, type Notification } from './notification';
@@ -14,6 +18,8 @@ export interface ActionResults {
 }
 
 const SUPERSEDED = 'Skipped, because newer prices have been published.';
+const TEXT_SUPERSEDED = 'Skipped, because newer text has been published.';
+const NOTIFIED = 'The owner is notified when the run ends.';
 
 /** Works out what the approved actions do. The caller stores the baseline, and the portal sends the notification. */
 export function applyActions(
@@ -53,7 +59,12 @@ export function applyActions(
   }
   if (approved.has(ACTIONS.notify) && run.changes && !isSuperseded) {
     notification = buildNotification(run.changes, run.thresholdPercent);
-    messages.set(ACTIONS.notify, 'The owner is notified when the run ends.');
+    messages.set(ACTIONS.notify, NOTIFIED);
+  }
+  const changedPages = run.isTextSuperseded ? [] : listNotablePages(run);
+  if (approved.has(ACTIONS.notifyText) && changedPages.length > 0) {
+    notification = buildTextNotification(changedPages, notification);
+    messages.set(ACTIONS.notifyText, NOTIFIED);
   }
 
   const done = actions.map(({ id, kind = id }) => {
@@ -61,6 +72,8 @@ export function applyActions(
       return { id, ok: false, message: `Not run: unknown kind "${kind}".` };
     const message = approved.get(kind)?.id === id && messages.get(kind);
     if (message) return { id, ok: true, message };
+    if (kind === ACTIONS.notifyText && run.isTextSuperseded)
+      return { id, ok: false, message: TEXT_SUPERSEDED };
     const reason = isSuperseded ? SUPERSEDED : 'There was nothing to act on.';
     return { id, ok: false, message: reason };
   });

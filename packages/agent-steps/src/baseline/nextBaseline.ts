@@ -3,6 +3,7 @@ import { settleDoubt } from '../analysis/doubts';
 import { nameKey } from '../analysis/identity';
 import type { Baseline } from '../model/baseline';
 import type { Changes, Listing } from '../model/facts';
+import type { TextChanges } from '../model/textChanges';
 import { aboveThreshold, toChange } from './diffBaseline';
 import { pairListings } from './pairListings';
 
@@ -11,6 +12,9 @@ export interface ApprovedRun {
   targetUrls: readonly string[];
   listings: readonly Listing[];
   changes?: Changes;
+  textChanges?: TextChanges;
+  /** A run that read the pages later has published its text already. */
+  isTextSuperseded?: boolean;
   thresholdPercent: number;
   /** Entity refs, or the policy. */
   approvers?: readonly string[];

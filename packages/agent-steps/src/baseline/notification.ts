@@ -3,6 +3,7 @@ import { formatPercent, formatPrice, formatTime } from '../analysis/format';
 import { shopName, shopUrl } from '../analysis/shops';
 import { count } from '../count';
 import type { Change, Changes } from '../model/facts';
+import { shorten } from '../shorten';
 import { describeChange } from '../synthesis/renderFindings';
 import { aboveThreshold, percentChange } from './diffBaseline';
 
@@ -21,11 +22,14 @@ export function buildNotification(
   thresholdPercent: number,
 ): Notification {
   const notable = aboveThreshold(entries, thresholdPercent);
+  const subject = notable.every(({ kind }) => kind === 'other-terms')
+    ? 'Plan'
+    : 'Price';
   const rest = notable.length - MAX_LINES;
   return {
     title:
       notable.length > 0
-        ? `Price changes: ${countChanges(notable)}`
+        ? `${subject} changes: ${countChanges(notable)}`
         : 'No price could be checked',
     text: [
       ...notable.slice(0, MAX_LINES).map(formatLine),
@@ -50,15 +54,8 @@ function formatLine(change: Change): string {
         drift < 0 ? 'lower' : 'higher'
       } over several runs`,
   ].filter(Boolean);
-  const shop = shorten(shopName(shopUrl(listing)));
-  return `${shorten(listing.name)} at ${shop}: ${describeChange(
+  const shop = shorten(shopName(shopUrl(listing)), MAX_NAME);
+  return `${shorten(listing.name, MAX_NAME)} at ${shop}: ${describeChange(
     change,
   )}, ${prices.join(', ')}.`;
-}
-
-function shorten(text: string): string {
-  const characters = [...text];
-  return characters.length > MAX_NAME
-    ? `${characters.slice(0, MAX_NAME - 1).join('')}…`
-    : text;
 }

@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { A, aRun, page, product, rowsOf } from '../../test/support/aRun';
 import { ACTIONS, proposeActions } from '../analysis/proposeActions';
 import { findDoubt } from '../analysis/doubts';
+import { baselineSchema } from '../model/baseline';
 import { renderChanges, renderEvidence } from '../synthesis/renderFindings';
 import { applyActions } from './applyActions';
 import { BaselineStore } from './BaselineStore';
@@ -15,7 +16,8 @@ const store = new BaselineStore(
     list: async () => [...objects.keys()].sort(),
     put: async (key, body) => void objects.set(key, body),
   },
-  { prefix: 'runs', namespace: 'demo', series: 'one' },
+  'runs/demo/baselines/one/',
+  baselineSchema,
 );
 const timeOf = (day: number) =>
   new Date(Date.UTC(2026, 2, day, 6)).toISOString();

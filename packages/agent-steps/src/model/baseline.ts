@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { listingSchema } from './facts';
+import { listingSchema, pageContentSchema } from './facts';
+import { pageSchema } from './pages';
 
 const publishedListingSchema = listingSchema.extend({
   /** A gone listing stays until Remove drops it, so that it is reported only once. */
@@ -15,3 +16,37 @@ export const baselineSchema = z.object({
   listings: z.array(publishedListingSchema),
 });
 export type Baseline = z.infer<typeof baselineSchema>;
+
+/** Becomes part of an object key. */
+const digestSchema = z.string().regex(/^[0-9a-f]{64}$/);
+
+const screenshotDigestsSchema = z.object({
+  viewport: digestSchema.optional(),
+  fullPage: digestSchema.optional(),
+});
+export type ScreenshotDigests = z.infer<typeof screenshotDigestsSchema>;
+
+const publishedPageSchema = z.object({
+  url: pageSchema.shape.url,
+  site: z.string(),
+  seenAt: z.iso.datetime(),
+  source: pageContentSchema.shape.source,
+  markdown: z.string(),
+  hasPrices: z.boolean(),
+  screenshots: screenshotDigestsSchema.optional(),
+});
+export type PublishedPage = z.infer<typeof publishedPageSchema>;
+
+export const MAX_PUBLISHED_PAGES = 1_000;
+
+/** The published text of a series. It is stored apart from the prices, so it never makes a run expect any. */
+export const textBaselineSchema = z.object({
+  version: z.literal(1),
+  observedAt: z.iso.datetime(),
+  /** Identifies the crawl's settings. With other settings, a crawl finds other pages. */
+  inputsDigest: z.string(),
+  /** Target URLs whose pages are all here, so that any other page is new. */
+  completeSites: z.array(z.string()),
+  pages: z.array(publishedPageSchema).max(MAX_PUBLISHED_PAGES),
+});
+export type TextBaseline = z.infer<typeof textBaselineSchema>;

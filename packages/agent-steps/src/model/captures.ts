@@ -1,8 +1,18 @@
 import { z } from 'zod';
 
+/** The artifact of the step `dom` with the published screenshots of changed pages. */
+export const EARLIER_SCREENSHOTS = 'earlier-screenshots';
+
+export const SHOT_KINDS = ['viewport', 'fullPage'] as const;
+export type ShotKind = (typeof SHOT_KINDS)[number];
+
+/** Becomes a path and a link, so it must stay in the artifact's folder. */
+export const screenshotFileSchema = z
+  .string()
+  .regex(/^[a-z0-9][-a-z0-9]{0,120}\.png$/);
+
 const shot = z.object({
-  /** Becomes a path and a link, so it must stay in the artifact's folder. */
-  file: z.string().regex(/^[a-z0-9][-a-z0-9]{0,120}\.png$/),
+  file: screenshotFileSchema,
   bytes: z.number(),
   cut: z.boolean(),
 });

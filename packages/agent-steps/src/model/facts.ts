@@ -1,5 +1,16 @@
 import { z } from 'zod';
 import { offerSchema, pageFactsSchema } from './pageFacts';
+import { textChangesSchema } from './textChanges';
+
+/** What a visitor sees on a page. It is untrusted. */
+export const pageContentSchema = z.object({
+  markdown: z.string(),
+  /** Without a browser, text that a stylesheet hides is included, and text that a script adds is missing. */
+  source: z.enum(['browser', 'html']),
+  /** The page has more text than was kept. */
+  isCut: z.boolean().optional(),
+});
+export type PageContent = z.infer<typeof pageContentSchema>;
 
 export const factsPageSchema = z.object({
   url: z.string(),
@@ -9,6 +20,10 @@ export const factsPageSchema = z.object({
   fetchedAt: z.string(),
   truncated: z.boolean(),
   facts: pageFactsSchema.optional(),
+  /** Only in a site analysis. Missing if the page couldn't be read, and in facts of earlier versions. */
+  content: pageContentSchema.optional(),
+  /** Why a site analysis got no content from a page that has facts. */
+  unreadReason: z.string().optional(),
   /** The facts come from the page as the browser rendered it. */
   rendered: z.boolean().optional(),
   /** Why the page has no facts, or why it was not rendered. */
@@ -59,7 +74,13 @@ export const changeSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('new'), after: listingSchema }),
   z.object({ kind: z.literal('gone'), before: listingSchema }),
   z.object({
-    kind: z.enum(['cheaper', 'dearer', 'other-currency', 'back']),
+    kind: z.enum([
+      'cheaper',
+      'dearer',
+      'other-currency',
+      'other-terms',
+      'back',
+    ]),
     before: listingSchema,
     after: listingSchema,
   }),
@@ -117,11 +138,16 @@ export const factsFileSchema = z.object({
   warnings: z.array(z.string()).optional(),
   /** Missing in the first run of a series. */
   changes: changesSchema.optional(),
+  textChanges: textChangesSchema.optional(),
+  /** Publishing this run makes its text the baseline. */
+  keepsText: z.boolean().optional(),
   modelReading: modelReadingSchema.optional(),
   pages: z.array(factsPageSchema),
   nothingFound: nothingFoundSchema.optional(),
   /** The model answers the objective from the pages' text too. */
   analyzesSite: z.boolean().optional(),
+  /** How much of that text the model may get. It is kept here, so that the gate and the report agree. */
+  maxTextCharacters: z.number().optional(),
 });
 export type FactsFile = z.infer<typeof factsFileSchema>;
 export type Shop = NonNullable<FactsFile['shops']>[number];

@@ -41,7 +41,11 @@ export async function readWithModel(
   const before = await folder.readInput('facts.json', factsFileSchema);
   const session = new ModelSession(openModel(options, meter, log));
   const pages = await readPages(before, session);
-  const { facts, actions } = await analyzeRun({ crawl, pages }, options, log);
+  const { facts, actions } = await analyzeRun(
+    { crawl, pages, textChanges: before.textChanges },
+    options,
+    log,
+  );
   const listings = await matchListings(facts.listings, session);
   const after = { ...facts, listings, modelReading: session.record };
   const incomplete =

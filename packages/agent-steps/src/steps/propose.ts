@@ -16,6 +16,9 @@ import type { FactsFile } from '../model/facts';
 import type { ProposalOptions, RunOptions } from '../options';
 import type { Log } from '../ports';
 import { renderEvidence } from '../synthesis/renderFindings';
+import { selectText } from '../synthesis/textBudget';
+import { describeCuts } from '../synthesis/textGaps';
+import { describeTextChanges } from '../textChanges/describeTextChanges';
 import type { WorkFolder } from '../WorkFolder';
 
 // What `dom` and `model-reading` have in common: whichever of them is last before the gate proposes the actions.
@@ -26,12 +29,13 @@ export interface Analysis {
 }
 
 export async function analyzeRun(
-  input: Pick<AnalysisInput, 'crawl' | 'pages'>,
+  input: Pick<AnalysisInput, 'crawl' | 'pages'> &
+    Pick<FactsFile, 'textChanges'>,
   options: RunOptions & ProposalOptions,
   log: Log,
 ): Promise<Analysis> {
-  const store = await openBaselines(options, log);
-  const { baselines, unreadable } = await store.readBefore(
+  const { prices } = await openBaselines(options, log);
+  const { baselines, unreadable } = await prices.readBefore(
     lastFetch(input.pages) ?? new Date().toISOString(),
     1,
   );
@@ -49,6 +53,13 @@ export async function analyzeRun(
   const byDefault = isOneOff ? 'withoutPrices' : undefined;
   const analyzeSite = options.ANALYZE_SITE ? 'always' : byDefault;
   const facts = analyze({ ...input, baseline, warnings, analyzeSite });
+  if (options.ANALYZE_SITE && facts.analyzesSite) {
+    const { textChanges } = input;
+    facts.keepsText = true;
+    // Nobody expects a comparison from the first run of a single workload.
+    if (!isOneOff || textChanges?.since || textChanges?.isBaselineUnreadable)
+      facts.textChanges = textChanges;
+  }
   const actions = proposeActions(facts, {
     thresholdPercent: options.NOTIFY_THRESHOLD,
     proposeCleanup: options.PROPOSE_CLEANUP,
@@ -58,7 +69,14 @@ export async function analyzeRun(
     actions.length === 0
       ? explainNothingFound(facts, options.MAX_CAPTURES)
       : undefined;
-  return { facts: { ...facts, nothingFound }, actions };
+  return {
+    facts: {
+      ...facts,
+      nothingFound,
+      maxTextCharacters: options.MAX_TEXT_CHARACTERS,
+    },
+    actions,
+  };
 }
 
 export async function writeProposal(
@@ -66,11 +84,16 @@ export async function writeProposal(
   folder: WorkFolder,
   incomplete?: string,
 ): Promise<void> {
-  const { nothingFound, changes } = facts;
+  const { nothingFound, changes, textChanges } = facts;
   await folder.writeAgentFile('proposal.json', {
     summary: nothingFound
       ? describeNothingFound(nothingFound)
-      : [changes && describeChanges(changes), describeFindings(facts)]
+      : [
+          changes && describeChanges(changes),
+          textChanges && describeTextChanges(textChanges),
+          describeFindings(facts),
+          describeCuts(selectText(facts)),
+        ]
           .filter(Boolean)
           .join(' '),
     confidence: Number(facts.confidence.value),

@@ -5,6 +5,7 @@ import {
   type CapturesFile,
   isCaptured,
   shortfall,
+  type ShotKind,
 } from '../model/captures';
 import { type Page, pagesFileSchema } from '../model/pages';
 import type { ScreenshotOptions } from '../options';
@@ -68,18 +69,18 @@ async function capture(
   try {
     const result = await browser.capture(page.url);
     if (result.kind === 'failure') return failed(result.message);
-    const name = fileName(index, page.url);
-    const kept = async (shot: Shot, kind: 'viewport' | 'full') => {
+    const files = nameScreenshots(index, page.url);
+    const kept = async (shot: Shot, kind: ShotKind) => {
       if (shot.png.length > MAX_PNG_BYTES) {
         return undefined;
       }
-      const file = `${name}-${kind}.png`;
+      const file = files[kind];
       await folder.writeArtifact(
         {
           artifact: 'screenshots',
           file,
           contentType: 'image/png',
-          title: `${page.url}${kind === 'full' ? ' (full page)' : ''}`,
+          title: `${page.url}${kind === 'fullPage' ? ' (full page)' : ''}`,
         },
         `screenshots/${file}`,
         shot.png,
@@ -89,7 +90,7 @@ async function capture(
     const progress = `Captured ${page.url}`;
     log.info('page captured', { url: page.url, progress });
     const viewport = await kept(result.viewport, 'viewport');
-    const fullPage = await kept(result.fullPage, 'full');
+    const fullPage = await kept(result.fullPage, 'fullPage');
     const message =
       viewport && fullPage
         ? {}
@@ -108,7 +109,11 @@ async function capture(
   }
 }
 
-function fileName(index: number, url: string): string {
+/** `index` is the page's position among the chosen pages. */
+export function nameScreenshots(
+  index: number,
+  url: string,
+): Record<ShotKind, string> {
   const { hostname, pathname } = new URL(url);
   const slug = `${hostname}${pathname}`
     .toLowerCase()
@@ -116,7 +121,8 @@ function fileName(index: number, url: string): string {
     .replace(/^-|-$/g, '')
     .slice(0, 60)
     .replace(/-$/, '');
-  return `${String(index + 1).padStart(2, '0')}-${slug}`;
+  const name = `${String(index + 1).padStart(2, '0')}-${slug}`;
+  return { viewport: `${name}-viewport.png`, fullPage: `${name}-full.png` };
 }
 
 async function finish(
