@@ -50,10 +50,12 @@ export interface RenderOptions {
   maxLength: number;
   /** How long the page's timers get after its last request. */
   waitMs: number;
+  /** Also return the visible part of the page. It is longer than `maxLength` if it is incomplete. */
+  withSnapshot?: boolean;
 }
 
 export type RenderResult =
-  | { kind: 'rendered'; html: string }
+  | { kind: 'rendered'; html: string; snapshot?: string }
   | { kind: 'failure'; message: string };
 
 export interface PageBrowser {
@@ -69,6 +71,8 @@ export interface ModelRequest {
   texts: string[];
   /** PNG images. */
   images: Buffer[];
+  /** The text that precedes each image, and is dropped with it. */
+  imageLabels?: string[];
 }
 
 /** What one call used, as far as the endpoint reports it. */
@@ -90,7 +94,13 @@ export type ModelAnswer =
       imagesAccepted?: number;
       usage?: ModelUsage;
     }
-  | { kind: 'unusable'; reason: string; usage?: ModelUsage };
+  | {
+      kind: 'unusable';
+      reason: string;
+      /** The model may accept a shorter request. */
+      isTooLong?: boolean;
+      usage?: ModelUsage;
+    };
 
 export interface Llm {
   readonly model: string;

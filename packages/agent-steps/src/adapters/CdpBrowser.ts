@@ -15,12 +15,17 @@ import type {
 } from '../ports';
 import { describeError } from '../StepError';
 import { BrowserFailure, firstLine } from './BrowserFailure';
+import { markHidden } from './markHidden';
 import { hideConsentBanners, loadLazyContent } from './preparePage';
+import { snapshotPage } from './snapshotPage';
 import { withDeadline } from './withDeadline';
 
 const VIEWPORT = { width: 1280, height: 800 };
 /** Limits the memory that a hostile page can use. */
 const MAX_PICTURE = { width: 2560, height: 6000 };
+/** How far the browser scrolls for a page's text, in pixels. */
+const MAX_TEXT_HEIGHT = 20_000;
+const MAX_INSPECTED_ELEMENTS = 100_000;
 
 type Failure = { kind: 'failure'; message: string };
 
@@ -86,21 +91,35 @@ export class CdpBrowser implements PageBrowser {
 
   render(
     url: string,
-    { maxLength, waitMs }: RenderOptions,
+    { maxLength, waitMs, withSnapshot }: RenderOptions,
   ): Promise<RenderResult> {
     return this.visit(url, async page => {
       // Prices often arrive by a request after the load event.
       await page
         .waitForLoadState('networkidle', { timeout: this.limits.settleMs })
         .catch(() => {});
-      await loadLazyContent(page, MAX_PICTURE.height);
+      await loadLazyContent(
+        page,
+        withSnapshot ? MAX_TEXT_HEIGHT : MAX_PICTURE.height,
+      );
       await page.waitForTimeout(waitMs);
+      // A page that breaks the inspection still has prices.
+      const snapshot = await page
+        .evaluate(markHidden, MAX_INSPECTED_ELEMENTS)
+        .then(() =>
+          withSnapshot ? page.evaluate(snapshotPage, maxLength) : undefined,
+        )
+        .catch(() => undefined);
       const html = await page.evaluate(
         length => document.documentElement.outerHTML.slice(0, length),
         maxLength,
       );
       // The page's scripts can replace what the browser evaluates.
-      return { kind: 'rendered', html: String(html).slice(0, maxLength) };
+      return {
+        kind: 'rendered',
+        html: String(html).slice(0, maxLength),
+        snapshot: snapshot && String(snapshot).slice(0, maxLength + 1),
+      };
     });
   }
 

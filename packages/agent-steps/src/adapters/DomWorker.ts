@@ -1,11 +1,14 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
+import type { ContentInput } from '../extract/content/extractContent';
 import type { PageInput } from '../extract/extractPage';
+import { type PageContent, pageContentSchema } from '../model/facts';
 import { type PageFacts, pageFactsSchema } from '../model/pageFacts';
 import { describeError } from '../StepError';
 import { withDeadline } from './withDeadline';
 
 export type ExtractResult = { facts: PageFacts } | { message: string };
+export type ContentResult = { content: PageContent } | { message: string };
 
 export interface DomWorkerOptions {
   /** Path of the bundled worker script. */
@@ -26,7 +29,20 @@ export class DomWorker {
     this.options = options;
   }
 
-  async extract(input: PageInput): Promise<ExtractResult> {
+  extract(input: PageInput): Promise<ExtractResult> {
+    return this.ask(input, value => ({ facts: pageFactsSchema.parse(value) }));
+  }
+
+  extractContent(input: ContentInput): Promise<ContentResult> {
+    return this.ask(input, value => ({
+      content: pageContentSchema.parse(value),
+    }));
+  }
+
+  private async ask<T>(
+    input: PageInput | ContentInput,
+    parse: (value: unknown) => T,
+  ): Promise<T | { message: string }> {
     this.worker ??= this.start();
     const worker = await this.worker;
     const { timeoutMs, maxHeapMb } = this.options;
@@ -35,7 +51,10 @@ export class DomWorker {
       // Rejects if the worker emits "error".
       const answered = once(worker, 'message');
       const [answer] = await withDeadline(answered, timeoutMs, 'not done');
-      return parseAnswer(answer);
+      const { value, message } = answer as Record<string, unknown>;
+      return value === undefined
+        ? { message: `The page could not be read: ${String(message)}` }
+        : parse(value);
     } catch (error) {
       await this.stop();
       const isMemory =
@@ -68,11 +87,4 @@ export class DomWorker {
     await once(worker, 'message');
     return worker;
   }
-}
-
-function parseAnswer(answer: unknown): ExtractResult {
-  const { facts, message } = answer as { facts?: unknown; message?: unknown };
-  return facts === undefined
-    ? { message: `The page could not be read: ${String(message)}` }
-    : { facts: pageFactsSchema.parse(facts) };
 }

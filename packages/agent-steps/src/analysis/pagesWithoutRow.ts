@@ -57,6 +57,7 @@ function explain(
   });
   if (facts.kind === 'bot-check')
     return miss('The site showed a bot check instead of the page');
+  if (fetched?.unreadReason) return miss(fetched.unreadReason);
   if (truncated) return miss('The page is too large to be read whole');
   if (facts.kind !== 'other')
     return miss('The page offers something, but no price could be read');

@@ -3,6 +3,24 @@ import type { PageFacts } from '../model/pageFacts';
 
 export type ReadablePage = FactsPage & { facts: PageFacts };
 
+const MIN_LETTERS = 25;
+const MAX_PLACEHOLDER_LETTERS = 150;
+const PLACEHOLDER =
+  /\bloading\b[^.\n]{0,40}(…|\.{3})|^\W*loading\W*$|please wait|(enable|requires?|without) javascript/im;
+
+/** True for a page that shows only a few words, or asks the visitor to wait. */
+export function isNearlyEmpty(markdown: string): boolean {
+  const text = markdown.slice(0, 5000);
+  // A Chinese character says about as much as three letters.
+  const letters = text
+    .replace(/\p{sc=Han}/gu, '$&$&$&')
+    .replace(/[^\p{L}\p{N}]/gu, '').length;
+  return (
+    letters < MIN_LETTERS ||
+    (letters < MAX_PLACEHOLDER_LETTERS && PLACEHOLDER.test(text))
+  );
+}
+
 /** The pages whose own content the run has seen. Their order gives them the numbers that an answer cites. */
 export function listReadablePages({
   pages,
@@ -11,8 +29,10 @@ export function listReadablePages({
     (page): page is ReadablePage =>
       page.facts !== undefined &&
       page.facts.kind !== 'bot-check' &&
-      page.facts.text.words > 0 &&
-      (!page.facts.scriptOnly || page.rendered === true),
+      page.unreadReason === undefined &&
+      (page.content !== undefined ||
+        (page.facts.text.words > 0 &&
+          (!page.facts.scriptOnly || page.rendered === true))),
   );
 }
 

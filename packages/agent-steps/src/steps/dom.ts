@@ -3,6 +3,7 @@ import {
   isSafeKey,
   pagesPrefix,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { readSeries } from '../adapters/agentInputs';
 import { DomWorker } from '../adapters/DomWorker';
 import { S3ObjectStore } from '../adapters/S3ObjectStore';
 import { MAX_HTML_BYTES } from '../extract/extractPage';
@@ -12,7 +13,15 @@ import { type DomOptions, scopeOf, storeAccess } from '../options';
 import type { Log, ObjectStore } from '../ports';
 import { StepError } from '../StepError';
 import type { WorkFolder } from '../WorkFolder';
-import { analyzeRun, writeFacts, writeProposal } from './propose';
+import { compareText } from './compareText';
+import { ContentReader } from './ContentReader';
+import { PageRenderer } from './PageRenderer';
+import {
+  type Analysis,
+  analyzeRun,
+  writeFacts,
+  writeProposal,
+} from './propose';
 import { renderPages } from './renderPages';
 
 const WORKER_LIMITS = { timeoutMs: 15_000, maxHeapMb: 512 };
@@ -33,32 +42,77 @@ export async function extractFacts(
   // Check all pages before reading the first: never use a part of a manipulated list.
   fetched.forEach(page => assertOurs(page, prefix));
   const worker = new DomWorker({ script: WORKER_SCRIPT, ...WORKER_LIMITS });
+  const renderer = new PageRenderer(options, log);
+  const reader = new ContentReader({
+    renderer,
+    worker,
+    loadHtml: async ({ url }) => {
+      const { key = '', contentType = '' } =
+        fetched.find(page => page.url === url) ?? {};
+      return { html: await store.get(key), contentType };
+    },
+  });
   let pages: FactsPage[] = [];
+  let analysis: Analysis;
   try {
     for (const page of fetched) {
       pages.push(await readPage(page, { store, worker, log }));
     }
-    pages = await renderPages(pages, { options, worker, log });
-  } finally {
-    await worker.stop();
-  }
-  if (pages.length > 0 && !pages.some(page => page.facts)) {
-    throw new StepError(
-      `No facts could be extracted from any of the ${pages.length} pages. ${pages[0]?.url}: ${pages[0]?.message}`,
+    assertAnyFacts(pages);
+    pages = await renderPages(pages, {
+      renderer,
+      worker,
+      reader: (await expectsSiteAnalysis(pages, options)) ? reader : undefined,
+    });
+    if (options.ANALYZE_SITE) pages = await reader.addContent(pages);
+    const textChanges = await compareText(
+      { crawl, pages },
+      options,
+      folder,
+      log,
     );
+    analysis = await analyzeRun({ crawl, pages, textChanges }, options, log);
+    // Without the parameter, only the prices tell whether the text is needed.
+    if (!options.ANALYZE_SITE && analysis.facts.analyzesSite) {
+      pages = await reader.addContent(pages);
+      analysis = await analyzeRun({ crawl, pages }, options, log);
+    }
+  } finally {
+    await Promise.all([renderer.close(), worker.stop()]);
   }
-  const analysis = await analyzeRun({ crawl, pages }, options, log);
   const { facts } = analysis;
   // A gate takes only one proposal.
   if (!options.USE_MODEL) await writeProposal(analysis, folder);
   await folder.writeParameter('pages_total', String(crawl.pagesTotal));
   await folder.writeParameter('pages_failed', String(crawl.pagesFailed));
-  const needsText = options.USE_MODEL || facts.analyzesSite;
   await writeFacts(
-    needsText ? facts : { ...facts, pages: pages.map(withoutExcerpt) },
+    options.USE_MODEL ? facts : { ...facts, pages: pages.map(withoutExcerpt) },
     folder,
     log,
   );
+}
+
+/** A wrong guess costs only time. */
+async function expectsSiteAnalysis(
+  pages: readonly FactsPage[],
+  options: DomOptions,
+): Promise<boolean> {
+  if (options.ANALYZE_SITE) return true;
+  const series = await readSeries(options.AGENT_DIR);
+  return (
+    series?.startsWith('workload-') === true &&
+    pages
+      .flatMap(({ facts }) => facts?.offers ?? [])
+      .every(({ doubt }) => doubt)
+  );
+}
+
+function assertAnyFacts(pages: readonly FactsPage[]): void {
+  if (pages.length > 0 && !pages.some(page => page.facts)) {
+    throw new StepError(
+      `No facts could be extracted from any of the ${pages.length} pages. ${pages[0]?.url}: ${pages[0]?.message}`,
+    );
+  }
 }
 
 function assertOurs(page: Page, prefix: string): void {

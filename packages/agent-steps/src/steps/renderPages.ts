@@ -2,61 +2,31 @@ import type { DomWorker } from '../adapters/DomWorker';
 import { formatPrice } from '../analysis/format';
 import { MAX_HTML_BYTES } from '../extract/extractPage';
 import type { FactsPage } from '../model/facts';
-import type { DomOptions } from '../options';
-import type { Log, PageBrowser } from '../ports';
-import { describeError } from '../StepError';
+import type { ContentReader } from './ContentReader';
+import type { PageRenderer } from './PageRenderer';
 
-/** Leaves time for the rest of the step, whose deadline is 600 s. */
-const TIME_LIMIT_MS = 240_000;
 const LATE_PRICE_MS = 3_000;
-/** A missing browser costs only these prices, and the screenshot step reports it. */
-const MAX_PATIENCE_SECONDS = 15;
 
-/** Reads pages again in the browser if their scripts may add a price, or change that of a product that is a target. */
+interface Parts {
+  renderer: Pick<PageRenderer, 'render'>;
+  worker: DomWorker;
+  /** Only if the run is likely to need the pages' text. */
+  reader?: ContentReader;
+}
+
+/**
+ * Reads pages again in the browser if their scripts may add a price or change that of a product that is a target, or if
+ * a stylesheet may hide some of their plans.
+ */
 export async function renderPages(
   pages: readonly FactsPage[],
-  parts: { options: DomOptions; worker: DomWorker; log: Log },
+  parts: Parts,
 ): Promise<FactsPage[]> {
-  const { options, worker, log } = parts;
-  const { BROWSERLESS_URL } = options;
   const queue = pages
-    .filter(page => mayGainPrice(page) || isWatchedProduct(page))
+    .filter(page => mayGainPrice(page) || needsConfirmation(page))
     .sort((a, b) => priorityOf(b) - priorityOf(a));
-  if (queue.length === 0) return [...pages];
-  if (BROWSERLESS_URL === undefined)
-    return pages.map(page =>
-      queue.includes(page)
-        ? notRendered(page, "this environment's pipeline needs an update")
-        : page,
-    );
-  // Loading the browser's client takes a while, and most runs don't need it.
-  const { openBrowser } = await import('../adapters/openBrowser');
-  const browser = await openBrowser(
-    {
-      ...options,
-      BROWSERLESS_URL,
-      BROWSER_PATIENCE_SECONDS: Math.min(
-        options.BROWSER_PATIENCE_SECONDS,
-        MAX_PATIENCE_SECONDS,
-      ),
-    },
-    log,
-  );
-  const deadline = Date.now() + TIME_LIMIT_MS;
   const results = new Map<FactsPage, FactsPage>();
-  try {
-    for (const page of queue) {
-      log.info('rendering page', { progress: `Rendering ${page.url}` });
-      results.set(
-        page,
-        Date.now() < deadline
-          ? await renderPage(page, browser, worker)
-          : notRendered(page, 'the time for rendering was used up'),
-      );
-    }
-  } finally {
-    await browser.close();
-  }
+  for (const page of queue) results.set(page, await renderPage(page, parts));
   return pages.map(page => results.get(page) ?? page);
 }
 
@@ -70,13 +40,14 @@ function mayGainPrice({ facts }: FactsPage): boolean {
   );
 }
 
-function isWatchedProduct({ url, site, facts }: FactsPage): boolean {
+function needsConfirmation({ url, site, facts }: FactsPage): boolean {
+  if (facts?.kind === 'plans') return true;
   return url === site && facts?.kind === 'product' && facts.scripts > 0;
 }
 
 /** Likely misses first, then prices to confirm, then the rest. */
 function priorityOf(page: FactsPage): number {
-  return isLikelyMiss(page) ? 2 : Number(isWatchedProduct(page));
+  return isLikelyMiss(page) ? 2 : Number(needsConfirmation(page));
 }
 
 function isLikelyMiss({ url, site, facts }: FactsPage): boolean {
@@ -88,18 +59,13 @@ function isLikelyMiss({ url, site, facts }: FactsPage): boolean {
 
 async function renderPage(
   page: FactsPage,
-  browser: PageBrowser,
-  worker: DomWorker,
+  { renderer, worker, reader }: Parts,
 ): Promise<FactsPage> {
-  const result = await browser
-    .render(page.finalUrl, {
-      maxLength: MAX_HTML_BYTES,
-      waitMs: isLikelyMiss(page) ? LATE_PRICE_MS : 0,
-    })
-    .catch((error: unknown) => ({
-      kind: 'failure' as const,
-      message: describeError(error),
-    }));
+  const result = await renderer.render(page, {
+    waitMs: isLikelyMiss(page) ? LATE_PRICE_MS : 0,
+    withSnapshot: reader !== undefined,
+  });
+  await reader?.remember(page, result);
   if (result.kind === 'failure') return notRendered(page, result.message);
   const extracted = await worker.extract({
     html: Buffer.from(result.html).subarray(0, MAX_HTML_BYTES),
@@ -109,7 +75,9 @@ async function renderPage(
   if (!('facts' in extracted)) return notRendered(page, extracted.message);
   const { facts } = extracted;
   const [before] = page.facts?.offers ?? [];
-  if (!before) return { ...page, facts, rendered: true };
+  const hasPlans = page.facts?.kind === 'plans' && facts.kind === 'plans';
+  if (!before || hasPlans) return { ...page, facts, rendered: true };
+  if (page.facts?.kind === 'plans') return page;
   const [after] = facts.offers;
   if (facts.kind !== 'product' || !after || after.price === before.price)
     return page;

@@ -1,0 +1,73 @@
+import { expect, it } from 'vitest';
+import { extractContent } from './extractContent';
+
+const convert = (html: string, maxLength = 1000) =>
+  extractContent({
+    html: Buffer.from(html),
+    contentType: 'text/html',
+    source: 'html',
+    maxLength,
+  });
+
+it('keeps the columns of a table with spans and empty cells', () => {
+  const { markdown } =
+    convert(`<table><tr><th></th><th>Solo</th><th>Team</th></tr>
+    <tr><td colspan="3">Security</td></tr>
+    <tr><td rowspan="2">Logs</td><td colspan="2">a|b</td></tr>
+    <tr><td></td><td><p>30</p><p>days</p></td></tr></table>`);
+  expect(markdown.split('\n')).toEqual([
+    '|  | Solo | Team |',
+    '| --- | --- | --- |',
+    '| Security |  |  |',
+    '| Logs | a\\|b | a\\|b |',
+    '| Logs |  | 30 days |',
+  ]);
+});
+
+it.each([
+  ['<i class="fa fa-check-circle"></i>', '✓'],
+  ['<span class="material-icons">close</span>', '✗'],
+  ['<svg><use href="#icon-tick"/></svg>', '✓'],
+  ['<img src="/cross.svg" class="check">', '✗'],
+  ['<img src="/check.svg" alt="Not included">', '[image: Not included]'],
+  ['<img src="/check-gray.svg">', '[icon: check-gray]'],
+  ['<i class="fa fa-user-check"></i>', '[icon: user-check]'],
+  ['<s>$20</s> $19<sup>99</sup>', '~~$20~~ $19^99'],
+])('reads %s as %s', (html, text) => {
+  expect(convert(`<ul><li>${html} Logs</li></ul>`).markdown).toBe(
+    `- ${text} Logs`,
+  );
+});
+
+it('leaves out menus, dialogs and hidden elements, and keeps the small print', () => {
+  const { markdown } =
+    convert(`<div role="dialog">Sign up</div><p hidden>Old</p><h1>Boards</h1>
+    <footer><div><a>Jobs</a><a>Blog</a><a>Help</a></div><p>Prices exclude VAT.</p></footer>`);
+  expect(markdown).toBe('# Boards\n\nPrices exclude VAT.');
+});
+
+it('cuts a long page between words, and says so', () => {
+  expect(convert('<p>one two three four</p>', 15)).toMatchObject({
+    markdown: 'one two three',
+    isCut: true,
+  });
+});
+
+it('reads a table that is laid out column by column', () => {
+  const columns = [
+    ['', 'Single sign-on', 'Managed backups', 'Users'],
+    ['Solo', '', '✓', '1'],
+    ['Team', '✓', '✓', '20'],
+  ].map((cells, x) => {
+    const box = (top: number, bottom: number, html: string) =>
+      `<div seen-box="${[x * 100, top, x * 100 + 100, bottom]}">${html}</div>`;
+    return box(
+      0,
+      80,
+      cells.map((cell, y) => box(y * 20, y * 20 + 20, cell)).join(''),
+    );
+  });
+  expect(convert(columns.join('')).markdown).toContain(
+    '|  | Solo | Team |\n| --- | --- | --- |\n| Single sign-on |  | ✓ |',
+  );
+});

@@ -1,0 +1,169 @@
+import { isClutter, isForScreenReaders, isPageMargin } from './clutter';
+import { convertGrid, sortStack, splitIntoLines } from './grids';
+import { type Drawings, readIcon, recognizeDrawings } from './icons';
+import { normalizeTable } from './tables';
+import {
+  type ContentElement,
+  type ContentNode,
+  createElement,
+  findAll,
+  isElement,
+  peekText,
+} from './tree';
+
+const STRUCTURE =
+  /^(h[1-6]|[ou]l|li|br|pre|blockquote|table|caption|t(head|body|foot|[rdh]))$/;
+const BLOCK =
+  /^(address|article|aside|d[dlt]|details|div|fieldset|fig\w+|footer|form|header|legend|main|p|section|summary)$/;
+const TAGS_BY_ROLE = new Map([
+  ['table', 'table'],
+  ['grid', 'table'],
+  ['row', 'tr'],
+  ['cell', 'td'],
+  ['gridcell', 'td'],
+  ['rowheader', 'td'],
+  ['columnheader', 'td'],
+]);
+const MAX_LABEL = 60;
+const MAX_OPTIONS = 20;
+
+interface Context {
+  drawings: Drawings;
+  isInMargin: boolean;
+}
+
+/** Reduces a page to its content, in the few elements that Markdown can express. */
+export function simplifyPage(root: ContentElement): ContentNode[] {
+  return simplify(root, {
+    drawings: recognizeDrawings(root),
+    isInMargin: false,
+  });
+}
+
+function simplify(node: ContentNode, outer: Context): ContentNode[] {
+  if (!isElement(node)) return [node];
+  const { attributes } = node;
+  const isInMargin =
+    node.tag !== 'main' && (outer.isInMargin || isPageMargin(node));
+  if (isClutter(node, isInMargin) || isForScreenReaders(node)) return [];
+  const replacement = readIcon(node, outer.drawings) ?? readField(node);
+  if (replacement) return [replacement];
+
+  const tag = chooseTag(node);
+  let children = simplifyChildren(node, { ...outer, isInMargin });
+  if (/^(div|ul)$/.test(tag) && !hasTableParts(children)) {
+    children = sortStack(children);
+    const grid = convertGrid(children);
+    children = grid === children ? joinLine(children) : grid;
+  }
+  if (
+    attributes['seen-struck'] ||
+    (/^(s|del|strike)$/.test(node.tag) && !attributes['seen-display'])
+  )
+    children = strike(children);
+  // Raised cents and footnotes must not become digits of the number before them.
+  if (node.tag === 'sup' && /^\d/.test(peekText(node))) children.unshift('^');
+  if (attributes['data-agent-tab'])
+    children.unshift(
+      createElement('div', [`[tab: ${attributes['data-agent-tab']}]`]),
+    );
+  // A wrapper without a box, such as a row with `display: contents`, must not hide the cells of a grid.
+  const content =
+    tag === 'span' && !attributes['seen-box']
+      ? children
+      : [createElement(tag, children, attributes)];
+  if (tag === 'table') return [normalizeTable(createElement(tag, children))];
+  return attributes['seen-apart'] || /^(button|label)$/.test(node.tag)
+    ? [' ', ...content, ' ']
+    : content;
+}
+
+function simplifyChildren(
+  element: ContentElement,
+  context: Context,
+): ContentNode[] {
+  const children = element.children.flatMap(child => simplify(child, context));
+  const { tag, attributes } = element;
+  const picture = attributes['seen-picture'];
+  if (picture && /^(li|td)$/.test(tag))
+    children.unshift(
+      ...simplify(
+        createElement('span', [], { 'seen-picture': picture }),
+        context,
+      ),
+    );
+  if (
+    /^(a|link|button|body)$/.test(attributes.role ?? tag) ||
+    /[\p{L}\p{N}]/u.test(children.map(peekText).join(''))
+  )
+    return children;
+  // An icon's meaning is often in a text for screen readers, or on its cell.
+  const isCell = /^t[dh]$/.test(tag);
+  const hasIcon = children.some(
+    child => isElement(child) && /^(mark|unknown-icon)$/.test(child.tag),
+  );
+  if (!isCell && !hasIcon) return children;
+  const label =
+    element.children
+      .filter(isElement)
+      .filter(isForScreenReaders)
+      .map(peekText)[0] ?? attributes['aria-label'];
+  return label && label.length <= MAX_LABEL ? [` ${label} `] : children;
+}
+
+/** The rows and cells of an ARIA table may have wrappers. */
+function hasTableParts(nodes: ContentNode[]): boolean {
+  return findAll(createElement('div', nodes), /^(table|tr|td)$/).some(
+    ({ tag }) => tag !== 'table',
+  );
+}
+
+function chooseTag({ tag, attributes }: ContentElement): string {
+  if (STRUCTURE.test(tag)) return tag;
+  const display = attributes['seen-display'];
+  const isBlock = display ? display === 'block' : BLOCK.test(tag);
+  return TAGS_BY_ROLE.get(attributes.role ?? '') ?? (isBlock ? 'div' : 'span');
+}
+
+function readField(element: ContentElement): string | undefined {
+  const { tag, attributes } = element;
+  if (tag === 'input' && /^(checkbox|radio)$/.test(attributes.type ?? ''))
+    return attributes.checked === undefined ? ' ☐ ' : ' ☑ ';
+  if (tag !== 'select') return undefined;
+  const options = findAll(element, /^option$/).map(option =>
+    option.attributes.checked
+      ? `${peekText(option)} (selected)`
+      : peekText(option),
+  );
+  const rest = options.length > MAX_OPTIONS ? ', …' : '';
+  return ` [options: ${options.slice(0, MAX_OPTIONS).join(', ')}${rest}] `;
+}
+
+/** Keeps blocks that stand side by side, such as a mark and its feature or the parts of a price, on one line. */
+function joinLine(nodes: ContentNode[]): ContentNode[] {
+  const elements = nodes.filter(isElement);
+  const [line = [], second] = splitIntoLines(elements);
+  const isPhrase =
+    !second &&
+    (line.length > 1 || line.every(element => peekText(element).length <= 1)) &&
+    line.every(
+      element => findAll(element, /^(div|h\d|li|table|br)$/).length === 0,
+    );
+  if (!isPhrase) return nodes;
+  return nodes.flatMap(node =>
+    isElement(node) && node.tag === 'div'
+      ? [' ', { ...node, tag: 'span' }, ' ']
+      : node,
+  );
+}
+
+/** Markdown can strike out only text within a block. */
+function strike(nodes: ContentNode[]): ContentNode[] {
+  const struck = createElement('del', nodes);
+  if (findAll(struck, /^(div|h\d|li|t[dh])$/).length === 0) return [struck];
+  return nodes.flatMap(node =>
+    isElement(node)
+      ? { ...node, children: strike(node.children) }
+      : strike([node]),
+  );
+}
