@@ -68,8 +68,17 @@ test('Monitor a competitor’s prices', async ({ page }) => {
   const docs = new Walkthrough(page, 'tutorial/watch-prices.md');
   await docs.signIn('Rita Reyes');
   await describeAnalysis(page, docs);
-  await docs.select('Parameters', page.getByRole('button'));
+  // It is open, because it has preselected values.
+  await docs.see('Parameters', page.getByRole('button'));
   await docs.fill('Notify threshold');
+  await docs.see('Analyze site', page.locator('label'));
+  await page.getByRole('button', { name: /^Analyze site/ }).click();
+  await page
+    .getByRole('option', {
+      name: docs.readValues('Analyze site').join(),
+      exact: true,
+    })
+    .click();
   await docs.see('Follow links', page.locator('label'));
   await docs.see('Max pages', 'textbox');
   await page.getByLabel(docs.read(/\| (.*?) +\| On,/)).check();

@@ -262,10 +262,11 @@ const threshold = {
 
 const proposal = {
   ...threshold,
-  /** Only to say why nothing was found. */
+  /** To link the screenshots, and to say why nothing was found. */
   MAX_CAPTURES: wholeNumber(0, 30).optional(),
   PROPOSE_CLEANUP: flag('false'),
   ANALYZE_SITE: flag('false'),
+  MAX_TEXT_CHARACTERS: wholeNumber(1000, 2_000_000).optional(),
 };
 export type ProposalOptions = Variables<typeof proposal>;
 
@@ -284,6 +285,8 @@ export const domOptions = z.object({
   ...proposal,
   ...browser,
   BROWSERLESS_URL: browser.BROWSERLESS_URL.optional(),
+  /** The pipeline has an artifact for the published screenshots of changed pages. */
+  STORES_EARLIER_SCREENSHOTS: flag('false'),
   /** The step `model-reading` follows, and proposes the actions. */
   USE_MODEL: flag('false'),
 });

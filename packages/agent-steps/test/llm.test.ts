@@ -108,10 +108,68 @@ describe('OpenAiLlm', () => {
     expect(site.requests).toEqual(['/a/chat/completions']);
   });
 
+  it.each([
+    ['/v1beta/openai/', '/v1beta/openai'],
+    ['/openai', '/openai/v1'],
+    ['/v1/account/gateway', '/v1/account/gateway/v1'],
+  ])('calls the base URL %s at %s', async (path, base) => {
+    site = await openSite((_, response) => json(response, 200, answer('fine')));
+    await llm(site.origin + path).complete(request);
+    expect(site.requests).toEqual([`${base}/chat/completions`]);
+  });
+
+  it.each([
+    [
+      'OpenAI',
+      400,
+      { error: { message: 'no', code: 'context_length_exceeded' } },
+    ],
+    [
+      "OpenAI's rate limit",
+      429,
+      { error: { message: 'Request too large for m on tokens per min' } },
+    ],
+    [
+      'Anthropic',
+      400,
+      { error: { message: 'prompt is too long: 9 tokens > 8 maximum' } },
+    ],
+    [
+      'Gemini',
+      400,
+      [{ error: { message: 'The input token count (9) exceeds the maximum' } }],
+    ],
+    [
+      'LiteLLM',
+      400,
+      { error: { message: 'litellm.ContextWindowExceededError' } },
+    ],
+    [
+      'vLLM',
+      400,
+      { object: 'error', message: 'maximum context length is 8 tokens' },
+    ],
+    [
+      'llama.cpp',
+      500,
+      { error: { message: 'exceeds the available context size' } },
+    ],
+    ['a proxy', 413, ''],
+  ])(
+    'recognizes a request that is too long for %s',
+    async (_, status, body) => {
+      site = await openSite((__, response) => json(response, status, body));
+      expect(await llm().complete(request)).toMatchObject({ isTooLong: true });
+      // With its image, and without.
+      expect(site.requests).toHaveLength(2);
+    },
+  );
+
   describe('with a model that refuses images', () => {
     const three = {
       ...request,
       images: ['a', 'b', 'c'].map(png => Buffer.from(png)),
+      imageLabels: ['Page A', 'Page B', 'Page C'],
     };
     type Content = string | { type: string }[];
     let sent: Content[];
@@ -144,6 +202,10 @@ describe('OpenAiLlm', () => {
       });
       expect(sent.map(countImages)).toEqual(counts);
       expect(JSON.stringify(sent.at(-1))).toContain(`base64,${btoa('a')}`);
+      expect(sent.at(-1)?.slice(2)).toMatchObject([
+        { text: 'Page A' },
+        { type: 'image_url' },
+      ]);
     });
 
     it.each([

@@ -153,7 +153,7 @@ describe('the whole pipeline on the sample shops', () => {
     expect(report).toMatch(/expedition-pack-65.*pipeline needs an update/);
     expect(report).toContain('> This summary comes from a stand-in');
     expect(report).toContain('Found 26 products');
-    expect(report).not.toContain('[?]');
+    expect(report).toContain('None of it is verified');
     expect(report).not.toContain('prices.csv');
     expect(report).toContain(
       '> A reviewer asked for this revision: Say more about tents',

@@ -59,6 +59,17 @@ describe('the meter', () => {
     }
   });
 
+  it("drops the /v1 that a pipeline appends to Gemini's URL", async () => {
+    const paths: unknown[] = [];
+    const gateway = await startGateway((request, response) => {
+      paths.push(request.url);
+      response.writeHead(400).end();
+    });
+    const meter = await startMeter(`${gateway}/v1beta/openai`);
+    await (await meter.call(CHAT)).text();
+    expect(paths).toEqual(['/v1beta/openai/chat/completions']);
+  });
+
   it("takes the gateway's prices, but neither 0 nor the price of a part", async () => {
     const meter = await startMeter(
       await startGateway((request, response) => {

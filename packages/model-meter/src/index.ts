@@ -10,5 +10,6 @@ export {
   type Limit,
   limitSchema,
 } from './budget';
+export { endsWithApiVersion } from './endsWithApiVersion';
 export { Meter, type MeterOptions } from './Meter';
 export type { ModelCall } from './ModelCall';

@@ -519,10 +519,12 @@ ${{- platformLabels() }}
     agent-workloads.io/title: Visual analysis
     agent-workloads.io/description: >-
       Reads competitors' websites, compares their prices with each other and with the last published run, and answers your objective after approval.
-    agent-workloads.io/user-parameters: follow_links,max_pages,notify_threshold,use_model,analyze_site,max_captures,min_captures,propose_cleanup
+    agent-workloads.io/user-parameters: follow_links,max_pages,notify_threshold,use_model,analyze_site,max_text_characters,max_captures,min_captures,propose_cleanup
     agent-workloads.io/parameter-types: >-
       {"follow_links":"boolean","max_pages":"integer","notify_threshold":"number","use_model":"boolean","analyze_site":"boolean",
-      "max_captures":"integer","min_captures":"integer","propose_cleanup":"boolean"}
+      "max_text_characters":"integer","max_captures":"integer","min_captures":"integer","propose_cleanup":"boolean"}
+    # Only for the launch form. Existing schedules and API clients keep the defaults.
+    agent-workloads.io/preselected: '{"analyze_site":"true","max_text_characters":"200000"}'
     # Terms that a workload may tighten, never loosen.
     agent-workloads.io/approval-floor: >-
       {"mode":"PolicyThenManual","threshold":"0.95","opaPolicy":"strict","approvers":${{ values.approvers | dump }},"allowSelfApproval":false}
@@ -598,9 +600,12 @@ ${{- userIds() }}
         value: 'false'
         enum: ['false', 'true']
       - name: analyze_site
-        description: Let the model answer the objective from the pages' text, also in a schedule or if prices are found.
+        description: Let the model answer the objective from the pages' text, and show how that text changed. Choose No to watch only prices.
         value: 'false'
         enum: ['false', 'true']
+      - name: max_text_characters
+        description: Most characters of page text to send to the model (1000 to 2000000). A token is about four characters of English.
+        value: '24000'
       - name: max_captures
         description: Most pages to take screenshots of (0 to 30).
         value: '6'
@@ -976,6 +981,14 @@ ${{- patch() }}
               none: {}
             s3:
               key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/dom/comparison.md'
+          # How the changed pages looked in the baseline.
+          - name: earlier-screenshots
+            path: /work/out/earlier-screenshots
+            optional: true
+            archive:
+              none: {}
+            s3:
+              key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/dom/earlier-screenshots'
           - name: facts
             path: /work/out/facts.json
             archive:
@@ -1017,10 +1030,14 @@ ${{- patch() }}
             value: '{{workflow.parameters.prefix}}'
           - name: JOB_ID
             value: '{{workflow.parameters.job_id}}'
+          - name: STORES_EARLIER_SCREENSHOTS
+            value: 'true'
           - name: PROPOSE_CLEANUP
             value: '{{workflow.parameters.propose_cleanup}}'
           - name: ANALYZE_SITE
             value: '{{workflow.parameters.analyze_site}}'
+          - name: MAX_TEXT_CHARACTERS
+            value: '{{workflow.parameters.max_text_characters}}'
           - name: MAX_CAPTURES
             value: '{{workflow.parameters.max_captures}}'
           - name: NOTIFY_THRESHOLD
@@ -1168,6 +1185,8 @@ ${{- patch() }}
             value: '{{workflow.parameters.propose_cleanup}}'
           - name: ANALYZE_SITE
             value: '{{workflow.parameters.analyze_site}}'
+          - name: MAX_TEXT_CHARACTERS
+            value: '{{workflow.parameters.max_text_characters}}'
           - name: MAX_CAPTURES
             value: '{{workflow.parameters.max_captures}}'
           - name: NOTIFY_THRESHOLD

@@ -94,6 +94,7 @@ function digestOf(model: string, request: ModelRequest): string {
     request.system,
     ...request.texts,
     ...request.images,
+    ...(request.imageLabels ?? []),
   ]) {
     // The length separates the parts: different requests never have the same hash input.
     hash.update(`${Buffer.byteLength(part)}:`).update(part);

@@ -1,4 +1,8 @@
-import type { Meter, ModelCall } from '@agent-workloads/model-meter';
+import {
+  endsWithApiVersion,
+  type Meter,
+  type ModelCall,
+} from '@agent-workloads/model-meter';
 import { setTimeout as delay } from 'node:timers/promises';
 import { TokenBucket } from 'limiter';
 import OpenAI from 'openai';
@@ -11,6 +15,7 @@ import { boundedFetch } from './boundedFetch';
 import {
   CHECK_ADDRESS,
   explainModelError,
+  isRequestTooLong,
   isRetryable,
   mayAcceptFewerImages,
 } from './modelErrors';
@@ -119,12 +124,14 @@ export class OpenAiLlm implements Llm {
     deadline?: AbortSignal,
   ): Promise<ModelAnswer> {
     const answer = await this.completeWithFewerImages(request, deadline).catch(
-      (error: unknown) =>
-        unusable(
-          deadline?.aborted
-            ? 'the model did not answer before the deadline. Check that it is running, or use a faster model'
-            : this.explain(error),
-        ),
+      (error: unknown): ModelAnswer => ({
+        kind: 'unusable',
+        reason: deadline?.aborted
+          ? 'the model did not answer before the deadline. Check that it is running, or use a faster model'
+          : this.explain(error),
+        ...(error instanceof RetryError &&
+          isRequestTooLong(error.cause) && { isTooLong: true }),
+      }),
     );
     if (answer.kind === 'unusable')
       this.options.log.warn('the model gave no usable answer', {
@@ -251,14 +258,19 @@ export class OpenAiLlm implements Llm {
 function toUserContent({
   texts,
   images,
+  imageLabels = [],
 }: ModelRequest): string | OpenAI.ChatCompletionContentPart[] {
   if (images.length === 0) return texts.join('\n\n');
+  const toPart = (text: string) => ({ type: 'text' as const, text });
   return [
-    ...texts.map(text => ({ type: 'text' as const, text })),
-    ...images.map(png => ({
-      type: 'image_url' as const,
-      image_url: { url: `data:image/png;base64,${png.toString('base64')}` },
-    })),
+    ...texts.map(toPart),
+    ...images.flatMap((png, index) => [
+      ...imageLabels.slice(index, index + 1).map(toPart),
+      {
+        type: 'image_url' as const,
+        image_url: { url: `data:image/png;base64,${png.toString('base64')}` },
+      },
+    ]),
   ];
 }
 
@@ -343,7 +355,9 @@ export function addressOf(url: string) {
   const base = origin + start;
   return {
     baseURL:
-      search || start !== path || /\/v\d+$/.test(base) ? base : `${base}/v1`,
+      search || start !== path || endsWithApiVersion(start)
+        ? base
+        : `${base}/v1`,
     defaultQuery: Object.fromEntries(searchParams),
   };
 }

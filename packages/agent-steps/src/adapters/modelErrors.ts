@@ -10,6 +10,17 @@ const TOO_SLOW = [408, 504, 524];
 /** OpenAI reports an empty account with 429, like a rate limit. LiteLLM keeps only its message. */
 const NO_CREDIT =
   /insufficient_quota|budget_exceeded|exceeded your current quota|credit balance/i;
+/** How servers say that a request is too long. Gateways keep the words, but not always the status or the code. */
+const TOO_LONG = [
+  // OpenAI, LiteLLM, vLLM and llama.cpp
+  /context[ _]?(length|window|size|limit)/i,
+  // Anthropic, Bedrock and vLLM
+  /(prompt|input|string)\b.{0,40}too long|maximum (model|prompt) length/i,
+  // Gemini and OpenAI
+  /input token.{0,30} exceed|payload size exceeds/i,
+  // OpenAI, with 429, if one request has more tokens than the account may use in a minute
+  /request[ _]too[ _]large/i,
+];
 const ABOUT_IMAGES = /image|modal/i;
 /** Waiting makes no certificate trusted and no host name known. */
 const PERMANENT_CONNECTION_ERROR = /certificate|ENOTFOUND/i;
@@ -33,11 +44,23 @@ function isOutOfCredit(error: unknown): boolean {
   );
 }
 
+export function isRequestTooLong(error: unknown): boolean {
+  if (!(error instanceof OpenAI.APIError) || isOutOfCredit(error)) return false;
+  const status = getStatus(error);
+  const words = `${error.type} ${error.code} ${error.message}`;
+  return (
+    status === 413 ||
+    ([429, 500, ...REFUSED_REQUEST].includes(status) &&
+      TOO_LONG.some(pattern => pattern.test(words)))
+  );
+}
+
 /** Servers agree on neither status nor wording: Ollama refuses images with 500, most others with 400 or 422. */
 export function mayAcceptFewerImages(error: unknown): boolean {
   const status = getStatus(error);
   if (isOutOfCredit(error)) return false;
   return (
+    isRequestTooLong(error) ||
     [500, ...REFUSED_REQUEST].includes(status) ||
     (status === 404 && ABOUT_IMAGES.test(describeError(error)))
   );
@@ -45,7 +68,8 @@ export function mayAcceptFewerImages(error: unknown): boolean {
 
 /** Whether the same request may succeed later. `tries` includes the one that failed. */
 export function isRetryable(error: unknown, tries: number): boolean {
-  if (isOutOfCredit(error) || isTooLarge(error)) return false;
+  if (isOutOfCredit(error) || isTooLarge(error) || isRequestTooLong(error))
+    return false;
   const message = describeError(error);
   if (error instanceof OpenAI.APIConnectionError)
     return !PERMANENT_CONNECTION_ERROR.test(message);
@@ -88,9 +112,9 @@ export function explainModelError(error: unknown): {
     );
   if (status === 404)
     return explain('was not found', `Check the model's name. ${CHECK_ADDRESS}`);
-  if (status === 429)
+  if (status === 429 && !isRequestTooLong(error))
     return explain('is rate-limited', 'Try again later, or raise the limit');
-  if (REFUSED_REQUEST.includes(status))
+  if (REFUSED_REQUEST.includes(status) || isRequestTooLong(error))
     return explain(
       'refused the request',
       'If the request is too long, analyze fewer pages or use a model with a larger context',

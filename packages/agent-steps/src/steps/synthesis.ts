@@ -11,8 +11,8 @@ import { factsFileSchema } from '../model/facts';
 import { pagesFileSchema } from '../model/pages';
 import type { SynthesisOptions } from '../options';
 import type { Llm, Log } from '../ports';
+import { askModel } from '../synthesis/askModel';
 import { chooseImages } from '../synthesis/chooseImages';
-import { buildRequest } from '../synthesis/prompt';
 import { renderChart } from '../synthesis/renderChart';
 import { renderCsv } from '../synthesis/renderCsv';
 import { renderReport, titleOf } from '../synthesis/renderReport';
@@ -24,6 +24,7 @@ import {
 import { reportJson } from '../synthesis/reportJson';
 import { findReasonNotToAsk, readSummary } from '../synthesis/summary';
 import type { WorkFolder } from '../WorkFolder';
+import { publishText } from './publishText';
 
 /** Ends well before the step's deadline, so a slow model costs no report. */
 const SUMMARY_MS = 360_000;
@@ -55,7 +56,7 @@ export async function synthesise(
     ...inputs,
     ...(await summarize(inputs, folder, llm)),
     // After the slow part: a run that is stopped between publishing and its result would lose its notification.
-    ...(await runActions(inputs, options, log)),
+    ...(await runActions(inputs, options, folder, log)),
     jobId: options.JOB_ID,
     model: llm.model,
     hasAttachments:
@@ -72,19 +73,26 @@ export async function synthesise(
 }
 
 async function runActions(
-  { approval, crawl, facts }: Inputs,
+  inputs: Inputs,
   options: SynthesisOptions,
+  folder: WorkFolder,
   log: Log,
 ): Promise<Pick<ReportInput, 'result' | 'history'>> {
+  const { approval, crawl, facts } = inputs;
   const { actions = [] } = approval ?? {};
   const { observedAt } = facts;
   if (observedAt === undefined) return { result: recordActions(actions) };
-  const store = await openBaselines(options, log);
-  const earlier = await store.readBefore(observedAt, MAX_HISTORY_RUNS - 1);
+  const stores = await openBaselines(options, log);
+  const text = await publishText(inputs, stores, folder);
+  const earlier = await stores.prices.readBefore(
+    observedAt,
+    MAX_HISTORY_RUNS - 1,
+  );
   const { result, baseline } = applyActions(
     actions,
     {
       ...facts,
+      isTextSuperseded: text.isSuperseded,
       approvers: approval?.by,
       observedAt,
       targetUrls: crawl.targetUrls,
@@ -92,7 +100,7 @@ async function runActions(
     },
     earlier,
   );
-  if (baseline) await store.write(observedAt, baseline);
+  if (baseline) await stores.prices.write(observedAt, baseline);
   const published = [...(baseline ? [baseline] : []), ...earlier.baselines];
   return { result, history: buildPriceHistory(published) };
 }
@@ -102,7 +110,15 @@ async function summarize(
   folder: WorkFolder,
   llm: Llm,
 ): Promise<
-  Pick<ReportInput, 'summary' | 'usage' | 'imagesShown' | 'imagesRefused'>
+  Pick<
+    ReportInput,
+    | 'summary'
+    | 'usage'
+    | 'imagesShown'
+    | 'imagesRefused'
+    | 'selection'
+    | 'isSizeRefused'
+  >
 > {
   const reason = findReasonNotToAsk(inputs);
   if (reason) {
@@ -112,23 +128,22 @@ async function summarize(
       imagesRefused: 0,
     };
   }
-  const { files, images } = await chooseImages(
+  const screenshots = await chooseImages(
     file => folder.readInputBytes(`screenshots/${file}`),
     inputs.captures,
   );
-  const answer = await llm.complete(
-    buildRequest({ ...inputs, images }),
+  const { answer, selection, imagesAccepted, isSizeRefused } = await askModel(
+    llm,
+    { ...inputs, screenshots },
     AbortSignal.timeout(SUMMARY_MS),
   );
-  const imagesShown = files.slice(
-    0,
-    answer.kind === 'text' ? answer.imagesAccepted : undefined,
-  );
   return {
-    summary: readSummary(answer, inputs),
+    summary: readSummary(answer, inputs.facts, selection),
     usage: answer.usage,
-    imagesShown,
-    imagesRefused: files.length - imagesShown.length,
+    selection: answer.kind === 'text' ? selection : undefined,
+    isSizeRefused,
+    imagesShown: screenshots.slice(0, imagesAccepted).map(({ file }) => file),
+    imagesRefused: screenshots.length - imagesAccepted,
   };
 }
 

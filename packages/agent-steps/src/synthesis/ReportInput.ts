@@ -6,6 +6,7 @@ import type { FactsFile } from '../model/facts';
 import type { PagesFile } from '../model/pages';
 import type { ModelUsage } from '../ports';
 import type { Summary } from './summary';
+import type { TextSelection } from './textBudget';
 
 export const CSV_FILE = 'prices.csv';
 export const CHART_FILE = 'price-history.png';
@@ -21,6 +22,10 @@ export interface ReportInput {
   /** Screenshots that the model received. */
   imagesShown: string[];
   imagesRefused: number;
+  /** The text that the model received. Undefined if it gave no answer. */
+  selection?: TextSelection;
+  /** The model refused a request with more text. */
+  isSizeRefused?: boolean;
   summary: Summary;
   /** The name that the model was asked by, which may be a gateway's alias. */
   model: string;

@@ -17,10 +17,9 @@ it.each([
     seed: 'https://shop.example/',
     viewport: { file: `${index}`, bytes, cut: false },
   }));
-  const { files, images } = await chooseImages(
+  const images = await chooseImages(
     async file => Buffer.alloc(sizes[Number(file)] ?? 0),
     { version: 1, captures },
   );
-  expect(files).toEqual(chosen.map(String));
-  expect(images).toHaveLength(chosen.length);
+  expect(images.map(({ file }) => file)).toEqual(chosen.map(String));
 });

@@ -4,15 +4,21 @@ const MAX_IMAGES = 6;
 const MAX_IMAGE_BYTES = 1_500_000;
 const MAX_TOTAL_BYTES = 6_000_000;
 
+export interface Screenshot {
+  file: string;
+  /** The requested URL of its page. */
+  url: string;
+  png: Buffer;
+}
+
 /** Screenshots for the model: the first view of each page. Their number and size fit into one request. */
 export async function chooseImages(
   read: (file: string) => Promise<Buffer>,
   { captures }: CapturesFile,
-): Promise<{ files: string[]; images: Buffer[] }> {
-  const files: string[] = [];
-  const images: Buffer[] = [];
+): Promise<Screenshot[]> {
+  const images: Screenshot[] = [];
   let total = 0;
-  for (const { viewport } of captures) {
+  for (const { url, viewport } of captures) {
     if (!viewport) {
       continue;
     }
@@ -21,10 +27,9 @@ export async function chooseImages(
       image.length <= MAX_IMAGE_BYTES &&
       total + image.length <= MAX_TOTAL_BYTES;
     if (images.length < MAX_IMAGES && fits) {
-      files.push(viewport.file);
-      images.push(image);
+      images.push({ file: viewport.file, url, png: image });
       total += image.length;
     }
   }
-  return { files, images };
+  return images;
 }

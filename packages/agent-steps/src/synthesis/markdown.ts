@@ -4,8 +4,6 @@ import { count } from '../count';
 import { parseWebUrl } from '../parseWebUrl';
 
 const MAX_ROWS = 300;
-const ADDRESS =
-  /((?:https?:\/\/|www\.)[^\s()<>[\]]*[^\s()<>[\].,;:!?]|[\w.+-]+@[\w-]+(?:\.[\w-]+)+)/i;
 
 const EXTENSIONS = [
   gfmToMarkdown(),
@@ -31,7 +29,7 @@ export function link(text: string, url: string): string {
   )}>)`;
 }
 
-/** Formats the text of a model or a person as a quotation, paragraph by paragraph. */
+/** Formats a person's text as a quotation, paragraph by paragraph. */
 export function quote(text: string): string {
   const paragraphs = text
     .split(/\n\s*\n/)
@@ -39,29 +37,6 @@ export function quote(text: string): string {
     .filter(Boolean);
   return paragraphs
     .map(paragraph => `> ${escapeMarkdown(paragraph)}`)
-    .join('\n>\n');
-}
-
-/** Like `quote`, with a paragraph for each list item. Addresses become code, because viewers would link even an escaped one. */
-export function quoteModel(text: string): string {
-  return text
-    .split(/\n\s*\n|\n(?=\s*(?:[-*•]|\d+\.) )/)
-    .map(oneLine)
-    .filter(Boolean)
-    .map(paragraph => {
-      const children = paragraph
-        .split(ADDRESS)
-        .map((value, index) => ({
-          type: index % 2 ? ('inlineCode' as const) : ('text' as const),
-          value,
-        }))
-        .filter(({ value }) => value);
-      const line = toMarkdown(
-        { type: 'paragraph', children },
-        { extensions: EXTENSIONS },
-      );
-      return `> ${line.trimEnd()}`;
-    })
     .join('\n>\n');
 }
 
@@ -96,10 +71,13 @@ export function limitedTable(
 }
 
 /** Removes characters that people can't see and that change the order or the words around them. */
-function oneLine(text: string): string {
+export function removeInvisible(text: string): string {
   return text
     .replace(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, ' ')
     .replace(/[\u200b\u202a-\u202e\u2060-\u2069\ufeff]/g, '')
-    .replace(/ {2,}/g, ' ')
-    .trim();
+    .replace(/ {2,}/g, ' ');
+}
+
+function oneLine(text: string): string {
+  return removeInvisible(text).trim();
 }

@@ -19,12 +19,15 @@ const facts: FactsFile = {
   ],
   pages: [],
 };
-const request = buildRequest({
-  objective: 'Compare the shops',
-  feedback: 'Leave out the tents',
-  facts,
-  images: [Buffer.from('png')],
-});
+const request = buildRequest(
+  {
+    objective: 'Compare the shops',
+    feedback: 'Leave out the tents',
+    facts,
+    screenshots: [],
+  },
+  { pages: [], characters: 0 },
+);
 
 it('tells the model the objective and what the reviewer asked for', () => {
   expect(request.texts[0]).toContain('Compare the shops');

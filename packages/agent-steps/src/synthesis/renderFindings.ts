@@ -1,5 +1,9 @@
 import { describeChanges } from '../analysis/describeFindings';
-import { formatPercent, formatTime } from '../analysis/format';
+import {
+  describeUnknownTerms,
+  formatPercent,
+  formatTime,
+} from '../analysis/format';
 import { isSiteReport } from '../analysis/readablePages';
 import { shopName, shopUrl } from '../analysis/shops';
 import { percentChange } from '../baseline/diffBaseline';
@@ -10,14 +14,21 @@ import type {
   Listing,
   PageWithoutRow,
 } from '../model/facts';
+import { renderTextChanges } from '../textChanges/renderTextChanges';
 import { escapeMarkdown, limitedTable, link, pageName } from './markdown';
 import { renderPageList } from './renderSite';
 import { renderDoubts, renderPrice, renderTable } from './renderTable';
+import { selectText } from './textBudget';
+import { renderTextGaps } from './textGaps';
 
 // The sections that the gate's evidence and the report have in common.
 
 export function renderEvidence(facts: FactsFile): string {
-  const first = [...renderChanges(facts), ...renderDoubts(facts)];
+  const first = [
+    ...renderChanges(facts),
+    ...renderDoubts(facts),
+    ...renderTextChanges(facts.textChanges),
+  ];
   const rest = isSiteReport(facts)
     ? renderPageList(facts)
     : [
@@ -26,7 +37,8 @@ export function renderEvidence(facts: FactsFile): string {
         ...renderPrices(facts),
         ...renderPagesWithoutRow(facts.pagesWithoutRow ?? []),
       ];
-  return `${[...first, ...rest].join('\n\n')}\n`;
+  const gaps = renderTextGaps(selectText(facts));
+  return `${[...first, ...rest, ...gaps].join('\n\n')}\n`;
 }
 
 export function renderChanges({ changes }: FactsFile): string[] {
@@ -53,9 +65,15 @@ export function renderChanges({ changes }: FactsFile): string[] {
 export function describeChange(change: Change): string {
   const percent = percentChange(change);
   const size = percent === undefined ? '' : `${formatPercent(percent)} `;
+  const unknown =
+    'before' in change &&
+    'after' in change &&
+    describeUnknownTerms(change.before, change.after);
+  const note = unknown ? ` (${unknown})` : '';
   return {
-    cheaper: `${size}cheaper`,
-    dearer: `${size}more expensive`,
+    cheaper: `${size}cheaper${note}`,
+    dearer: `${size}more expensive${note}`,
+    'other-terms': 'different terms, not compared',
     'other-currency': 'other currency, not compared',
     gone: 'gone',
     back: 'back',

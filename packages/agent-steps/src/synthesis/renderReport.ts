@@ -1,13 +1,18 @@
 import { describeFindings } from '../analysis/describeFindings';
-import { formatPrice } from '../analysis/format';
-import { isSiteReport, listReadablePages } from '../analysis/readablePages';
+import {
+  describeUnknownTerms,
+  formatPrice,
+  formatTime,
+} from '../analysis/format';
+import { isSiteReport } from '../analysis/readablePages';
 import { shopName, shopUrl } from '../analysis/shops';
 import { count } from '../count';
 import type { CapturesFile } from '../model/captures';
 import type { NothingFound, PageWithoutRow } from '../model/facts';
 import type { ModelUsage } from '../ports';
-import { countUncited, listPageTexts, quoteAnswer } from './citations';
+import { renderTextChanges } from '../textChanges/renderTextChanges';
 import { escapeMarkdown, link, pageName, quote, table } from './markdown';
+import type { Quotation } from './QuotationChecker';
 import {
   renderChanges,
   renderPagesWithoutRow,
@@ -17,16 +22,22 @@ import { CHART_FILE, CSV_FILE, type ReportInput } from './ReportInput';
 import { renderPageOutlines, renderUnreadPages } from './renderSite';
 import { renderDoubts } from './renderTable';
 import { findReasonNotToAsk } from './summary';
+import { describeCuts, renderTextGaps } from './textGaps';
 
 const ADD_A_MODEL =
   'To add a model, open the environment in the catalog and select **Change this environment**, or start a local portal with `npm start -- --model NAME`.';
 
 /** The report for people. Whatever comes from a model is marked as such. */
 export function renderReport(input: ReportInput): string {
+  const { observedAt } = input.facts;
   return `${[
     `# ${escapeMarkdown(titleOf(input))}`,
     // The overview of a run shows the first paragraph, so only quotations stand before the answer.
-    quote(input.objective),
+    quote(
+      observedAt
+        ? `${input.objective}\n\nAs of ${formatTime(observedAt)}`
+        : input.objective,
+    ),
     ...(input.feedback
       ? [quote(`A reviewer asked for this revision: ${input.feedback}`)]
       : []),
@@ -41,18 +52,14 @@ export function renderReport(input: ReportInput): string {
 /** The first line of the report, and its name in lists of files. */
 export function titleOf({ facts }: Pick<ReportInput, 'facts'>): string {
   if (facts.nothingFound) return 'Nothing found';
-  return isSiteReport(facts) ? 'Site analysis' : 'Price analysis';
+  return facts.analyzesSite ? 'Site analysis' : 'Price analysis';
 }
 
 function renderResults(input: ReportInput): string[] {
   const { facts, hasAttachments } = input;
   if (isSiteReport(facts)) return renderSite(input);
-  const summary = ['## Summary', ...renderSummary(input)];
   return [
-    // The first paragraph must be the changes or the answer.
-    ...(facts.changes
-      ? [...renderChanges(facts), ...renderDoubts(facts), ...summary]
-      : [...summary, ...renderDoubts(facts)]),
+    ...renderLead(input),
     '## Products and prices',
     ...renderPrices(facts),
     ...(hasAttachments ? [`[The table as CSV](attachments/${CSV_FILE})`] : []),
@@ -65,12 +72,27 @@ function renderResults(input: ReportInput): string[] {
   ];
 }
 
+/** The first paragraph must be the answer. In a price watch, or without a model, the changes are the answer. */
+function renderLead(input: ReportInput): string[] {
+  const { facts, selection } = input;
+  const summary = ['## Summary', ...renderSummary(input)];
+  const changes = [
+    ...renderChanges(facts),
+    ...renderTextChanges(facts.textChanges, input.captures),
+  ];
+  const hasAnalysis = facts.analyzesSite && input.summary.kind === 'model';
+  return [
+    ...(hasAnalysis || !(facts.changes || facts.textChanges?.since)
+      ? [...summary, ...changes, ...renderDoubts(facts)]
+      : [...changes, ...renderDoubts(facts), ...summary]),
+    ...(selection ? renderTextGaps(selection, input.isSizeRefused) : []),
+  ];
+}
+
 function renderSite(input: ReportInput): string[] {
   const { facts, captures } = input;
   return [
-    ...renderChanges(facts),
-    '## Summary',
-    ...renderSummary(input),
+    ...renderLead(input),
     '## Pages',
     ...renderPageOutlines(facts, page =>
       captures.captures
@@ -124,34 +146,43 @@ function renderSummary(input: ReportInput): string[] {
       }`,
     ];
   }
-  const { text, cut, unverified, citesFacts } = summary;
-  const pages = listPageTexts(facts);
-  const uncited = isSiteReport(facts) ? countUncited(text, pages) : 0;
-  const cautions = [
-    pages.length > 0 &&
-      pages.length < listReadablePages(facts).length &&
-      `It got the text of the first ${pages.length} pages.`,
-    uncited > 0 && `**No page is cited in ${count(uncited, 'paragraph')}.**`,
+  const { markdown, cut, quotations, citesFacts } = summary;
+  // The overview of a run shows only this paragraph and the answer, so the cautions must stand here.
+  const introduction = [
+    !facts.analyzesSite && findings,
+    'A model wrote the following answer.',
+    describeChecks(quotations),
     !citesFacts &&
-      pages.length === 0 &&
+      !facts.analyzesSite &&
       '**It names no product, shop or price of this run.**',
-    unverified.length > 0 &&
-      '**Names and numbers marked with [?] are not in the facts.**',
     cut && 'Its end is missing.',
+    input.selection && describeCuts(input.selection),
   ].filter(Boolean);
   return [
-    [findings, 'A model wrote the following answer.', ...cautions]
-      .join(' ')
-      .replace(/\.(\*\*)?$/, '$1:'),
-    quoteAnswer(text, unverified, pages),
+    introduction.join(' ').replace(/\.(\*\*)?$/, '$1:'),
+    markdown,
+    ...(facts.analyzesSite ? [findings] : []),
   ];
+}
+
+function describeChecks(quotations: readonly Quotation[]): string {
+  const missing = quotations.filter(({ url }) => !url).length;
+  const checked =
+    missing < quotations.length
+      ? 'Linked quotations were found on their pages, and nothing else was checked.'
+      : 'None of it is verified.';
+  return missing > 0
+    ? `${checked} **${count(missing, 'quotation')} could not be found.**`
+    : checked;
 }
 
 function renderHistory({ history, hasAttachments }: ReportInput): string[] {
   if (!history || !hasAttachments) return [];
   const rows = history.lines.map(({ first, last }, index) => [
     String(index + 1),
-    link(last.name, last.url),
+    [link(last.name, last.url), describeUnknownTerms(first, last)]
+      .filter(Boolean)
+      .join(', '),
     escapeMarkdown(shopName(shopUrl(last))),
     ...[first, last].map(
       listing =>

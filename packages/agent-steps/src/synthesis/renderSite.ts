@@ -32,10 +32,7 @@ export function renderPageOutlines(
   renderScreenshot: (page: ReadablePage) => string[],
 ): string[] {
   return listReadablePages(facts).flatMap((page, index) => {
-    const headings = [
-      ...new Set(page.facts.headings.map(({ text }) => text).filter(Boolean)),
-    ];
-    const list = headings
+    const list = [...new Set(listHeadings(page).filter(Boolean))]
       .slice(0, MAX_HEADINGS)
       .map(text => `- ${escapeMarkdown(text)}`)
       .join('\n');
@@ -46,6 +43,14 @@ export function renderPageOutlines(
       ...renderScreenshot(page),
     ].filter(Boolean);
   });
+}
+
+/** The page's text has no headings of menus and dialogs. Facts of earlier versions don't have that text. */
+function listHeadings({ content, facts }: ReadablePage): string[] {
+  if (!content) return facts.headings.map(({ text }) => text);
+  return [...content.markdown.matchAll(/^#{1,6} (.{1,200})/gm)].map(
+    ([, text = '']) => text.replaceAll('**', ''),
+  );
 }
 
 export function renderUnreadPages(facts: FactsFile): string[] {

@@ -12,7 +12,11 @@ export function reportJson(input: ReportInput): Record<string, unknown> {
     revisionFeedback: input.feedback,
     summary: summary.kind === 'model' ? summary.text : null,
     summaryUnverified:
-      summary.kind === 'model' ? summary.unverified : undefined,
+      summary.kind === 'model'
+        ? summary.quotations.filter(({ url }) => !url).map(({ text }) => text)
+        : undefined,
+    summaryQuotations:
+      summary.kind === 'model' ? summary.quotations : undefined,
     summaryMissing: summary.kind === 'none' ? summary.reason : undefined,
     model: facts.nothingFound ? undefined : input.model,
     modelUsage: input.usage,
@@ -23,6 +27,7 @@ export function reportJson(input: ReportInput): Record<string, unknown> {
     pagesFailed: facts.pagesFailed,
     confidence: facts.confidence,
     changes: facts.changes,
+    textChanges: facts.textChanges,
     products: buildRows(facts.listings).map(row => {
       const verdict = comparePrices(row);
       return {
@@ -37,6 +42,14 @@ export function reportJson(input: ReportInput): Record<string, unknown> {
     warnings: facts.warnings,
     screenshots: input.captures.captures,
     screenshotsShownToModel: input.imagesShown,
+    textShownToModel: input.selection?.pages.map(
+      ({ number, page, text = '', fullText }) => ({
+        number,
+        url: page.finalUrl,
+        characters: text.length,
+        totalCharacters: fullText.length,
+      }),
+    ),
     failures: crawl.pages
       .filter(page => page.outcome !== 'fetched')
       .map(({ url, outcome, message }) => ({ url, outcome, message })),

@@ -1,15 +1,15 @@
 import { normalizeName } from '../analysis/identity';
 import { ACTIONS } from '../analysis/proposeActions';
-import { isSiteReport, listReadablePages } from '../analysis/readablePages';
+import { isSiteReport } from '../analysis/readablePages';
 import { shopName, shopUrl } from '../analysis/shops';
 import type { Approval } from '../model/approval';
 import type { FactsFile } from '../model/facts';
 import type { ModelAnswer } from '../ports';
-import { listPageTexts, withoutCitations } from './citations';
-import { digestFacts } from './prompt';
-import { findUnverified } from './verifySummary';
+import { type Quotation, QuotationChecker } from './QuotationChecker';
+import { renderAnswer } from './renderAnswer';
+import type { TextSelection } from './textBudget';
 
-const MAX_CHARACTERS = 6000;
+const MAX_CHARACTERS = 12_000;
 const MIN_CHARACTERS = 10;
 
 export type Summary =
@@ -17,8 +17,9 @@ export type Summary =
       kind: 'model';
       text: string;
       cut: boolean;
-      /** Names and numbers that are in neither the facts nor the objective. */
-      unverified: string[];
+      /** The text as the report shows it. */
+      markdown: string;
+      quotations: Quotation[];
       /** Whether the text names any product, shop or price of the run. */
       citesFacts: boolean;
     }
@@ -42,7 +43,8 @@ export function findReasonNotToAsk({
 /** Reads the model's summary. It is untrusted text: its length is limited, and it must be prose. */
 export function readSummary(
   answer: ModelAnswer,
-  task: { objective: string; feedback: string; facts: FactsFile },
+  facts: FactsFile,
+  { pages }: TextSelection,
 ): Summary {
   if (answer.kind === 'unusable') {
     return { kind: 'none', reason: answer.reason };
@@ -58,39 +60,24 @@ export function readSummary(
       : 'the model gave an empty answer';
     return { kind: 'none', reason };
   }
-  const letters = text.match(/\p{L}/gu)?.length ?? 0;
-  if (letters / text.length < 0.4) {
+  // The lines and the padding of a table don't count.
+  const content = text.replace(/[\s|:-]/g, '');
+  const readable = content.match(/[\p{L}\p{M}\p{N}]/gu)?.length ?? 0;
+  if (!/\p{L}/u.test(content) || readable / content.length < 0.4) {
     return {
       kind: 'none',
       reason: 'the model answered with something that is not prose',
     };
   }
-  const { objective, feedback, facts } = task;
   const shown = text.slice(0, MAX_CHARACTERS);
-  const pages = listPageTexts(facts);
-  const sources = [
-    objective,
-    feedback,
-    isSiteReport(facts) ? '' : JSON.stringify(digestFacts(facts)),
-    ...pages.flatMap(page => [
-      page.url,
-      page.title,
-      page.description,
-      page.text,
-    ]),
-    // The screenshots show them.
-    ...(pages.length > 0 ? listReadablePages(facts) : []).flatMap(page =>
-      page.facts.headings.map(heading => heading.text),
-    ),
-  ];
+  const checker = new QuotationChecker(pages, facts.textChanges);
+  const markdown = renderAnswer(shown, checker);
   return {
     kind: 'model',
     text: shown,
     cut: answer.cut === true || text.length > MAX_CHARACTERS,
-    unverified: findUnverified(
-      pages.length > 0 ? withoutCitations(shown) : shown,
-      sources,
-    ),
+    markdown,
+    quotations: checker.quotations,
     citesFacts: citesFacts(shown, facts),
   };
 }

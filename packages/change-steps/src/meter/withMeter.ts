@@ -1,4 +1,5 @@
 import {
+  endsWithApiVersion,
   type Limit,
   Meter,
   type MeterOptions,
@@ -19,6 +20,9 @@ export async function withMeter<T>(
       "Set OPENAI_BASE_URL in the step's template to the model's URL, such as http://litellm:4000/v1.",
     );
   }
+  // Pipelines append /v1 to whichever address their environment has.
+  const base = url.pathname.replace(/\/+v1$/, '');
+  if (endsWithApiVersion(base)) url.pathname = base;
   // A Secret that was made from a file ends with a newline.
   const key = environment.OPENAI_API_KEY?.trim() ?? '';
   const file = agentPath(environment, 'out/usage.json');

@@ -22,3 +22,10 @@ it.each([
   const { textContent } = await screen.findByRole('article');
   expect(textContent?.replace(/\s+/g, ' ').trim()).toBe(lead);
 });
+
+it('keeps the table in a quoted answer', async () => {
+  const text =
+    'A model wrote:\n\n> Yes.\n>\n> | Plan | Seats |\n> | - | - |\n> | Team | 25 |';
+  await renderInTestApp(<Markdown text={text} onlyLead />);
+  expect(await screen.findByRole('cell', { name: '25' })).toBeVisible();
+});

@@ -17,8 +17,7 @@ function formatPrice({ price, currency }: Product): string {
 }
 
 /**
- * Writes sentences about the facts of the shipped pipeline (`products`, `pages_failed`). It computes no numbers, not
- * even counts, because the report flags every name and number that is not in the facts.
+ * Writes sentences about the facts of the shipped pipeline (`products`, `pages_failed`).
  */
 export function describeFacts(texts: string[]): string {
   // A request without images is one string, with the facts on a line of their own.

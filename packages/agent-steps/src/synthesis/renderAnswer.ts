@@ -1,0 +1,131 @@
+import type {
+  BlockContent,
+  Content,
+  PhrasingContent,
+  StaticPhrasingContent,
+} from 'mdast';
+import { gfmToMarkdown } from 'mdast-util-gfm';
+import { toMarkdown } from 'mdast-util-to-markdown';
+import { toString } from 'mdast-util-to-string';
+import { parseWebUrl } from '../parseWebUrl';
+import { parseAnswer } from './parseAnswer';
+import type { Annotation, QuotationChecker } from './QuotationChecker';
+
+const ADDRESS =
+  /((?:https?:\/\/|www\.)(?:[^\s()<>[\]`|\\]*[^\s()<>[\]`|\\.,;:!?])?|[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)+)/i;
+
+/** A paragraph, a heading, or the cells of a row. */
+interface Line {
+  parts: Array<{ children: PhrasingContent[] }>;
+  /** It only introduces what follows. */
+  isCaption: boolean;
+}
+
+/** Formats a model's answer as a block quote. Only checked quotations are links, which the model can't imitate. */
+export function renderAnswer(text: string, checker: QuotationChecker): string {
+  const children: BlockContent[] = parseAnswer(text);
+  const lines = children.flatMap(listLines).map(line => ({
+    ...line,
+    annotations: checker.check(
+      line.parts.map(part => toString(part)).join(' '),
+    ),
+  }));
+  // Otherwise the report says once that nothing was checked.
+  const hasChecked = checker.quotations.some(({ url }) => url);
+  for (const { parts, isCaption, annotations } of lines) {
+    let offset = 0;
+    for (const part of parts) {
+      const { length } = toString(part);
+      part.children = annotate(part.children, offset, annotations);
+      offset += length + 1;
+    }
+    if (hasChecked && !isCaption && annotations.length === 0)
+      parts.at(-1)?.children.push(toNote('not checked'));
+  }
+  return toMarkdown(
+    { type: 'blockquote', children },
+    {
+      extensions: [gfmToMarkdown({ tablePipeAlign: false })],
+      bullet: '-',
+      bulletOther: '*',
+      bulletOrderedOther: ')',
+      listItemIndent: 'one',
+      resourceLink: true,
+    },
+  ).trimEnd();
+}
+
+function listLines(node: Content): Line[] {
+  switch (node.type) {
+    case 'heading':
+      return [{ parts: [node], isCaption: true }];
+    case 'paragraph':
+      return [{ parts: [node], isCaption: /[:：]$/.test(toString(node)) }];
+    case 'table':
+      return node.children.map((row, index) => ({
+        parts: row.children,
+        isCaption: index === 0,
+      }));
+    case 'list':
+      return node.children.flatMap(item => item.children.flatMap(listLines));
+    default:
+      return [];
+  }
+}
+
+/** `offset` is where the nodes start in their line. A quotation can span several of them. */
+function annotate(
+  nodes: readonly PhrasingContent[],
+  offset: number,
+  annotations: readonly Annotation[],
+): PhrasingContent[] {
+  let end = offset;
+  return nodes.flatMap((node): PhrasingContent[] => {
+    const text = toString(node);
+    const start = end;
+    end += text.length;
+    return node.type === 'strong' ||
+      node.type === 'emphasis' ||
+      node.type === 'delete'
+      ? [{ ...node, children: annotate(node.children, start, annotations) }]
+      : annotateText(text, start, annotations);
+  });
+}
+
+function annotateText(
+  text: string,
+  offset: number,
+  annotations: readonly Annotation[],
+): PhrasingContent[] {
+  const result: PhrasingContent[] = [];
+  let done = 0;
+  for (const { start, end, url = '', note } of annotations) {
+    const from = Math.max(start - offset, 0);
+    const to = end - offset;
+    if (to <= 0 || from >= text.length) continue;
+    const target = parseWebUrl(url);
+    result.push(...toText(text.slice(done, target ? from : to)));
+    if (target)
+      result.push({
+        type: 'link',
+        url: target.href,
+        children: toText(text.slice(from, to)),
+      });
+    if (note && to <= text.length) result.push(toNote(note));
+    done = to;
+  }
+  return [...result, ...toText(text.slice(done))];
+}
+
+/** Addresses become code, because viewers would link even an escaped one. */
+function toText(text: string): StaticPhrasingContent[] {
+  return text
+    .split(ADDRESS)
+    .flatMap((value, index): StaticPhrasingContent[] =>
+      value ? [{ type: index % 2 ? 'inlineCode' : 'text', value }] : [],
+    );
+}
+
+function toNote(note: string): PhrasingContent {
+  return { type: 'text', value: ` (${note})` };
+}

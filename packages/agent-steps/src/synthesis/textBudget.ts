@@ -1,0 +1,99 @@
+import {
+  listReadablePages,
+  type ReadablePage,
+} from '../analysis/readablePages';
+import type { FactsFile } from '../model/facts';
+import { formatChangesForModel } from '../textChanges/describeTextChanges';
+
+/** For pipelines without `max_text_characters`. It fits the context of a small model. */
+const DEFAULT_BUDGET = 24_000;
+/** A shorter start of a page answers little, so later pages are left out instead. */
+const MIN_SHARE = 2000;
+/** However small the budget is, this many pages share it. */
+const MIN_PAGES = 12;
+const MAX_SHARE_OF_CHANGES = 0.25;
+
+export interface PageText {
+  /** What an answer cites. */
+  number: number;
+  page: ReadablePage;
+  /** All that the run kept of the page. */
+  fullText: string;
+  /** What the model gets. Undefined if the page is left out. */
+  text?: string;
+}
+
+export interface TextSelection {
+  pages: PageText[];
+  changes?: string;
+  /** The length of all text that the model gets. */
+  characters: number;
+}
+
+/** Fits the pages and their changes into a budget of characters. Empty unless the run analyzes the site. */
+export function selectText(
+  facts: FactsFile,
+  budget: number = facts.maxTextCharacters ?? DEFAULT_BUDGET,
+): TextSelection {
+  if (!facts.analyzesSite) return { pages: [], characters: 0 };
+  const changes = formatChangesForModel(
+    facts.textChanges,
+    Math.floor(budget * MAX_SHARE_OF_CHANGES),
+  );
+  const reserved = changes?.length ?? 0;
+  const readable = listReadablePages(facts);
+  const lengths = takeFitting(
+    readable.map(page => getFullText(page).length),
+    budget - reserved,
+  );
+  const limit = findPageLimit(lengths, budget - reserved);
+  const pages = readable.map((page, index): PageText => {
+    const fullText = getFullText(page);
+    const text = index < lengths.length ? truncate(fullText, limit) : undefined;
+    return { number: index + 1, page, fullText, text };
+  });
+  const characters = pages.reduce(
+    (sum, { text = '' }) => sum + text.length,
+    reserved,
+  );
+  return { pages, changes, characters };
+}
+
+/** Facts of earlier versions have only an excerpt, or headings. */
+function getFullText({ content, facts }: ReadablePage): string {
+  return (
+    content?.markdown ??
+    facts.excerpt ??
+    facts.headings.map(({ text }) => text).join('\n')
+  );
+}
+
+/** The crawl reads the target URLs first, so they are the last to be left out. */
+function takeFitting(lengths: readonly number[], budget: number): number[] {
+  const minShare = Math.min(MIN_SHARE, Math.floor(budget / MIN_PAGES));
+  let needed = 0;
+  return lengths.filter(length => {
+    needed += Math.min(length, minShare);
+    return needed <= budget;
+  });
+}
+
+/** Short pages are sent in full, and the long ones share the rest equally. */
+function findPageLimit(lengths: readonly number[], budget: number): number {
+  let left = budget;
+  for (const [index, length] of [...lengths].sort((a, b) => a - b).entries()) {
+    const share = Math.floor(left / (lengths.length - index));
+    if (length > share) return share;
+    left -= length;
+  }
+  return Infinity;
+}
+
+/** Prefers the end of a line, and then of a word, because half a row or half a price misleads. */
+function truncate(text: string, limit: number): string {
+  if (text.length <= limit) return text;
+  const end = ['\n', ' ']
+    .map(separator => text.lastIndexOf(separator, limit))
+    .find(index => index > limit * 0.8);
+  return text.slice(0, end ?? limit).replace(/[\ud800-\udbff]$/, '');
+}
