@@ -201,6 +201,22 @@ const approvalPolicy = () => ({
   },
 });
 
+/** A pipeline gets a sample user as its author, so that it can be changed and removed in the portal. */
+function createExample(url, object) {
+  const body = JSON.stringify(object);
+  return object.kind === 'WorkflowTemplate'
+    ? fetch(`${url}/${object.metadata.name}?fieldManager=user:default/petra`, {
+        method: 'PATCH',
+        headers: { 'content-type': 'application/apply-patch+yaml' },
+        body,
+      })
+    : fetch(url, {
+        method: 'POST',
+        headers: { 'content-type': 'application/json' },
+        body,
+      });
+}
+
 /** Creates the examples that do not exist. */
 async function launchExamples(cluster, { namespace, portalPort }, signal) {
   const { parse } = require('yaml'); // installed only after this file loads
@@ -231,11 +247,7 @@ async function launchExamples(cluster, { namespace, portalPort }, signal) {
         );
       }
     }
-    const response = await fetch(url, {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify(object),
-    });
+    const response = await createExample(url, object);
     if (!response.ok && response.status !== 409)
       throw new Error(
         `The cluster refused the example ${object.metadata.name}: ${

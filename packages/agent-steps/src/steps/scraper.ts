@@ -23,6 +23,7 @@ import { PageStore } from '../scrape/PageStore';
 import { Robots } from '../scrape/Robots';
 import { describeError, StepError } from '../StepError';
 import type { WorkFolder } from '../WorkFolder';
+import { count } from '../count';
 
 const LIMITS = {
   maxBytes: MAX_HTML_BYTES,
@@ -189,7 +190,9 @@ async function writeOutputs(
   folder: WorkFolder,
   file: PagesFile,
 ): Promise<void> {
-  const title = `${file.pagesTotal} pages, ${file.pagesFailed} not obtained`;
+  const title = `${count(file.pagesTotal, 'page')}, ${
+    file.pagesFailed
+  } not read`;
   await folder.writeJsonArtifact(
     { artifact: 'pages', title },
     'pages.json',

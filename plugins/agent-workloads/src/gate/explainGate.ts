@@ -120,7 +120,9 @@ export function explainGate(
   const [first] = policy.reasons;
   if (first && rest.length > 0)
     return explain(
-      t('gate.reason.needed', { why: first.message }),
+      first.message.startsWith('Needs approval')
+        ? first.message
+        : t('gate.reason.needed', { why: first.message }),
       rest.filter(({ message }) => message !== first.message),
     );
   return explain(
