@@ -6,6 +6,7 @@ import { findFold, TASK } from './templates';
 import { waitForRun } from './waitForRun';
 import { Walkthrough } from './Walkthrough';
 
+const MAX_WORDS = 120;
 const QUOTATION = /"(.*?)"/;
 const FIELDS = `:is(input:not([type=radio]), textarea, [role=radiogroup], [role=button][aria-haspopup]):not([aria-hidden=true]):visible`;
 
@@ -15,27 +16,26 @@ test.use({
   contextOptions: { reducedMotion: 'reduce' },
 });
 
-async function expectAccessible(
-  page: Page,
-  selector = 'main form',
-): Promise<void> {
+async function expectAccessible(page: Page, selector = 'form'): Promise<void> {
   await settle(page);
   expect.soft(await findViolations(page, selector)).toEqual([]);
 }
 
-/** Counts the whole card, with the template's description and the buttons. */
+/** The whole form or its review, with the template's description and the buttons. */
+const findCard = (page: Page) =>
+  page.locator('[class*=MuiCard-root]:has([class*=MuiStepper-root])');
+
+const countWords = async (page: Page) =>
+  [...(await findCard(page).innerText()).matchAll(/\S*\w\S*/g)].length;
+
 async function expectShortForm(page: Page, heading: string): Promise<void> {
-  const card = page.locator('[class*=MuiCard-root]', {
-    has: page.locator('form'),
-  });
+  const card = findCard(page);
   await expect(card.getByRole('heading', { name: heading })).toBeVisible();
   await expect(card.locator('details[open]')).toHaveCount(0);
   const fields = await card.locator(FIELDS).count();
-  expect(fields).toBeGreaterThanOrEqual(3);
+  expect(fields).toBeGreaterThan(0);
   expect(fields).toBeLessThanOrEqual(5);
-  expect(
-    (await card.innerText()).match(/\S*\w\S*/g)?.length,
-  ).toBeLessThanOrEqual(120);
+  expect(await countWords(page)).toBeLessThanOrEqual(MAX_WORDS);
   await expectAccessible(page);
 }
 
@@ -70,7 +70,10 @@ test('Create an environment for your agent @smoke', async ({ page }) => {
     await expectShortForm(page, 'New environment');
     await docs.see('What will run here?', page.locator('label'));
     await docs.select('Our own agents', 'radio');
+    const formWords = await countWords(page);
     await docs.select('Review');
+    await docs.see('Apply', 'button');
+    expect(formWords + (await countWords(page))).toBeLessThanOrEqual(MAX_WORDS);
     await docs.select('Apply');
     await expectText(docs.read(QUOTATION));
   });

@@ -32,7 +32,7 @@ test('a team adds a pipeline to its environment, and a platform engineer changes
   await expect(
     petra.getByRole('radio', { name: /^Install|MinIO/ }),
   ).toHaveCount(0);
-  await createFrom(petra, 'is set up', /No database.*No browser.*No model/);
+  await createFrom(petra, 'is set up', 'Our own agents');
   expect((await cluster.everythingIn(namespace)).join()).not.toMatch(
     /workflowtemplates\/(?!agent-workloads-trial)|postgres|browser|litellm/,
   );
