@@ -93,6 +93,8 @@ test('a new environment runs Visual analysis, is in the catalog until it is remo
   await rita
     .getByRole('textbox', { name: 'URL 1', exact: true })
     .fill(`${SHOP_URL}/alpine-outfitters/`);
+  // It renders every page, which the first tutorial's test covers.
+  await choose(rita, /^Analyze site/, /^No$/);
   await next(rita);
   // No run reaches this confidence, so people have to decide.
   await rita.getByRole('textbox', { name: /^Confidence/ }).fill('1.00');

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import FormHelperText from '@material-ui/core/FormHelperText';
 import FormLabel from '@material-ui/core/FormLabel';
 import {
@@ -21,7 +21,7 @@ import { pipelineAt } from './pipelinesIn';
 /** Values by parameter name. All are texts, as in Argo. */
 export type ParameterValues = Record<string, string>;
 
-/** Parameters of the chosen pipeline. The value contains only fields that the user filled in. */
+/** Parameters of the chosen pipeline. The value contains only fields that are filled in. */
 export const ParametersField = (props: FieldProps<ParameterValues>) => {
   const t = useText();
   const { label, helperText } = frameOf(props, {
@@ -72,9 +72,22 @@ function Parameters(
       ),
     );
   };
+  const preselected = Object.fromEntries(
+    [...own.values()].flatMap(({ name, preselected: value }) =>
+      value === undefined ? [] : [[name, value]],
+    ),
+  );
+  // They are filled in only once, so that people can clear them.
+  const applied = useRef('{}');
   // After a change of the pipeline, remove parameters that the new one does not have. The backend would refuse them.
   useEffect(() => {
-    if (Object.keys(values).some(name => !own.has(name))) change(values);
+    const key = JSON.stringify(preselected);
+    if (
+      applied.current !== key ||
+      Object.keys(values).some(name => !own.has(name))
+    )
+      change({ ...preselected, ...values });
+    applied.current = key;
   });
   if (own.size === 0) return t('fields.parameters.none');
   return (

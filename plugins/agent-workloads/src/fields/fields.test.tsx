@@ -25,7 +25,10 @@ const DATA = {
   ],
   pipelines: [
     aPipeline({
-      parameters: [{ name: 'depth', type: 'integer', required: false }],
+      parameters: [
+        { name: 'depth', type: 'integer', required: false, preselected: '3' },
+        { name: 'width', required: false, preselected: '7' },
+      ],
     }),
     aPipeline({ name: 'broken', title: 'Broken', problems: ['No gate.'] }),
   ],
@@ -64,7 +67,7 @@ describe('the fields of a launching template', () => {
       cluster: 'embedded',
       namespace: 'agent-workloads-demo',
       pipeline: 'visual-analysis-template',
-      parameters: { depth: '1250' },
+      parameters: { depth: '1250', width: '7' },
     });
   });
 
