@@ -84,7 +84,7 @@ export function analyze(input: AnalysisInput): FactsFile {
     pages,
   };
   const changes =
-    baseline && diffBaseline(baseline, { listings, crawl, incomplete });
+    baseline && diffBaseline(baseline, { listings, pages, crawl, incomplete });
   const isWanted =
     input.analyzeSite === 'always' ||
     // A salary or a statistic must not turn a company's site into a shop.

@@ -34,7 +34,7 @@ export function extractPage({
   const page = parsePage(html);
   const heading = findHeading(page);
   const markup = readMarkup(page);
-  const { kind, offers } = readOffers(page, markup, heading, url);
+  const { kind, offers, hiddenPlans } = readOffers(page, markup, heading, url);
   const marked = [
     ...markup.products.flatMap(product => product.offers),
     ...markup.pageOffers,
@@ -53,6 +53,7 @@ export function extractPage({
     offers: resolveCurrencies(offers, { page, html, url, marked }).map(offer =>
       doubtThreeDecimals(offer, prices, page.language),
     ),
+    hiddenPlans,
     nextPage: kind === 'category' ? findNextPage(page, url) : undefined,
     loadsMore:
       kind === 'category' && LOAD_MORE.test(page.text) ? true : undefined,
