@@ -49,9 +49,15 @@ test('Create an environment for your agent @smoke', async ({ page }) => {
   const environment = page.getByRole('region', { name: title, exact: true });
   const expectText = (text: string) =>
     expect(page.getByText(text).first()).toBeVisible(TASK);
+  // The pipelines of other tests can fill the first page.
+  const hideOtherEnvironments = async () => {
+    await page.getByLabel('Search pipelines').fill(title);
+    await expect(page).toHaveURL(/[?&]q=/);
+  };
   const openPipelines = async (docs: Walkthrough) => {
     await docs.select('Workloads', 'link');
     await docs.select('Pipelines', 'tab');
+    await hideOtherEnvironments();
   };
   const applyChange = async (docs: Walkthrough) => {
     await docs.select('Review');
@@ -125,7 +131,7 @@ test('Create an environment for your agent @smoke', async ({ page }) => {
     await expectShortForm(page, 'Change environment');
     await docs.select('Limits', page.locator('summary'));
 
-    // The only detour from the tutorial: a mistake in a closed fold opens it.
+    // A detour from the tutorial: a mistake in a closed fold opens it.
     const limits = findFold(page, 'Limits');
     await docs.fill('CPU limit', 'many');
     await limits.locator('summary').click();
@@ -165,6 +171,7 @@ test('Create an environment for your agent @smoke', async ({ page }) => {
 
   await tutorial.follow('Remove the environment', async docs => {
     await docs.select('Back to pipelines', 'link');
+    await hideOtherEnvironments();
     await docs.see(title, 'heading');
     await docs.select('Remove', environment.getByRole('link'));
     await expectText(`${namespace}-artifacts`);

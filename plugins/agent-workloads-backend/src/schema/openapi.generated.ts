@@ -3792,6 +3792,45 @@ export const spec = {
         }
       }
     },
+    "/pull-requests/refresh": {
+      "post": {
+        "operationId": "refreshPullRequests",
+        "description": "Asks the backend to read these pull requests soon, within the Git server's request budget. Skips those that are merged, or that the caller may not view.",
+        "requestBody": {
+          "required": true,
+          "content": {
+            "application/json": {
+              "schema": {
+                "type": "object",
+                "additionalProperties": false,
+                "required": [
+                  "urls"
+                ],
+                "properties": {
+                  "urls": {
+                    "type": "array",
+                    "minItems": 1,
+                    "maxItems": 200,
+                    "items": {
+                      "type": "string",
+                      "maxLength": 2048
+                    }
+                  }
+                }
+              }
+            }
+          }
+        },
+        "responses": {
+          "200": {
+            "$ref": "#/components/responses/Requested"
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
     "/batches": {
       "get": {
         "operationId": "listBatches",
@@ -5219,6 +5258,24 @@ export const spec = {
               "type": "string"
             },
             "description": "Parts of the template that somebody has deleted. A change makes them again."
+          },
+          "locked": {
+            "type": "boolean",
+            "description": "True if the caller isn't the pipeline's author, a member of its owner or a governor. Absent if a GitOps tool manages it."
+          },
+          "lockedFields": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "Answers that the caller may not change."
+          },
+          "cappedFields": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "Limits that the caller may lower, but not raise or remove."
           }
         }
       },
@@ -5303,16 +5360,28 @@ export const spec = {
         "type": "object",
         "description": "A pipeline's schedules, or its unfinished runs and requests.",
         "required": [
-          "names",
+          "items",
           "hasMore"
         ],
         "properties": {
-          "names": {
+          "items": {
             "type": "array",
+            "description": "Those that the caller may read, at most 50.",
             "items": {
-              "type": "string"
-            },
-            "description": "Those that the caller may read, at most 50."
+              "type": "object",
+              "required": [
+                "name",
+                "objective"
+              ],
+              "properties": {
+                "name": {
+                  "type": "string"
+                },
+                "objective": {
+                  "type": "string"
+                }
+              }
+            }
           },
           "hasMore": {
             "type": "boolean",
@@ -6300,6 +6369,10 @@ export const spec = {
             "type": "string",
             "description": "Why nobody can approve, e.g. because the proposal is not valid. A rejection counts."
           },
+          "replacedByBatch": {
+            "type": "string",
+            "description": "ID of the corrected batch that has replaced this run. Set while the gate still waits."
+          },
           "evidenceChanged": {
             "type": "boolean",
             "description": "What the gate opened with is not there any more: no approval counts, a rejection does."
@@ -6967,6 +7040,13 @@ export const spec = {
               "ignoresFeedback": {
                 "type": "boolean",
                 "description": "True if comments can't change the file, so the page doesn't offer Send back."
+              },
+              "warnings": {
+                "type": "array",
+                "description": "What may go wrong after the approval. The gate shows each as a warning.",
+                "items": {
+                  "type": "string"
+                }
               },
               "failedCheck": {
                 "type": "object",
@@ -9545,7 +9625,7 @@ export const spec = {
           "copiedFrom": {
             "type": "string",
             "maxLength": 64,
-            "description": "ID of the batch that this one corrects. The caller must have created it, or may run its targets again. The steps of both get the same `batch` in request.json."
+            "description": "ID of the batch that this one corrects. The caller must have created it, or may run its targets again. The steps of both get the same `batch` in request.json. Launching a target stops its unfinished runs in the earlier batches, if the caller may stop them."
           },
           "tryFirst": {
             "type": "boolean",
@@ -9752,6 +9832,32 @@ export const spec = {
             "type": "string",
             "format": "date-time",
             "description": "When the Git server last reported its state."
+          },
+          "ci": {
+            "type": "string",
+            "description": "The CI result of an open pull request. `notFailing` includes running checks, and having none.",
+            "enum": [
+              "failing",
+              "notFailing",
+              "unread"
+            ]
+          },
+          "ciCheckedAt": {
+            "type": "string",
+            "format": "date-time",
+            "description": "When all of its checks were last read."
+          },
+          "isBehind": {
+            "type": "boolean",
+            "description": "True if it must be updated from its base branch before it can be merged."
+          },
+          "isOutdated": {
+            "type": "boolean",
+            "description": "True if the last poll failed or the next is overdue. `state` is then the last known one, from `checkedAt`."
+          },
+          "isRefreshing": {
+            "type": "boolean",
+            "description": "True while a requested refresh is waiting."
           }
         }
       },

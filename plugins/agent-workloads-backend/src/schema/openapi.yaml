@@ -798,6 +798,14 @@ paths:
           description: OK
           content: { application/json: { schema: { type: object, required: [items], properties: { items: { type: array, items: { $ref: '#/components/schemas/TargetPullRequest' } } } } } }
         default: { $ref: '#/components/responses/Error' }
+  /pull-requests/refresh:
+    post:
+      operationId: refreshPullRequests
+      description: Asks the backend to read these pull requests soon, within the Git server's request budget. Skips those that are merged, or that the caller may not view.
+      requestBody: { required: true, content: { application/json: { schema: { type: object, additionalProperties: false, required: [urls], properties: { urls: { type: array, minItems: 1, maxItems: 200, items: { type: string, maxLength: 2048 } } } } } } }
+      responses:
+        '200': { $ref: '#/components/responses/Requested' }
+        default: { $ref: '#/components/responses/Error' }
   /batches:
     get:
       operationId: listBatches
@@ -1183,6 +1191,9 @@ components:
         managers: { type: array, items: { type: string }, description: 'Tools that own the objects, e.g. argocd-controller. The portal does not change these objects.' }
         notInForm: { type: array, items: { type: string }, description: 'What the template would not make, in words. A change would replace it.' }
         missing: { type: array, items: { type: string }, description: Parts of the template that somebody has deleted. A change makes them again. }
+        locked: { type: boolean, description: "True if the caller isn't the pipeline's author, a member of its owner or a governor. Absent if a GitOps tool manages it." }
+        lockedFields: { type: array, items: { type: string }, description: Answers that the caller may not change. }
+        cappedFields: { type: array, items: { type: string }, description: 'Limits that the caller may lower, but not raise or remove.' }
     EnvironmentRemoval:
       type: object
       required: [state, remaining]
@@ -1205,9 +1216,12 @@ components:
     PipelineDependents:
       type: object
       description: A pipeline's schedules, or its unfinished runs and requests.
-      required: [names, hasMore]
+      required: [items, hasMore]
       properties:
-        names: { type: array, items: { type: string }, description: 'Those that the caller may read, at most 50.' }
+        items:
+          type: array
+          description: Those that the caller may read, at most 50.
+          items: { type: object, required: [name, objective], properties: { name: { type: string }, objective: { type: string } } }
         hasMore: { type: boolean, description: True if there are others. }
     PipelineParameter:
       type: object
@@ -1458,6 +1472,7 @@ components:
         proposalDigest: { type: string, description: 'Set if the agent wrote its proposal to a file. Read it with `getProposal`.' }
         doneBefore: { type: string, description: 'One character for each action of the proposal: how many attempts ago a step reported it as done, to the base 36, or a dash. 17 more means that it was approved there, and that nobody can read whether it ran. A to Q: that attempt did an action with the same parameters and another id. These actions only run again if the selection includes them. R to Z: that attempt did the action with other parameters.' }
         problem: { type: string, description: 'Why nobody can approve, e.g. because the proposal is not valid. A rejection counts.' }
+        replacedByBatch: { type: string, description: 'ID of the corrected batch that has replaced this run. Set while the gate still waits.' }
         evidenceChanged: { type: boolean, description: 'What the gate opened with is not there any more: no approval counts, a rejection does.' }
         policy:
           type: object
@@ -1640,6 +1655,7 @@ components:
             command: { type: string, description: The command that made the file. }
             prompt: { type: string, description: The prompt from which an agent made the file. }
             ignoresFeedback: { type: boolean, description: 'True if comments can''t change the file, so the page doesn''t offer Send back.' }
+            warnings: { type: array, description: What may go wrong after the approval. The gate shows each as a warning., items: { type: string } }
             failedCheck:
               type: object
               required: [message]
@@ -2182,7 +2198,7 @@ components:
           allOf: [{ $ref: '#/components/schemas/LaunchRequest' }]
           description: 'What to launch for each target, without `name`, `jobId` and the target parameter of the pipeline.'
         targets: { type: array, minItems: 1, maxItems: 200, description: Entity refs., items: { type: string, maxLength: 253 } }
-        copiedFrom: { type: string, maxLength: 64, description: 'ID of the batch that this one corrects. The caller must have created it, or may run its targets again. The steps of both get the same `batch` in request.json.' }
+        copiedFrom: { type: string, maxLength: 64, description: 'ID of the batch that this one corrects. The caller must have created it, or may run its targets again. The steps of both get the same `batch` in request.json. Launching a target stops its unfinished runs in the earlier batches, if the caller may stop them.' }
         tryFirst: { type: boolean, description: 'Launches only the first target. The action `launch` launches the rest.' }
     BatchSummary:
       type: object
@@ -2237,6 +2253,11 @@ components:
         openedAt: { type: string, format: date-time }
         endedAt: { type: string, format: date-time, description: When it was merged or closed. }
         checkedAt: { type: string, format: date-time, description: When the Git server last reported its state. }
+        ci: { type: string, description: 'The CI result of an open pull request. `notFailing` includes running checks, and having none.', enum: [failing, notFailing, unread] }
+        ciCheckedAt: { type: string, format: date-time, description: When all of its checks were last read. }
+        isBehind: { type: boolean, description: True if it must be updated from its base branch before it can be merged. }
+        isOutdated: { type: boolean, description: 'True if the last poll failed or the next is overdue. `state` is then the last known one, from `checkedAt`.' }
+        isRefreshing: { type: boolean, description: True while a requested refresh is waiting. }
     TargetPullRequest:
       allOf:
         - $ref: '#/components/schemas/PullRequest'

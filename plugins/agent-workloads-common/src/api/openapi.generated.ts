@@ -1102,6 +1102,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/pull-requests/refresh": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** @description Asks the backend to read these pull requests soon, within the Git server's request budget. Skips those that are merged, or that the caller may not view. */
+        post: operations["refreshPullRequests"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/batches": {
         parameters: {
             query?: never;
@@ -1595,6 +1612,12 @@ export interface components {
             notInForm: string[];
             /** @description Parts of the template that somebody has deleted. A change makes them again. */
             missing?: string[];
+            /** @description True if the caller isn't the pipeline's author, a member of its owner or a governor. Absent if a GitOps tool manages it. */
+            locked?: boolean;
+            /** @description Answers that the caller may not change. */
+            lockedFields?: string[];
+            /** @description Limits that the caller may lower, but not raise or remove. */
+            cappedFields?: string[];
         };
         EnvironmentRemoval: {
             /** @enum {string} */
@@ -1622,7 +1645,10 @@ export interface components {
         /** @description A pipeline's schedules, or its unfinished runs and requests. */
         PipelineDependents: {
             /** @description Those that the caller may read, at most 50. */
-            names: string[];
+            items: {
+                name: string;
+                objective: string;
+            }[];
             /** @description True if there are others. */
             hasMore: boolean;
         };
@@ -1960,6 +1986,8 @@ export interface components {
             doneBefore?: string;
             /** @description Why nobody can approve, e.g. because the proposal is not valid. A rejection counts. */
             problem?: string;
+            /** @description ID of the corrected batch that has replaced this run. Set while the gate still waits. */
+            replacedByBatch?: string;
             /** @description What the gate opened with is not there any more: no approval counts, a rejection does. */
             evidenceChanged?: boolean;
             policy?: {
@@ -2175,6 +2203,8 @@ export interface components {
                 prompt?: string;
                 /** @description True if comments can't change the file, so the page doesn't offer Send back. */
                 ignoresFeedback?: boolean;
+                /** @description What may go wrong after the approval. The gate shows each as a warning. */
+                warnings?: string[];
                 failedCheck?: {
                     message: string;
                     /** @description The evidence file with its output. */
@@ -2958,7 +2988,7 @@ export interface components {
             launch: components["schemas"]["LaunchRequest"];
             /** @description Entity refs. */
             targets: string[];
-            /** @description ID of the batch that this one corrects. The caller must have created it, or may run its targets again. The steps of both get the same `batch` in request.json. */
+            /** @description ID of the batch that this one corrects. The caller must have created it, or may run its targets again. The steps of both get the same `batch` in request.json. Launching a target stops its unfinished runs in the earlier batches, if the caller may stop them. */
             copiedFrom?: string;
             /** @description Launches only the first target. The action `launch` launches the rest. */
             tryFirst?: boolean;
@@ -3034,6 +3064,22 @@ export interface components {
              * @description When the Git server last reported its state.
              */
             checkedAt?: string;
+            /**
+             * @description The CI result of an open pull request. `notFailing` includes running checks, and having none.
+             * @enum {string}
+             */
+            ci?: "failing" | "notFailing" | "unread";
+            /**
+             * Format: date-time
+             * @description When all of its checks were last read.
+             */
+            ciCheckedAt?: string;
+            /** @description True if it must be updated from its base branch before it can be merged. */
+            isBehind?: boolean;
+            /** @description True if the last poll failed or the next is overdue. `state` is then the last known one, from `checkedAt`. */
+            isOutdated?: boolean;
+            /** @description True while a requested refresh is waiting. */
+            isRefreshing?: boolean;
         };
         TargetPullRequest: components["schemas"]["PullRequest"] & {
             /** @description Of the last run that changed it. Its first 200 characters at most. */
@@ -5166,6 +5212,25 @@ export interface operations {
                     };
                 };
             };
+            default: components["responses"]["Error"];
+        };
+    };
+    refreshPullRequests: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": {
+                    urls: string[];
+                };
+            };
+        };
+        responses: {
+            200: components["responses"]["Requested"];
             default: components["responses"]["Error"];
         };
     };

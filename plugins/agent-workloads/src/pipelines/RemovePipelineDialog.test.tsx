@@ -27,8 +27,11 @@ async function show(plan: Partial<PipelineRemoval> = {}) {
       state: 'Planned',
       uid: 'seen',
       problems: [],
-      schedules: { names: ['nightly'], hasMore: false },
-      runs: { names: [], hasMore: false },
+      schedules: {
+        items: [{ name: 'nightly', objective: 'Check prices' }],
+        hasMore: false,
+      },
+      runs: { items: [], hasMore: false },
       ...plan,
     });
   await renderPages('', {
@@ -40,7 +43,7 @@ async function show(plan: Partial<PipelineRemoval> = {}) {
       />
     ),
   });
-  await screen.findByRole('link', { name: 'nightly' });
+  await screen.findByRole('link', { name: 'Check prices' });
   return {
     onRemoved,
     deletePipeline,
@@ -63,9 +66,12 @@ it('removes the pipeline that it has shown', async () => {
 it('links to the runs that prevent the removal', async () => {
   const { button } = await show({
     problems: ['It has unfinished runs.'],
-    runs: { names: ['busy'], hasMore: true },
+    runs: {
+      items: [{ name: 'busy', objective: 'Pay refunds' }],
+      hasMore: true,
+    },
   });
   expect(button).toBeDisabled();
-  expect(screen.getByRole('link', { name: 'busy' })).toBeVisible();
+  expect(screen.getByRole('link', { name: 'Pay refunds' })).toBeVisible();
   await expectNoA11yProblems(screen.getByRole('dialog'));
 });

@@ -9,6 +9,7 @@ import type {
 import { agentWorkloadsApiRef } from '../api';
 import { Await } from '../shared/components/Await';
 import { BulletList } from '../shared/components/BulletList';
+import { Clipped } from '../shared/components/Clipped';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useServerQuery } from '../shared/hooks/useServerQuery';
@@ -72,7 +73,7 @@ function RemovalPlan({
   const { cluster, namespace } = pipeline;
   const linkTo = { runs: links.workload, schedules: links.schedule };
   const kinds = (['runs', 'schedules'] as const).filter(
-    kind => plan[kind].names.length > 0 || plan[kind].hasMore,
+    kind => plan[kind].items.length > 0 || plan[kind].hasMore,
   );
   return (
     <>
@@ -91,10 +92,12 @@ function RemovalPlan({
             {t(`pipelines.removal.${kind}`)}
           </Typography>
           <BulletList
-            items={plan[kind].names.map(name => (
-              <Link key={name} to={linkTo[kind]({ cluster, namespace, name })}>
-                {name}
-              </Link>
+            items={plan[kind].items.map(({ name, objective }) => (
+              <Clipped key={name} text={objective || name} lines={2}>
+                <Link to={linkTo[kind]({ cluster, namespace, name })}>
+                  {objective || name}
+                </Link>
+              </Clipped>
             ))}
           />
           {plan[kind].hasMore && t('pipelines.removal.more')}

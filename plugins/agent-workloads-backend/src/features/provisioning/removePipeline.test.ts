@@ -87,12 +87,15 @@ it('lists what the caller may read, and refuses while a run is unfinished', asyn
   putLaunched(api.store, 'busy');
   expect((await remove({ dryRun: true })).body).toMatchObject({
     state: 'Planned',
-    runs: { names: ['busy'], hasMore: false },
-    schedules: { names: ['nightly'] },
+    runs: {
+      items: [{ name: 'busy', objective: expect.stringMatching(/\w/) }],
+      hasMore: false,
+    },
+    schedules: { items: [{ name: 'nightly' }] },
   });
   api.decisions['agentworkload.read'] = { result: AuthorizeResult.DENY };
   await api.forget();
-  const hidden = { names: [], hasMore: true };
+  const hidden = { items: [], hasMore: true };
   expect((await remove({ dryRun: true })).body).toMatchObject({
     runs: hidden,
     schedules: hidden,

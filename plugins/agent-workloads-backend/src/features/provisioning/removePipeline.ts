@@ -25,7 +25,7 @@ import {
 } from '../../core';
 import { BatchStore } from '../batches';
 import { deleteTeamRules } from '../policies';
-import { toLiveSchedule } from '../schedules';
+import { summarizeWorkloadTemplate, toLiveSchedule } from '../schedules';
 import { kubeCallOrThrow } from './kubeFailures';
 import {
   formatNamespaceDenial,
@@ -62,7 +62,7 @@ export async function removePipeline(
       throw new ConflictError(
         `${name} is a ClusterWorkflowTemplate, which all environments share. Ask a cluster administrator to delete it`,
       );
-    const none = { names: [], hasMore: false };
+    const none = { items: [], hasMore: false };
     return { state: 'Removed', problems: [], schedules: none, runs: none };
   }
   if (uid && uid !== template.metadata.uid)
@@ -127,12 +127,14 @@ async function planRemoval(
   const { readable } = await permissions.authorize(credentials, {
     readable: agentWorkloadReadPermission,
   });
-  const schedules = listPipelineSchedules(store, ref).map(
-    schedule => toLiveSchedule(sealer, store, schedule).resource,
-  );
-  const runs = listUnfinishedRuns(store, ref).map(
-    workload => liveWorkloads.getSnapshot(store, workload).resource,
-  );
+  const schedules = listPipelineSchedules(store, ref).map(schedule => ({
+    resource: toLiveSchedule(sealer, store, schedule).resource,
+    objective: summarizeWorkloadTemplate(schedule).objective,
+  }));
+  const runs = listUnfinishedRuns(store, ref).map(workload => ({
+    resource: liveWorkloads.getSnapshot(store, workload).resource,
+    objective: workload.spec.objective,
+  }));
   const callers = listCallingTemplates(store, ref).slice(0, MAX_LISTED_NAMES);
   const protection = findProtection(template);
   return {
@@ -148,8 +150,8 @@ async function planRemoval(
           runs.length > 0 &&
             'It has unfinished runs or requests. Stop them, or wait until they end.',
         ].filter(problem => problem !== false),
-    schedules: listReadableNames(schedules, readable),
-    runs: listReadableNames(runs, readable),
+    schedules: listReadable(schedules, readable),
+    runs: listReadable(runs, readable),
     hasBatches: await new BatchStore(db).hasAny({
       cluster,
       namespace,
@@ -174,14 +176,14 @@ function findProtection(template: KubeObject): string | undefined {
     : undefined;
 }
 
-function listReadableNames(
-  resources: readonly WorkloadResource[],
+function listReadable(
+  dependents: ReadonlyArray<{ resource: WorkloadResource; objective: string }>,
   readable: AllowedWorkloads,
 ): PipelineRemoval['runs'] {
-  const names = resources
-    .filter(resource => readable.includes(resource))
-    .map(({ name }) => name)
-    .sort()
+  const items = dependents
+    .filter(({ resource }) => readable.includes(resource))
+    .map(({ resource, objective }) => ({ name: resource.name, objective }))
+    .sort((a, b) => a.name.localeCompare(b.name))
     .slice(0, MAX_LISTED_NAMES);
-  return { names, hasMore: names.length < resources.length };
+  return { items, hasMore: items.length < dependents.length };
 }
