@@ -24,6 +24,7 @@ nav:
   - Run agents:
       - how-to/change-components.md
       - how-to/use-a-coding-agent.md
+      - how-to/test-your-git-server.md
       - how-to/agent-recipes.md
       - how-to/write-a-pipeline.md
       - how-to/use-your-own-model.md

@@ -11,8 +11,8 @@ module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
       rules: { '@backstage/no-relative-monorepo-imports': 'off' },
     },
     {
-      // The steps are a program, so their package doesn't export the extraction.
-      files: ['bench/pages.ts'],
+      // The steps are a program, so their package doesn't export its parts.
+      files: ['bench/pages.ts', 'gitServer/*.ts'],
       rules: { '@backstage/no-relative-monorepo-imports': 'off' },
     },
     {

@@ -32,6 +32,7 @@ const ONLY_CHECKED = [
   'e2e/bench/',
   'e2e/cluster/',
   'e2e/frameworks/',
+  'e2e/gitServer/',
 ];
 /** No suite reads the tests of another one. */
 const TEST_FILE = /\.(test|spec)\.tsx?$/;
@@ -116,6 +117,7 @@ const SUITES = [
     ...[`${BACKEND}src/core/domain/__fixtures__/`, ...MANIFESTS],
   ]),
   vitest('contract', 'e2e/contract/', [
+    'packages/change-steps/test/support/githubApi.ts',
     ...[BACKEND, COMMON, NODE, SCAFFOLDER, DEV_CLUSTER, ...MANIFESTS],
   ]),
   jest(BACKEND, [

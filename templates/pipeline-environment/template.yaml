@@ -134,7 +134,6 @@ spec:
           maxLength: 500
         owner:
           title: Owner
-          description: The team that runs pipelines here.
           type: string
           ui:field: AgentWorkloadEntityPicker
           ui:options:
@@ -150,7 +149,6 @@ spec:
               kind: System
         pipeline:
           title: What will run here?
-          description: You can't change this later.
           type: string
           default: visual-analysis-template
           enum: [visual-analysis-template, change-component, none]
@@ -483,7 +481,7 @@ spec:
                       type: string
                       default: github
                       enum: [github, gitlab, gitea, git]
-                      enumNames: [GitHub, GitLab, Gitea, Other (only pushes a branch)]
+                      enumNames: [GitHub, GitLab, Gitea, Other (push only)]
                       ui:widget: radio
                     allowedRepositories:
                       title: Allowed repositories
@@ -508,13 +506,13 @@ spec:
                       title: Commit author
                       type: string
                       default: Agent Workloads
-                      maxLength: 30
+                      maxLength: 100
                     commitAuthorEmail:
                       title: Commit email
-                      description: For verified commits, use an address of the account that has the signing key.
+                      description: For verified commits, use an address of the user account that has the signing key. A GitHub App can't have one.
                       type: string
                       default: agent-workloads@noreply.invalid
-                      maxLength: 52
+                      maxLength: 254
                     branchPrefix:
                       title: Branch prefix
                       type: string
@@ -683,6 +681,13 @@ spec:
                   properties:
                     delivery: { enum: [pullRequest] }
                     repoUrl: *repository
+        # The choices without an Approvers field say who approves.
+        - if: { properties: { pipeline: { const: visual-analysis-template } } }
+          then: { properties: { pipeline: { description: You can't change this later. } } }
+          else:
+            if: { properties: { pipeline: { const: none } } }
+            then: { properties: { pipeline: { description: You can't change this later. Each pipeline names its approvers. } } }
+            else: { properties: { pipeline: { description: You can't change this later. The component's owner approves. } } }
         # The review leaves out folded fields that have their defaults.
         - if: { properties: { cpu: { const: '16' }, memory: { const: 24Gi }, pods: { const: 40 }, storage: { const: 20Gi } } }
           then: { properties: { cpu: &notInReview { ui:backstage: { review: { show: false } } }, memory: *notInReview, pods: *notInReview, storage: *notInReview } }
@@ -692,6 +697,21 @@ spec:
               - properties: { pipeline: { const: visual-analysis-template }, postgres: { const: shared }, browserless: { const: shared }, litellm: { const: shared } }
               - properties: { pipeline: { const: none }, postgres: { const: none }, browserless: { const: none }, litellm: { const: none } }
           then: { properties: { s3: *notInReview, postgres: *notInReview, browserless: *notInReview, litellm: *notInReview, opa: *notInReview } }
+        - if:
+            properties:
+              pipeline: { const: change-component }
+              commitAuthorName: { const: Agent Workloads }
+              commitAuthorEmail: { const: agent-workloads@noreply.invalid }
+              branchPrefix: { const: agent-workloads/ }
+              maxDiffKib: { const: 512 }
+              gitReadSecret: { const: existing }
+              gitWriteSecret: { const: existing }
+              gitNamespaces: { maxItems: 0 }
+          then: { properties: { commitAuthorName: *notInReview, commitAuthorEmail: *notInReview, branchPrefix: *notInReview, maxDiffKib: *notInReview, gitReadSecret: *notInReview, gitWriteSecret: *notInReview, gitNamespaces: *notInReview } }
+        - if: { properties: { pipeline: { const: change-component }, s3: { const: shared }, litellm: { const: none } } }
+          then: { properties: { s3: *notInReview, litellm: *notInReview } }
+        - if: { properties: { delivery: { const: apply } } }
+          then: { properties: { delivery: *notInReview } }
         - if: { properties: { serviceCidrs: { maxItems: 0 } } }
           then: { properties: { serviceCidrs: *notInReview } }
   steps:

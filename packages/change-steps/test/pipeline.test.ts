@@ -66,6 +66,15 @@ async function createRepository(
 
   return {
     ...{ git, api, propose },
+    /** The request of a batch's workload for a component. */
+    inBatch: (component: string, treePath = 'trunk/api') => ({
+      batch: 'b1',
+      target: {
+        entityRef: `component:default/${component}`,
+        repository: url,
+        treePath,
+      },
+    }),
     pulls: () => gitea.listPullRequests(name),
     change: async (...args: Parameters<typeof propose>) =>
       (await propose(...args)).approve(),
@@ -216,18 +225,73 @@ it.each(['amended', 'rebased'])(
   },
 );
 
-it('replaces a commit with the same diff only to correct it', async () => {
-  const { change, show } = await createRepository('corrected');
+it('replaces a commit with the same diff only to correct it, and otherwise says that it pushes nothing', async () => {
+  const { propose, change, show, pulls } = await createRepository('corrected');
   const read = (format: string) =>
     show(1, '--no-patch', `--format=${format}`, 'FETCH_HEAD');
   await change('echo 1 > x');
   const first = await read('%H');
-  await change('echo 1 > x');
+  expect(await change('echo 1 > x')).toBe(
+    'Pull request 1 already has this commit, so nothing was pushed',
+  );
   expect(await read('%H')).toBe(first);
-  await change('echo 1 > x', {}, { COMMIT_SIGN_OFF: 'true' });
-  expect(await read('%B')).toContain('Signed-off-by');
-  await change('echo 1 > x', { objective: 'fix: the title' });
+  const again = (attempt: number, objective?: string) => ({
+    jobId: 'w-1',
+    attempt,
+    ...(objective && { objective }),
+  });
+  expect((await propose('echo 1 > x', again(2))).s.proposal).toEqual({
+    summary: expect.stringMatching(/pulls\/1 would not change/),
+    actions: [],
+  });
+  await change('echo 1 > x', again(3, 'Upgrade the shop\n\nBecause.'));
+  expect((await pulls())[0]?.body).toContain('Because.');
+  await change('echo 1 > x', again(4, 'fix: the title'));
   expect(await read('%s')).toContain('fix: the title');
+  await change('echo 1 > x', again(5, 'fix: the title'), {
+    COMMIT_SIGN_OFF: 'true',
+  });
+  expect(await read('%B')).toContain('Signed-off-by');
+});
+
+it('shares a pull request between the components of a folder while they have the same diff', async () => {
+  const { propose, change, inBatch, pulls, show, commit } =
+    await createRepository('shared');
+  const [shop, worker] = [inBatch('shop'), inBatch('worker')];
+  const listApprovals = async () =>
+    (await pulls()).map(({ body }) => body.match(/(?<=`)w-\d/g));
+  const typos = [await propose('echo 42 > x', shop)];
+  await commit('web/b.txt', 'later\n');
+  typos.push(await propose('echo 42 > x', worker));
+  for (const { approve } of typos) await approve();
+  expect(await listApprovals()).toEqual([['w-1', 'w-2']]);
+
+  const first = await propose('echo 24 > x', worker);
+  const second = await propose('echo 24 > x', shop);
+  expect(first.action.title).toMatch(/#1, which another component shares/);
+  await first.approve();
+  expect(await listApprovals()).toEqual([['w-3']]);
+  expect(await second.approve()).toMatch(/nothing was pushed. It is shared/);
+  expect(await listApprovals()).toEqual([['w-3', 'w-4']]);
+
+  await change('echo 25 > x', worker);
+  expect(await change('echo 42 > x', shop)).toBe('Pull request 2 was opened');
+  expect(await show(1, 'FETCH_HEAD:api/x')).toBe('25');
+});
+
+it('keeps its pull request when the base branch is renamed or the folder changes, but not for another base branch', async () => {
+  const { change, inBatch, api, git, show } = await createRepository('renamed');
+  await change('echo 1 > x', inBatch('shop'));
+  await git('push', 'origin', 'trunk:release');
+  await api('PATCH', '/branches/trunk', { name: 'stable' });
+  for (const treePath of ['stable/api', 'stable/web'])
+    expect(await change('echo 2 > x', inBatch('shop', treePath))).toBe(
+      'Pull request 1 was updated',
+    );
+  expect(await show(1, 'FETCH_HEAD:web/x')).toBe('2');
+  expect(await change('echo 2 > x', inBatch('shop', 'release/web'))).toBe(
+    'Pull request 2 was opened',
+  );
 });
 
 it('applies only the diff that the gate showed, and only in the folder', async () => {
@@ -272,7 +336,7 @@ it("makes a signed commit that a company's rules accept", async () => {
   for (const text of ['1', '2', '3'])
     await change(`echo ${text} > x`, { url }, signing);
   const [pull] = await pulls();
-  expect(pull?.head.ref).toMatch(/^bot\/shop-/);
+  expect(pull?.head.ref).toMatch(/^bot\/api-/);
   expect(pull?.body).toContain(
     `Requested by \`${RITA}\`. [View the run](${url}). **The check failed with exit code 1.**`,
   );
@@ -346,4 +410,43 @@ it('takes over a pull request of a released version, for one requester', async (
     requester: 'user:default/petra',
   });
   expect(action.title).toBe('Open a pull request');
+});
+
+it("shows GitHub's missing permission before the gate, and warns of what it can't check", async () => {
+  const { url } = await gitea.createRepository('scopes', { a: 'a' });
+  let headers: Record<string, string> = { 'x-oauth-scopes': 'read:org, repo' };
+  const api = await listen(({ url: path = '' }, response) => {
+    const list = path.includes('/rules/branches/main')
+      ? [{ type: 'required_signatures' }]
+      : [];
+    response
+      .writeHead(200, headers)
+      .end(JSON.stringify(path.includes('?') ? list : {}));
+  });
+  onTestFinished(api.close);
+  const s = new Scenario({});
+  s.target.repository = url;
+  s.parameters.command =
+    'mkdir -p .github/workflows; echo 1 > .github/workflows/ci.yml';
+  await s.step('checkout', { GIT_TOKEN: gitea.readToken });
+  await s.step('change');
+  const readWarnings = async () => {
+    await s.step('inspect', {
+      GIT_PROVIDER: 'github',
+      GIT_API_URL: api.url,
+      GIT_TOKEN: gitea.writeToken,
+    });
+    await s.step('propose');
+    return s.proposal.actions[0].evidence.warnings;
+  };
+
+  await expect(readWarnings()).rejects.toThrow(/ci\.yml.*workflow scope/);
+  const signatures = expect.stringMatching(/base branch requires verified/);
+  headers = { 'x-oauth-scopes': 'repo, workflow' };
+  expect(await readWarnings()).toEqual([signatures]);
+  headers = {};
+  expect(await readWarnings()).toEqual([
+    expect.stringMatching(/Couldn't check.*workflows and open pull requests/),
+    signatures,
+  ]);
 });

@@ -135,6 +135,7 @@ const CHANGE: JsonObject = {
   ...COMMON,
   pipeline: 'change-component',
   gitProvider: 'gitea',
+  commitAuthorEmail: `group_109_bot_${'0f'.repeat(16)}@noreply.gitlab.com`,
   allowedRepositories: 'http://gitea.git:3000/acme,https://git.example/shop',
   gitReadSecret: 'existing',
   gitWriteSecret: 'config:git-write',
@@ -416,6 +417,8 @@ describe('templates/pipeline-environment', () => {
     const values = {
       ...CHANGE_WITH_AGENT,
       gitProvider: 'github',
+      commitAuthorEmail:
+        '123456789+agent-workloads[bot]@users.noreply.github.com',
       githubAppId: '7',
       signCommits: true,
     };

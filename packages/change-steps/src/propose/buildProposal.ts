@@ -2,8 +2,8 @@ import type { Proposal } from '@agent-workloads/backstage-plugin-agent-workloads
 import { createHash } from 'node:crypto';
 import type { Request } from '../files';
 import type { Diff } from '../git/diffIndex';
-import type { Previous } from '../previous';
 import { ACTION_ID, ACTION_KIND } from '../pullRequest/ApprovedChange';
+import { toChecksum } from '../pullRequest/commit';
 import { identifyChange } from '../pullRequest/identity';
 import {
   describePlan,
@@ -11,6 +11,8 @@ import {
   type ServerState,
   toAnnouncement,
 } from '../pullRequest/planChange';
+import { explainUnchanged } from '../pullRequest/unchanged';
+import type { Reviews } from '../reviews';
 import type { Source } from '../source/source';
 import type { FlaggedPaths } from './describeFiles';
 
@@ -26,6 +28,9 @@ export interface CheckReport {
 
 /** GitLab's limit, the lowest of the providers. */
 const MAX_TITLE = 255;
+
+/** A summary has at most 4,096 characters. */
+const MAX_GAPS = 5;
 
 /** The variables in which a command finds the approvers' comments. */
 const READS_PROMPT = /\bPROMPT(_FILE)?\b/;
@@ -46,16 +51,19 @@ const SCHEMA = {
 
 export function buildProposal(input: {
   request: Request;
-  previous: Previous | undefined;
+  reviews: Reviews;
+  /** A sentence about the last approved diff, if there is one. */
+  comparison: string | undefined;
   source: Source;
   diff: Diff;
   paths: FlaggedPaths;
   check: CheckReport;
+  warnings: string[];
   /** The pipelines of older environments don't look at the server. */
   server: ServerState | undefined;
   branchPrefix: string | undefined;
 }): Proposal {
-  const { request, previous, source, diff, paths, check, server } = input;
+  const { request, reviews, source, diff, paths, check, server } = input;
   const { repository, baseBranch, baseCommit } = source;
   const patchSha256 = createHash('sha256').update(diff.patch).digest('hex');
   const identity = identifyChange(request, {
@@ -63,21 +71,40 @@ export function buildProposal(input: {
     baseBranch,
     patchSha256,
   });
-  const plan = server && planChange({ ...identity, baseBranch }, server);
-  // The last proposal holds the edits of the rounds before it.
-  const last = {
-    ...previous?.proposal?.actions[0]?.parameters,
-    ...previous?.changes?.edited?.[ACTION_ID],
-  };
+  const plan =
+    server && planChange({ ...identity, baseBranch, patchSha256 }, server);
+  const last = reviews.edited[ACTION_ID] ?? {};
   // Otherwise the pull requests of a monorepo's components would look alike.
   const suffix =
     source.folder && ` (${request.target.entityRef.replace(/.*\//, '')})`;
   const texts = splitObjective(request.objective, suffix);
+  const title = String(last.title ?? texts.title);
+  const description = String(last.description ?? texts.description);
+  const checksum = toChecksum(diff.tree, [baseCommit]);
+  const unchanged =
+    plan && explainUnchanged(plan, identity, { checksum, title, description });
+  if (unchanged) return { summary: unchanged, actions: [] };
   const command = request.parameters.command?.trim();
-  const repeated =
-    last.patchSha256 === patchSha256 ? ' This is the same diff as before.' : '';
+  const ignoresFeedback = Boolean(command && !READS_PROMPT.test(command));
+  const kept = Object.keys(texts).filter(
+    name => name in last && last[name] !== texts[name],
+  );
+  const sentences = [
+    `${diff.counts}.`,
+    check.sentence,
+    reviews.sentBack?.sha256 === patchSha256 &&
+      'This is the same diff as before.',
+    input.comparison,
+    kept.length > 0 &&
+      `It keeps the ${kept.join(' and ')} from an earlier review.`,
+    ignoresFeedback &&
+      reviews.comments.length > 0 &&
+      "The command doesn't read the comments of earlier reviews.",
+    ...reviews.gaps.slice(0, MAX_GAPS),
+    reviews.gaps.length > MAX_GAPS && 'More reviews are incomplete.',
+  ];
   return {
-    summary: `${diff.counts}. ${check.sentence}${repeated}`,
+    summary: sentences.filter(Boolean).join(' '),
     actions: [
       {
         id: ACTION_ID,
@@ -85,8 +112,8 @@ export function buildProposal(input: {
         title: plan ? describePlan(plan, server) : 'Open a pull request',
         destructive: false,
         parameters: {
-          title: String(last.title ?? texts.title),
-          description: String(last.description ?? texts.description),
+          title,
+          description,
           repository,
           baseBranch,
           baseCommit,
@@ -100,12 +127,13 @@ export function buildProposal(input: {
           file: DIFF_FILE,
           sha256: patchSha256,
           paths,
+          ...(input.warnings.length > 0 && { warnings: input.warnings }),
           ...(command
-            ? { command, ignoresFeedback: !READS_PROMPT.test(command) }
+            ? { command, ignoresFeedback }
             : { prompt: request.objective }),
           ...(check.problem && {
             failedCheck: {
-              message: `The check ${check.problem}`,
+              message: check.sentence,
               file: check.file,
             },
           }),

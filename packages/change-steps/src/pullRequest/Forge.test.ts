@@ -213,6 +213,28 @@ describe('Forge', () => {
     await expect(forge.list(...OURS)).rejects.toThrow(/couldn't read/);
   });
 
+  it.each<[Reply, string]>([
+    [{ json: { scopes: ['api'] } }, 'granted'],
+    [{ json: { scopes: ['read_api', 'write_repository'] } }, 'missing'],
+    [{ status: 400 }, 'unknown'],
+  ])(
+    "reads GitLab's %j as a permission that is %s",
+    async (reply, pullRequests) => {
+      const { forge, calls } = connect('gitlab', reply);
+      expect(await forge.readPermissions()).toMatchObject({ pullRequests });
+      expect(calls).toEqual(['GET /api/v4/personal_access_tokens/self']);
+    },
+  );
+
+  it.each<[Reply, boolean | undefined]>([
+    [{ json: [] }, false],
+    [{ status: 403, json: { message: 'Upgrade to GitHub Pro' } }, false],
+    [{ status: 403 }, undefined],
+  ])('tells unreadable rules from none in %j', async (reply, expected) => {
+    const { forge } = connect('github', reply);
+    expect(await forge.requiresSignatures('main')).toBe(expected);
+  });
+
   it.each<[Reply, RegExp]>([
     [
       {
@@ -233,6 +255,18 @@ describe('Forge', () => {
       { status: 301, headers: { location: 'https://other.example.test' } },
       /renamed or moved/,
     ],
+    [
+      {
+        status: 422,
+        json: { errors: [{ message: 'was submitted too quickly' }] },
+      },
+      /rate limit was reached/,
+    ],
+    [
+      { status: 403, headers: { 'retry-after': '30' } },
+      /rate limit was reached/,
+    ],
+    [{ status: 422 }, /refused the request/],
     [{ status: 404 }, /doesn't exist/],
     [{ status: 502, json: `Bearer ${TOKEN}` }, /unavailable.*Bearer \*\*\*/],
     [{ json: '<html>' }, /doesn't fit the environment's Git provider/],

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { Environment } from '../environment';
 import { Conflict, StepError, Unavailable } from '../StepError';
 import { ForgeApi } from './ForgeApi';
+import type { Permissions } from './permissions';
 import type { BranchQuery } from './readBranches';
 import { type Provider, PROVIDERS, type PullRequest } from './providers';
 
@@ -42,19 +43,27 @@ export class Forge {
     return (await this.api.call('GET', '', schema)).value.archived;
   }
 
-  /** False if the provider doesn't say. */
-  async requiresSignatures(branch: string): Promise<boolean> {
+  readPermissions(): Promise<Permissions> {
+    return this.provider.readPermissions(this.api);
+  }
+
+  /** Whether a ruleset requires them. Undefined if the rulesets can't be read. */
+  async requiresSignatures(branch: string): Promise<boolean | undefined> {
     const { rulesPath } = this.provider;
-    const schema = z.array(z.object({ type: z.string() }));
-    const rules =
-      rulesPath &&
-      (await this.api
-        .find(`${rulesPath}/${encodeURIComponent(branch)}?per_page=100`, schema)
-        // GitHub refuses the call for private repositories on its free plan.
-        .catch(error =>
-          error instanceof Unavailable ? Promise.reject(error) : [],
-        ));
-    return (rules || []).some(({ type }) => type === 'required_signatures');
+    if (!rulesPath) return false;
+    try {
+      const { value: rules, hasNextPage } = await this.api.call(
+        'GET',
+        `${rulesPath}/${encodeURIComponent(branch)}?per_page=100`,
+        z.array(z.object({ type: z.string() })),
+      );
+      if (rules.some(({ type }) => type === 'required_signatures')) return true;
+      return hasNextPage ? undefined : false;
+    } catch (error) {
+      if (error instanceof Unavailable) throw error;
+      // Private repositories on GitHub's free plan have no rulesets.
+      return /Upgrade to GitHub/.test(String(error)) ? false : undefined;
+    }
   }
 
   /**

@@ -16,7 +16,7 @@ interface Reply {
   body: string;
 }
 
-/** Undefined if the reply doesn't ask to wait. GitHub uses 403 for a rate limit too. */
+/** Undefined if the reply doesn't ask to wait. GitHub also throttles with 403 and 422. */
 function getSecondsToWait({
   status,
   headers,
@@ -24,7 +24,10 @@ function getSecondsToWait({
 }: Reply): number | undefined {
   const after = headers['retry-after'] ?? '';
   const isLimited =
-    status === 429 || (status === 403 && /rate limit/i.test(body));
+    status === 429 ||
+    (status === 403 &&
+      (after !== '' || /rate limit|abuse detection/i.test(body))) ||
+    (status === 422 && /submitted too quickly/i.test(body));
   if (!isLimited && !(status >= 500 && after)) return undefined;
   if (/^\d+$/.test(after)) return Number(after);
   const reset =
@@ -61,7 +64,7 @@ export class ForgeApi {
     path: string,
     schema: z.ZodType<T>,
     body?: object,
-  ): Promise<{ value: T; hasNextPage: boolean }> {
+  ): Promise<{ value: T; hasNextPage: boolean; headers: Reply['headers'] }> {
     const reply = await this.send(method, path, body).catch(error => {
       const cause = error.message || error.code;
       throw /certificate/i.test(cause)
@@ -99,13 +102,23 @@ export class ForgeApi {
     }
     try {
       const hasNextPage = String(headers.link).includes('rel="next"');
-      return { value: schema.parse(JSON.parse(reply.body)), hasNextPage };
+      return {
+        value: schema.parse(JSON.parse(reply.body || 'null')),
+        hasNextPage,
+        headers,
+      };
     } catch {
       const cause = "its answer doesn't fit the environment's Git provider";
       throw new StepError(
         this.describe(`${cause}. Check the provider and the API URL.`),
       );
     }
+  }
+
+  /** The same API without the last segments of its URL. */
+  getParent(segments: number): ForgeApi {
+    const url = this.url.split('/').slice(0, -segments).join('/');
+    return new ForgeApi(url, this.environment);
   }
 
   /** Undefined if the server answers 404. */

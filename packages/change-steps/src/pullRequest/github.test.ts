@@ -30,7 +30,10 @@ const PULL = {
 };
 const ANSWERS = {
   'GET /repos/acme/shop/installation': { id: 12 },
-  'POST /app/installations/12/access_tokens': { token: 'installation-token' },
+  'POST /app/installations/12/access_tokens': {
+    token: 'installation-token',
+    permissions: { contents: 'write', pull_requests: 'write' },
+  },
   'GET /repos/acme/shop': { archived: false },
   'GET /repos/acme/shop/rules/branches/bot%2Fa': [
     { type: 'required_signatures' },
@@ -71,7 +74,15 @@ afterAll(() => server.close());
 
 it("makes only calls that GitHub's API description has, with an App's token for one repository", async () => {
   await createAppToken(APP, REPOSITORY, 'read');
-  const GIT_TOKEN = await createAppToken(APP, REPOSITORY, 'write');
+  const { token: GIT_TOKEN, permissions } = await createAppToken(
+    APP,
+    REPOSITORY,
+    'write',
+  );
+  expect(permissions).toEqual({
+    pullRequests: 'granted',
+    workflows: 'missing',
+  });
   const forge = Forge.create({ ...APP, GIT_TOKEN }, REPOSITORY);
   if (!forge) throw new Error('GitHub has pull requests');
   await forge.isArchived();

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import type { Environment } from '../environment';
 import { StepError } from '../StepError';
 import { ForgeApi } from './ForgeApi';
+import { type Permissions, toGrant } from './permissions';
 import { github } from './providers';
 
 /** A token of the environment's GitHub App for one repository. It lasts an hour. */
@@ -10,7 +11,7 @@ export async function createAppToken(
   environment: Environment,
   repository: string,
   access: 'read' | 'write',
-): Promise<string> {
+): Promise<{ token: string; permissions?: Permissions }> {
   const url = github.locate(
     new URL(repository),
     environment.GIT_API_URL?.replace(/\/+$/, '') || undefined,
@@ -34,14 +35,24 @@ export async function createAppToken(
   const { value } = await api.call(
     'POST',
     `/app/installations/${installation.id}/access_tokens`,
-    z.object({ token: z.string() }),
+    z.object({
+      token: z.string(),
+      permissions: z.record(z.string(), z.unknown()).optional(),
+    }),
     {
       repositories: [name],
       // Otherwise it gets the App's permissions, which may include Workflows.
       ...(access === 'read' && { permissions: { contents: 'read' } }),
     },
   );
-  return value.token;
+  const { token, permissions } = value;
+  return {
+    token,
+    permissions: permissions && {
+      pullRequests: toGrant(permissions.pull_requests === 'write'),
+      workflows: toGrant(permissions.workflows === 'write'),
+    },
+  };
 }
 
 async function signAsApp(environment: Environment): Promise<string> {

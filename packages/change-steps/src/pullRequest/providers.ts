@@ -1,5 +1,8 @@
 import { z } from 'zod';
+import { Unavailable } from '../StepError';
+import type { ForgeApi } from './ForgeApi';
 import { parseKeys } from './identity';
+import { type Permissions, toGrant } from './permissions';
 import type { PullRequestState } from './planChange';
 
 export interface PullRequest extends PullRequestState {
@@ -23,6 +26,8 @@ export interface Provider {
   /** Whether two simultaneous requests can both open a pull request from one branch. */
   allowsDuplicates?: boolean;
   schema: z.ZodType<PullRequest>;
+  /** Of a token that can push. */
+  readPermissions(api: ForgeApi): Promise<Permissions>;
   formatText(title: string, description: string): object;
   formatBranches(branch: string, baseBranch: string): object;
 }
@@ -67,6 +72,17 @@ export const github: Provider = {
       description: pull.body ?? '',
       fromFork: pull.head.repo?.id !== pull.base.repo?.id,
     })),
+  async readPermissions(api) {
+    const { headers } = await api.call('GET', '', z.unknown());
+    // Only classic tokens list their scopes. One that allows a push also allows pull requests.
+    const scopes = String(headers['x-oauth-scopes'] ?? '').match(/[\w:]+/g);
+    return scopes
+      ? {
+          pullRequests: 'granted',
+          workflows: toGrant(scopes.includes('workflow')),
+        }
+      : { pullRequests: 'unknown', workflows: 'unknown' };
+  },
   formatText: (title, body) => ({ title, body }),
   formatBranches: (head, base) => ({ head, base }),
 };
@@ -78,6 +94,11 @@ const gitea: Provider = {
     const root = `${origin}${pathname.slice(0, -name.length)}api/v1`;
     return `${apiUrl ?? root}/repos/${name}`;
   },
+  // One scope covers pushes and pull requests.
+  readPermissions: async () => ({
+    pullRequests: 'granted',
+    workflows: 'granted',
+  }),
   allowsDuplicates: true,
   branchQuery: undefined,
   rulesPath: undefined,
@@ -119,6 +140,23 @@ const gitlab: Provider = {
       description: request.description ?? '',
       fromFork: request.source_project_id !== request.target_project_id,
     })),
+  async readPermissions(api) {
+    const schema = z.object({ scopes: z.array(z.string()) });
+    // This also describes group and project tokens, but no OAuth tokens.
+    const token = await api
+      .getParent(2)
+      .find('/personal_access_tokens/self', schema)
+      .catch(error =>
+        error instanceof Unavailable ? Promise.reject(error) : undefined,
+      );
+    const scopes = token?.scopes ?? [];
+    // With neither, it reads the API through something other than its scopes.
+    const isKnown = scopes.includes('api') || scopes.includes('read_api');
+    return {
+      pullRequests: isKnown ? toGrant(scopes.includes('api')) : 'unknown',
+      workflows: 'granted',
+    };
+  },
   formatText: (title, description) => ({
     title,
     // GitLab would run a line such as "/merge" with the token's permissions. It ignores carriage returns.

@@ -1,11 +1,18 @@
 import { type Environment, reportProgress } from '../environment';
 import { readRequest, type Request, writeOutput } from '../files';
+import { checkSignatures } from '../pullRequest/checkSignatures';
 import { createCommit } from '../pullRequest/commit';
 import { connect } from '../pullRequest/connect';
-import { listBranchPrefixes } from '../pullRequest/identity';
+import { listBranchPrefixes, toComponentKey } from '../pullRequest/identity';
 import { keepTrying } from '../pullRequest/keepTrying';
+import {
+  type Access,
+  accessSchema,
+  assertMayOpenPullRequests,
+} from '../pullRequest/permissions';
 import { type ServerState, serverStateSchema } from '../pullRequest/planChange';
-import { readBranches } from '../pullRequest/readBranches';
+import { readServerState } from '../pullRequest/readServerState';
+import { addComparedFields } from '../pullRequest/unchanged';
 import { splitTreePath } from '../source/splitTreePath';
 import { StepError } from '../StepError';
 
@@ -18,15 +25,22 @@ export async function inspect(environment: Environment): Promise<void> {
   reportProgress(`Looking at ${request.target.repository}`);
   const state = await keepTrying(2, () => readServer(environment, request));
   // The schema drops the pull requests' texts.
-  await writeOutput(environment, 'server.json', serverStateSchema.parse(state));
+  await writeOutput(
+    environment,
+    'server.json',
+    serverStateSchema.and(accessSchema).parse(state),
+  );
 }
 
 async function readServer(
   environment: Environment,
   request: Request,
-): Promise<ServerState> {
+): Promise<ServerState & Access> {
   const { target } = request;
-  const { git, forge } = await connect(environment, target.repository);
+  const { git, forge, appPermissions } = await connect(
+    environment,
+    target.repository,
+  );
   const refs = await git.listBranches();
   const { baseBranch } = splitTreePath(target, refs);
   // It has nothing to send, but the server checks whether the token may push.
@@ -51,12 +65,20 @@ async function readServer(
       parents: [],
       message: 'Test',
     });
-  } else if (await forge?.requiresSignatures(`${prefixes[0]}new`)) {
-    throw new StepError(
-      `A rule of ${target.repository} requires signed commits. Ask the environment's owner to select "Sign commits with an SSH key".`,
-    );
   }
-  const query = { baseBranch, prefixes, isPartial: true };
-  const branches = await readBranches(git, query);
-  return { branches, pulls: await forge?.list(query, branches) };
+  const permissions =
+    forge && (appPermissions ?? (await forge.readPermissions()));
+  assertMayOpenPullRequests(permissions);
+  const signatureWarning =
+    forge &&
+    (await checkSignatures(environment, forge, {
+      repository: target.repository,
+      baseBranch,
+      newBranch: `${prefixes[0]}new`,
+    }));
+  const componentKey = toComponentKey(request);
+  const query = { baseBranch, prefixes, componentKey, isPartial: true };
+  const found = await readServerState(environment, { git, forge }, query);
+  const state = await addComparedFields(environment, git, found);
+  return { ...state, permissions, signatureWarning };
 }

@@ -10,7 +10,6 @@ import {
 } from '../files';
 import { diffIndex, readPatch } from '../git/diffIndex';
 import type { GitError } from '../git/Git';
-import { readPrevious } from '../previous';
 import {
   buildProposal,
   type CheckReport,
@@ -18,7 +17,10 @@ import {
 } from '../propose/buildProposal';
 import { describeFiles, refuseLargeDiff } from '../propose/describeFiles';
 import { refuseUnsupported } from '../propose/refuseUnsupported';
+import { reportComparison } from '../propose/reportComparison';
+import { accessSchema, checkAccess } from '../pullRequest/permissions';
 import { serverStateSchema } from '../pullRequest/planChange';
+import { readReviews } from '../reviews';
 import { openSource, readSource } from '../source/source';
 import { StepError } from '../StepError';
 
@@ -59,18 +61,29 @@ export async function propose(environment: Environment): Promise<void> {
     return;
   }
   const check = await reportCheck(environment, request.parameters.check);
-  const previous = await readPrevious(environment);
+  const reviews = await readReviews(environment);
+  const { approved } = reviews;
+  const server = await readOptionalJson(
+    workPath(environment, 'server.json'),
+    serverStateSchema.and(accessSchema),
+  );
   const proposal = buildProposal({
     request,
-    previous,
+    reviews,
+    comparison:
+      approved &&
+      (await reportComparison(environment, {
+        git,
+        base: source.baseCommit,
+        approved,
+        diff,
+      })),
     source,
     diff,
     paths,
     check,
-    server: await readOptionalJson(
-      workPath(environment, 'server.json'),
-      serverStateSchema,
-    ),
+    server,
+    warnings: checkAccess(server ?? {}, diff.files),
     branchPrefix: environment.BRANCH_PREFIX,
   });
   await writeOutput(environment, `evidence/${DIFF_FILE}`, diff.patch);
@@ -105,7 +118,7 @@ async function reportCheck(
   const { exitCode, output } = check;
   const outcome = exitCode ? `failed with exit code ${exitCode}` : 'passed';
   const result = `The check ${outcome}, as reported by the agent's step.`;
-  const evidence = `${result}\n\n$ ${command}\n${output}\n`;
+  const evidence = `$ ${command}\n${output}\n`;
   await writeOutput(environment, 'evidence/check.txt', evidence);
   return {
     sentence: result,

@@ -9,7 +9,7 @@ import { keepTrying } from '../pullRequest/keepTrying';
 export async function readToken(environment: Environment): Promise<void> {
   const { repository } = (await readRequest(environment)).target;
   assertAllowed(environment, repository);
-  const token = await keepTrying(2, () =>
+  const { token } = await keepTrying(2, () =>
     createAppToken(environment, repository, 'read'),
   );
   await writeFile(getVariable(environment, 'GIT_TOKEN_FILE'), token, {

@@ -71,10 +71,9 @@ export const CHANGE_FIELDS = {
     /^/,
     "Changes a component's repository with a command or a coding agent, and opens a pull request after its owner approves the diff.",
   ),
-  // Together they fit into a Signed-off-by line of 100 characters.
-  commitAuthorName: text(/^[^<>]{1,30}$/, 'Agent Workloads'),
+  commitAuthorName: text(/^[^<>]{1,100}$/, 'Agent Workloads'),
   commitAuthorEmail: text(
-    /^(?=.{3,52}$)[^\s<>@]+@[^\s<>@]+$/,
+    /^(?=.{3,254}$)[^\s<>@]+@[^\s<>@]+$/,
     'agent-workloads@noreply.invalid',
   ),
   branchPrefix: text(

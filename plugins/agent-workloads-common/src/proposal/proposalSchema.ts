@@ -59,6 +59,13 @@ const evidenceSchema = z
       })
       .optional()
       .describe('A check of the file that did not pass. Pages show it in red.'),
+    warnings: z
+      .array(z.string().min(1).max(512))
+      .max(10)
+      .optional()
+      .describe(
+        'What may go wrong after the approval. The gate shows each as a warning.',
+      ),
     paths: z
       .strictObject({
         generated: paths('The gate collapses them.'),

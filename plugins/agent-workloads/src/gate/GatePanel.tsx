@@ -25,7 +25,7 @@ import { matchRequestedChanges } from './decision/sendBack';
 import { useDecision } from './decision/useDecision';
 import { useMissing } from './decision/useMissing';
 import { Notice } from '../shared/components/Notice';
-import { listFailedChecks } from './evidence/boundEvidence';
+import { listFailedChecks, listWarnings } from './evidence/boundEvidence';
 import { LineCommentProvider } from './evidence/LineCommentProvider';
 import { EvidenceSection } from './evidence/EvidenceSection';
 import { useDiffCheck } from './evidence/useDiffCheck';
@@ -170,6 +170,12 @@ export const GatePanel = (props: {
             <strong>{message}</strong>
           </Notice>
         ))}
+        {isOpen &&
+          listWarnings(actions).map(warning => (
+            <Notice key={warning} severity="warning" gutterBottom>
+              {warning}
+            </Notice>
+          ))}
         <Section
           title={name ? t('workload.banner.gate', { gate: name }) : title}
           aside={

@@ -204,7 +204,7 @@ async function claim(
   if (!result.complete) throw applyFailure(result, cluster);
 }
 
-/** What runs still lack, although all objects are ready. */
+/** What runs still lack, although all objects are ready. A warning counts if a command resolves it. */
 async function lackingIn(
   ctx: Parameters<typeof asInitiator>[1],
   portal: Portal,
@@ -215,7 +215,9 @@ async function lackingIn(
     await asInitiator(portal, ctx),
   );
   return checks
-    .filter(({ healthy, unchecked }) => !healthy && !unchecked)
+    .filter(({ healthy, unchecked, warning, cure }) =>
+      warning ? cure !== undefined : !healthy && !unchecked,
+    )
     .map(({ what, reason = what, cure = [] }) => ({
       reason,
       command: cure.join('\n'),

@@ -9,6 +9,7 @@ import {
   OBJECT_STORE_SECRET,
 } from '../../core';
 import { ARGO_CONFIGMAP } from './argoSecrets';
+import { checkGitReadToken } from './checkGitReadToken';
 import { findMissingPullSecrets } from './findMissingPullSecrets';
 import {
   findMissingSecrets,
@@ -43,6 +44,10 @@ export function checkRunPrerequisites(facts: EnvironmentFacts): SetupLine[] {
       ...findSecretProblems(facts),
       ...findUnusedSecretKeys(facts),
     ]),
+    ...checkGitReadToken(
+      facts,
+      [...facts.needs.values()].flatMap(steps => steps ?? []),
+    ),
     ...toCheckResults(
       'Service account of the steps',
       facts.hasOwnSetup ? [] : findMissingRbac(facts),

@@ -7,6 +7,7 @@ import {
 import { aWorkload } from '../../../dev/examples';
 import { RecordedPortal } from '../../../dev/RecordedPortal';
 import { expectNoA11yProblems, renderPages } from '../../__testUtils__';
+import { listDetailParameters, omitFailedChecks } from './boundEvidence';
 
 const GATE = '/embedded/agent-workloads-demo/competitor-analysis/gate';
 const DIFF = [
@@ -120,4 +121,43 @@ it('sends comments on lines back, with their file and line', async () => {
       },
     ]),
   );
+});
+
+it('shows the changes since the last approval first, and takes comments only on the full diff', async () => {
+  mockFile();
+  await renderPages(GATE, {
+    artifacts: [
+      aFile('change.diff'),
+      aFile('since-approval.patch', { view: 'diff' }),
+    ],
+  });
+  await waitFor(() => expect(screen.getAllByText('<0xE9>')).toHaveLength(2));
+  expect(screen.getByRole('region', { name: 'Evidence' })).toHaveTextContent(
+    /Changes since the last approval.*since-approval.patch.*Full diff to approve.*change.diff/,
+  );
+  expect(screen.getAllByTitle('Comment on this line')).toHaveLength(3);
+  await waitFor(async () => expect(await approve()).toBeEnabled());
+});
+
+it('leaves a failed check to the banner', () => {
+  const message = 'The check failed with exit code 1.';
+  const action = {
+    parameters: { title: 'The check', check: 'failed with exit code 1' },
+    evidence: { file: 'change.diff', sha256: '', failedCheck: { message } },
+  };
+  expect(omitFailedChecks(`1 file. ${message} More.`, [action])).toBe(
+    '1 file. More.',
+  );
+  expect(listDetailParameters(action)).toEqual(['check']);
+});
+
+it('warns of what may go wrong after the approval', async () => {
+  mockFile();
+  const warnings = ['The merge may be blocked.'];
+  const evidence = { file: 'change.diff', sha256: '', warnings };
+  await renderPages(GATE, {
+    artifacts: [aFile('change.diff')],
+    proposal: { actions: [{ id: 'push', title: 'Push', evidence }] },
+  });
+  expect(await screen.findByText('The merge may be blocked.')).toBeVisible();
 });
