@@ -2,6 +2,7 @@ import { execSync } from 'node:child_process';
 import fs from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hash } from '../src/pullRequest/identity';
 import { Gitea } from './support/Gitea';
 import { runPullRequestStep, type StepInput } from './support/PullRequestStep';
 import { Scenario } from './support/Scenario';
@@ -148,6 +149,30 @@ describe('the pull request step', () => {
     });
   });
 
+  it('uses the branch that a released version announced, and finds it after the base branch is renamed', async () => {
+    const { run, git, api, change, onlyPull } = await createRepository(
+      'old-name',
+    );
+    await api('PATCH', '/branches/trunk', { name: 'master' });
+    const id = hash('component:default/shop', 'master').slice(0, 6);
+    const branch = `agent-workloads/shop-${id}-0123abcd`;
+    await run({ approved: { baseBranch: 'master', branch } });
+    const second = await change('echo three > a.txt');
+    await git('fetch', 'origin', branch);
+    await git('checkout', 'FETCH_HEAD');
+    const message = (await git('log', '-1', '--format=%B')).replace(
+      /^Agent-Workloads-(Branch|Patch).*\n/gm,
+      '',
+    );
+    await git('commit', '--amend', '--message', message);
+    await git('push', '--force', 'origin', `HEAD:refs/heads/${branch}`);
+    await api('PATCH', '/branches/master', { name: 'trunk' });
+    expect(await run({ ...second, request: RUN_AGAIN })).toMatchObject({
+      message: 'Pull request 1 was updated',
+    });
+    expect((await onlyPull()).head.ref).toBe(branch);
+  });
+
   it('keeps the title and description that a person has edited', async () => {
     const { run, api, onlyPull } = await createRepository('edited');
     await run();
@@ -170,8 +195,8 @@ describe('the pull request step', () => {
     );
   });
 
-  it('opens one pull request for each component of a repository, wherever the step is killed', async () => {
-    const { run, pulls, inspect, first, baseCommit } = await createRepository(
+  it('opens one pull request for each component with its own diff, wherever the step is killed', async () => {
+    const { run, pulls, inspect, change, baseCommit } = await createRepository(
       'killed',
     );
     const start = Date.now();
@@ -182,31 +207,29 @@ describe('the pull request step', () => {
     for (let round = 0; round < rounds; round++) {
       const component = `part-${round}`;
       const killAfterMs = (duration * (round + Math.random())) / rounds;
-      await run({ component, killAfterMs });
-      const result = await run({ component });
+      const { patch, tree } = await change(`echo ${component} > a.txt`);
+      const input = { component, patch, approved: { title: component } };
+      await run({ ...input, killAfterMs });
+      const result = await run(input);
 
-      const own = (await pulls()).filter(({ head }) =>
-        head.ref.includes(`/${component}-`),
-      );
+      const own = (await pulls()).filter(({ title }) => title === component);
       const note = `killed after ${killAfterMs} of ${duration} ms: ${result.message}`;
       expect(own, note).toMatchObject([{ html_url: result.url }]);
-      expect(await inspect(own[0]?.head.ref ?? '')).toEqual([
-        first.tree,
-        baseCommit,
-      ]);
+      expect(await inspect(own[0]?.head.ref ?? '')).toEqual([tree, baseCommit]);
     }
   });
 
-  it('leaves one pull request open for two workloads at the same moment', async () => {
+  it('leaves one pull request open for two workloads and another component at the same moment', async () => {
     const { run, pulls } = await createRepository('race');
     const results = await Promise.all([
       run(),
       run({ request: SECOND_WORKLOAD }),
+      run({ component: 'worker' }),
     ]);
     const open = (await pulls()).filter(({ state }) => state === 'open');
     expect(open).toHaveLength(1);
     const result = { ok: true, url: open[0]?.html_url };
-    expect(results).toMatchObject([result, result]);
+    expect(results).toMatchObject([result, result, result]);
   });
 
   it("never overwrites a person's commit, or our commit after a person has amended it", async () => {

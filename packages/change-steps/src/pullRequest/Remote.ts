@@ -88,13 +88,16 @@ export class Remote {
   }
 
   /** Creates one commit with `tree` on the base commit. */
-  async commit(tree: string, { present }: Plan): Promise<string> {
-    const { baseCommit, title, approval } = this.change;
+  async commit(tree: string, { present, isShared }: Plan): Promise<string> {
+    const { baseBranch, baseCommit, patchSha256, title, approval } =
+      this.change;
     const parents = [baseCommit];
     const message = formatMessage({
       title,
       approval,
-      keys: mergeKeys(this.change, present?.keys),
+      keys: mergeKeys(this.change, present?.keys, isShared),
+      baseBranch,
+      patchSha256,
       baseCommit,
       diffHash: await hashDiff(this.git, baseCommit, tree),
       checksum: toChecksum(tree, parents),

@@ -14,10 +14,10 @@ export const toChecksum = (tree: string, parents: string[]): string =>
 
 export const readTrailer = (
   commit: string,
-  name: 'Checksum' | 'Diff' | 'Base',
+  name: 'Checksum' | 'Diff' | 'Base' | 'Branch' | 'Patch',
 ): string | undefined =>
   commit
-    .match(new RegExp(`(?<=^Agent-Workloads-${name}: )\\w+$`, 'gm'))
+    .match(new RegExp(`(?<=^Agent-Workloads-${name}: )\\S+$`, 'gm'))
     ?.at(-1);
 
 /** Covers the changed lines and their neighbors, but no line numbers, so it stays the same after a clean merge or rebase. */
@@ -47,7 +47,9 @@ export function formatMessage(parts: {
   title: string;
   approval: string;
   keys: string[];
+  baseBranch: string;
   baseCommit: string;
+  patchSha256: string;
   diffHash: string;
   checksum: string;
 }): string {
@@ -57,6 +59,8 @@ export function formatMessage(parts: {
     ...(parts.approval.match(LINE) ?? []),
     '',
     formatKeys(parts.keys),
+    `Agent-Workloads-Branch: ${parts.baseBranch}`.slice(0, 100),
+    `Agent-Workloads-Patch: ${parts.patchSha256}`,
     `Agent-Workloads-Base: ${parts.baseCommit}`,
     `Agent-Workloads-Diff: ${parts.diffHash}`,
     `Agent-Workloads-Checksum: ${parts.checksum}`,

@@ -14,11 +14,12 @@ import {
   planChange,
   type PullRequestState,
 } from './planChange';
-import { readBranches } from './readBranches';
+import { readServerState } from './readServerState';
 import { Remote } from './Remote';
 
 /** The pipelines of older environments give the step ten minutes. */
 const DEFAULT_MINUTES = 5;
+const NOT_PUSHED = 'already has this commit, so nothing was pushed';
 
 interface Outcome {
   message: string;
@@ -39,47 +40,70 @@ async function publish(
   reportProgress(forge ? 'Opening the pull request' : 'Pushing the branch');
   const remote = new Remote(git, environment, change);
   await remote.fetchBase();
-  const branches = await readBranches(git, change);
-  const pulls = await forge?.list(change, branches);
+  const { branches, pulls } = await readServerState(
+    environment,
+    { git, forge },
+    change,
+  );
   const withKey = (key: string) =>
     pulls?.filter(pull => pull.keys.includes(key)) ?? [];
 
   // The description is written last, so with this run's key in it, an earlier try has done everything.
   const done = withKey(keys.run).find(pull => pull.state !== 'closed');
   if (done) return report(done, `is already ${done.state}`);
-  const merged = withKey(keys.patch).find(pull => pull.state === 'merged');
+  const merged = [keys.patch, change.diffKey]
+    .flatMap(withKey)
+    .find(pull => pull.state === 'merged');
   if (merged && (await remote.isInBaseBranch()))
     return report(merged, 'is already merged');
 
-  const plan = planChange(change, { branches, pulls });
+  // A gate that an earlier version opened has announced a name of another form.
+  const { branch = '', prefixes } = change;
+  const isNew =
+    !change.pullRequest && prefixes.some(one => branch.startsWith(one));
+  const newBranch = isNew ? branch : change.newBranch;
+  const plan = planChange({ ...change, newBranch }, { branches, pulls });
   const tree = await remote.buildTree();
   const isPushed = plan.present?.checksum === toChecksum(tree, [baseCommit]);
   assertAnnounced(change, plan, isPushed);
   const commit = await remote.commit(tree, plan);
   const { replacesCommit } = change;
   const correctsMetadata =
+    !(plan.isJoining && plan.pull) &&
     replacesCommit !== undefined &&
     replacesCommit === plan.present?.ownCommit &&
     !(await remote.haveSameMetadata(commit, replacesCommit));
   // A needless push would run CI again, and dismiss reviews.
-  if (!isPushed || correctsMetadata) await remote.push(commit, plan);
+  const needsPush = !isPushed || correctsMetadata;
+  if (needsPush) await remote.push(commit, plan);
   if (!forge)
-    return { message: `Pushed the branch ${plan.branch} to ${repository}` };
+    return {
+      message: needsPush
+        ? `Pushed the branch ${plan.branch} to ${repository}`
+        : `The branch ${plan.branch} of ${repository} ${NOT_PUSHED}`,
+    };
 
   const open = pulls?.find(pull => pull === plan.pull);
-  const { title, description, isKept } = buildText(change, open);
+  const { title, description, isKept } = buildText(
+    change,
+    open,
+    open && plan.isShared,
+  );
   if (!open)
     return report(
       await forge.open(plan.branch, baseBranch, title, description),
       'was opened',
     );
   await forge.update(open, title, description);
-  return report(
-    open,
-    isKept
-      ? 'was updated. Somebody had edited its title or description, so their text was kept'
-      : 'was updated',
-  );
+  const sentences = [
+    needsPush ? 'was updated' : NOT_PUSHED,
+    plan.isShared &&
+      'It is shared with another component, and keeps its title and description',
+    isKept &&
+      !plan.isShared &&
+      'Somebody had edited its title or description, so their text was kept',
+  ];
+  return report(open, sentences.filter(Boolean).join('. '));
 }
 
 /** The step after the gate, and the only one that writes to the Git server. It is safe to kill and repeat. */

@@ -57,6 +57,8 @@ export async function readBranches(
       tip: tip.id,
       ownCommit: own?.id,
       checksum: own && toChecksum(own.tree, own.parents),
+      patchSha256: own && readTrailer(own.text, 'Patch'),
+      baseBranch: readTrailer(history, 'Branch'),
       keys: parseKeys(history),
     });
   }
