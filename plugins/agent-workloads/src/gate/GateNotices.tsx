@@ -33,6 +33,22 @@ export const GateNotices = (props: {
   );
   return (
     <>
+      {gate.replacedByBatch && (
+        <Notice
+          severity="warning"
+          title={t('gate.notice.replaced')}
+          gutterBottom
+        >
+          {t('gate.notice.replacedText')}{' '}
+          <Link
+            to={links.batch(gate.replacedByBatch)}
+            underline="always"
+            color="inherit"
+          >
+            {t('gate.notice.replacedLink')}
+          </Link>
+        </Notice>
+      )}
       {(incomplete || workload.usage?.limitReached) && (
         <Notice
           severity="warning"

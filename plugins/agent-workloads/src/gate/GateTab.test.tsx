@@ -267,6 +267,14 @@ describe('GateTab', () => {
     ).toBeNull();
   });
 
+  it('links to the batch that has replaced the request', async () => {
+    await renderPages(GATE, gateWith({ replacedByBatch: 'abc123' }));
+    expect(await screen.findByText('View the new batch')).toHaveAttribute(
+      'href',
+      expect.stringMatching(/abc123$/),
+    );
+  });
+
   it('says which approvers are missing', async () => {
     const reason = 'user:default/gone is not in the catalog';
     await renderPages(GATE, gateWith({ approverProblems: [reason] }));

@@ -38,6 +38,10 @@ export const gateMessages = {
     other: 'This wasn’t auto-approved.',
   },
   notice: {
+    replaced: 'This request was replaced',
+    replacedText:
+      'A corrected batch has a newer run for this component. Reject this request, and review that one instead.',
+    replacedLink: 'View the new batch',
     incomplete: 'This proposal is incomplete',
     limitReached: 'The run reached its budget before the agent had finished.',
     policyError: {
@@ -355,6 +359,11 @@ export const gateMessages = {
   },
   evidence: {
     title: 'Evidence',
+    sinceApproval: 'Changes since the last approval',
+    conflicts: 'Files where the last approved diff no longer applies',
+    conflictsHelp:
+      'This compares the two diffs, so each line keeps its own + or -. Removed lines were in the approved diff, and added lines are in the new one.',
+    fullDiff: 'Full diff to approve',
     digest: 'Evidence digest',
     digestHelp: 'A decision applies only to the evidence with this digest.',
     links: 'Your decision doesn’t cover linked pages, which can change.',

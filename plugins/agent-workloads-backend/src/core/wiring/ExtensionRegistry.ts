@@ -3,7 +3,9 @@ import type { RouteHelpers } from '../api/rest/handlers';
 import type { ClusterStore } from '../kube/ClusterStore';
 import type { Service } from '../runtime/Service';
 import type { PipelineCheck } from '../api/inventory/PipelineCheck';
+import type { ReplacementSource } from '../api/gates/withReplacement';
 import type { AuthorSource } from '../api/workloads/findAuthors';
+import type { RelatedWorkloadSource } from '../reconciler/relatedWorkloads';
 import type { WakeWorkloads } from '../admission/admission';
 
 type AddRoutes = (router: Router, helpers: RouteHelpers) => void;
@@ -19,6 +21,8 @@ export class ExtensionRegistry {
   readonly pruners: Prune[] = [];
   readonly pipelineChecks: PipelineCheck[] = [];
   readonly authorSources: AuthorSource[] = [];
+  readonly relatedWorkloadSources: RelatedWorkloadSource[] = [];
+  readonly replacementSources: ReplacementSource[] = [];
 
   /** The routes only get requests that match openapi.yaml. */
   addRoutes(add: AddRoutes): void {
@@ -48,6 +52,15 @@ export class ExtensionRegistry {
   /** The self-approval rule also applies to the users that it names. */
   addAuthorSource(source: AuthorSource): void {
     this.authorSources.push(source);
+  }
+
+  addReplacementSource(source: ReplacementSource): void {
+    this.replacementSources.push(source);
+  }
+
+  /** A change gets the reviews of the workloads that it names. */
+  addRelatedWorkloadSource(source: RelatedWorkloadSource): void {
+    this.relatedWorkloadSources.push(source);
   }
 
   addPipelineCheck(check: PipelineCheck): void {

@@ -15,6 +15,8 @@ import {
   CallerResolver,
   type CallOptions,
 } from '../api/workloads/CallerResolver';
+import type { ReplacementSource } from '../api/gates/withReplacement';
+import type { RelatedWorkloadSource } from '../reconciler/relatedWorkloads';
 import type { AuthorSource } from '../api/workloads/findAuthors';
 import { CatalogTargets } from '../api/targets/CatalogTargets';
 import { ArtifactReadCache } from '../api/artifacts/ArtifactReadCache';
@@ -71,10 +73,14 @@ export function createCoreServices(
   options: CoreOptions,
   {
     pipelineChecks,
+    relatedWorkloadSources,
     authorSources,
+    replacementSources,
   }: {
     pipelineChecks: readonly PipelineCheck[];
+    relatedWorkloadSources: readonly RelatedWorkloadSource[];
     authorSources: readonly AuthorSource[];
+    replacementSources: readonly ReplacementSource[];
   },
   limits: StartLimits,
 ) {
@@ -95,7 +101,9 @@ export function createCoreServices(
     liveWorkloads,
     members,
     pipelineChecks,
+    relatedWorkloadSources,
     authorSources,
+    replacementSources,
     admit: createAdmit(base.stops, limits, {
       ...base,
       evaluate: (target, input) => evaluatePolicies(base, target, input),
@@ -128,6 +136,7 @@ function withSettings({ backstage, db, config, edges }: CoreOptions) {
     approvalsConfig: config.approvals,
     portalUrl: config.portalUrl,
     gateSeconds: config.gateSeconds,
+    retentionMs: config.history.retentionMs,
     artifactTimeoutMs: config.artifacts.timeoutMs,
     policyTimeoutMs: config.policy.timeoutMs,
     /** Globs of the namespaces that templates may create. */

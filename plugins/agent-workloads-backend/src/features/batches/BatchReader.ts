@@ -71,6 +71,39 @@ export class BatchReader {
     return isMember ? live : undefined;
   }
 
+  /** The uids of the workloads that the batch has launched, by entity ref, even if a crash kept it from recording them. */
+  listLaunched(batch: BatchRecord): Map<string, string> {
+    return new Map(
+      batch.targets.flatMap(target => {
+        const uid = this.findLive(batch, target)?.uid ?? target.uid;
+        return uid ? [[target.entityRef, uid] as const] : [];
+      }),
+    );
+  }
+
+  /** Sets `continuedIn` from what newer copies have launched, so that it holds before they have recorded it. */
+  async withReplacements(batch: BatchRecord): Promise<BatchRecord> {
+    const newest = new Map<string, string>();
+    for await (const copy of this.store.listRelated(batch)) {
+      if (copy.id === batch.id) break;
+      for (const entityRef of this.listLaunched(copy).keys())
+        if (!newest.has(entityRef)) newest.set(entityRef, copy.id);
+    }
+    const targets = batch.targets.map(target => ({
+      ...target,
+      continuedIn: newest.get(target.entityRef) ?? target.continuedIn,
+    }));
+    return { ...batch, targets };
+  }
+
+  /** The ID of the batch that has replaced this workload. */
+  async findReplacement(workload: AgentWorkload): Promise<string | undefined> {
+    const member = await this.findMembership(workload);
+    if (!member) return undefined;
+    const { targets } = await this.withReplacements(member.batch);
+    return targets.find(({ name }) => name === member.target.name)?.continuedIn;
+  }
+
   /** True if the target's workload no longer has the spec that the batch launched it with. */
   wasChanged(batch: BatchRecord, target: TargetRecord): boolean {
     const { launchedBy = batch.createdBy, launchingBy } = target;

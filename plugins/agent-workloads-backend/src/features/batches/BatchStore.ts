@@ -18,6 +18,8 @@ export interface TargetRecord {
   uid?: string;
   /** Its deleted workloads, and those in related batches. Their pull requests count for this target. */
   otherUids?: string[];
+  /** By uid of a related workload: whether the user who last started this target may read it and its files. */
+  readAccess?: Record<string, boolean>;
   /** Who is launching a workload whose uid isn't recorded yet. */
   launchingBy?: string;
   /** Who launched its workload. Default: the batch's creator. */
@@ -56,12 +58,14 @@ interface Row extends Record<(typeof SCOPE_COLUMNS)[number], string> {
   id: string;
   created_by: string;
   created_at: string;
+  first_batch: string | null;
   record: string;
 }
 
 /** How many related workloads and batches are remembered. */
 export const MAX_RELATED = 20;
 
+const PAGE_SIZE = 20;
 const NEWEST_FIRST = { column: 'created', descending: true } as const;
 const parseRow = ({ record }: Row): BatchRecord => JSON.parse(record);
 
@@ -86,6 +90,30 @@ export class BatchStore {
       `${prefix}%`,
     );
     return rows.map(parseRow);
+  }
+
+  /** The first batch and all its direct and indirect copies, the newest first. */
+  async *listRelated({
+    id,
+    firstBatch = id,
+    ancestors = [],
+  }: BatchRecord): AsyncGenerator<BatchRecord> {
+    let last: Row | undefined;
+    do {
+      // A replica of an earlier version doesn't fill the column.
+      const query = this.#db<Row>('batches').where(row =>
+        row
+          .where({ first_batch: firstBatch })
+          .orWhereIn('id', [id, firstBatch, ...ancestors]),
+      );
+      if (last)
+        query.whereRaw('(created_at, id) < (?, ?)', [last.created_at, last.id]);
+      const rows: Row[] = await query
+        .orderByRaw('created_at desc, id desc')
+        .limit(PAGE_SIZE);
+      for (const row of rows) yield parseRow(row);
+      last = rows[PAGE_SIZE - 1];
+    } while (last);
   }
 
   async hasAny(scope: PipelineScope): Promise<boolean> {
@@ -113,6 +141,7 @@ export class BatchStore {
         id,
         created_by,
         created_at,
+        first_batch: batch.firstBatch ?? null,
         record: JSON.stringify(batch),
       })
       .onConflict('id')

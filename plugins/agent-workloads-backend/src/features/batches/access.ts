@@ -44,8 +44,9 @@ export async function readVisibleBatch(
       `There is no batch ${id}, or you don't have permission to view it`,
     );
   const caller = await callers.resolve(credentials, PERMISSIONS);
-  const batch = await reader.store.get(id);
-  if (!batch) throw notFound();
+  const stored = await reader.store.get(id);
+  if (!stored) throw notFound();
+  const batch = await reader.withReplacements(stored);
   const { create } = await namespacePermissions.authorize(credentials, {
     create: agentWorkloadCreatePermission,
   });

@@ -14,6 +14,7 @@ import {
   PULL_REQUEST,
   startBatches,
 } from './__testUtils__/startBatches';
+import { BatchStore } from './BatchStore';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 
@@ -144,6 +145,109 @@ it('counts the merge of a corrected copy for the original too', async () => {
   git.replies.set('/', { body: MERGED });
   await approveAndTrack(targets);
   expect((await portal.get(id)).targets[0]?.pullRequest?.state).toBe('merged');
+});
+
+describe('a corrected batch', () => {
+  const copy = (copiedFrom: string, targets: string[], key = 'the-copy') =>
+    portal.create({ targets, copiedFrom }, key);
+  async function readGate(id: string) {
+    const [target] = (await portal.get(id)).targets;
+    const path = `/workloads/embedded/demo/${target?.workload}`;
+    return (await read(path, 'grace')).gateHistory[0];
+  }
+  async function createWaiting() {
+    const { id } = await portal.create({ targets: ['c0'] });
+    await portal.finish(listRefs(1), 'change');
+    return id;
+  }
+
+  it('withdraws the waiting, running and queued runs that it launches, and no others', async () => {
+    const { id } = await portal.create({ targets: listRefs(8) });
+    await portal.finish(listRefs(1), 'change');
+    const { targets: rows } = await portal.get(id);
+    const targets = ['Waiting', 'Running', 'Queued'].flatMap(
+      state => rows.find(row => row.state === state)?.entityRef ?? [],
+    );
+    expect(targets).toHaveLength(3);
+    const listStopped = async () =>
+      (await portal.get(id)).targets
+        .filter(({ state }) => state === 'Stopped')
+        .map(({ entityRef }) => entityRef);
+    const launch = { ...portal.launch, parameters: { unknown: 'refused' } };
+    await portal.create({ targets, launch, copiedFrom: id }, 'refused-copy');
+    expect(await listStopped()).toEqual([]);
+    const next = await portal.create(
+      { targets, copiedFrom: id, tryFirst: true },
+      'the-copy',
+    );
+    expect(await listStopped()).toEqual(targets.slice(0, 1));
+    await portal.act(next.id, 'launch');
+    expect(await listStopped()).toEqual([...targets].sort());
+  });
+
+  it('keeps the original from launching or retrying what was replaced', async () => {
+    const targets = listRefs(3);
+    const { id } = await portal.create({ targets, tryFirst: true });
+    await portal.finish(listRefs(1), 'crash');
+    portal.outcomes.clear();
+    await copy(id, listRefs(2));
+    await portal.act(id, 'launch');
+    await portal.act(id, 'retry');
+    expect(await portal.getStates(id)).toEqual([
+      'Failed',
+      'NotLaunched',
+      'Running',
+    ]);
+  });
+
+  it('leaves one request after a copy of a copy, and two simultaneous copies', async () => {
+    const id = await createWaiting();
+    const other = await copy(id, ['c1']);
+    const nested = await copy(other.id, ['c0'], 'nested-copy');
+    expect(await portal.getStates(id)).toEqual(['Stopped']);
+    const twins = await Promise.all(
+      ['first-twin', 'second-twin'].map(key =>
+        portal.post({ targets: ['c0'], copiedFrom: id }, key),
+      ),
+    );
+    await portal.settle();
+    const states = await Promise.all(
+      twins.map(({ body }) => portal.getStates(body.id)),
+    );
+    expect(states.flat().sort()).toEqual(['Stopped', 'Waiting']);
+    expect(await portal.getStates(nested.id)).toEqual(['Stopped']);
+    expect(await portal.getStates(other.id)).toEqual(['Running']);
+  });
+
+  it('marks the gate of a run that the caller may not stop', async () => {
+    const id = await createWaiting();
+    portal.decisions['agentworkload.stop'] = { result: AuthorizeResult.DENY };
+    await portal.forget();
+    const next = await copy(id, ['c0']);
+    expect(await readGate(id)).toMatchObject({
+      state: 'Waiting',
+      replacedByBatch: next.id,
+    });
+    expect(await readGate(next.id)).not.toHaveProperty('replacedByBatch');
+  });
+
+  it('marks the gate after a crash, and withdraws it when the request is repeated', async () => {
+    const id = await createWaiting();
+    const update = jest
+      .spyOn(BatchStore.prototype, 'update')
+      .mockImplementation(async batch => {
+        if (portal.store.workloads.list().length === 1) return batch;
+        throw new Error('Crashed after the launch');
+      });
+    await portal.post({ targets: ['c0'], copiedFrom: id }, 'the-copy');
+    update.mockRestore();
+    await portal.settle();
+    const gate = await readGate(id);
+    const next = await copy(id, ['c0']);
+    expect(gate.replacedByBatch).toBe(next.id);
+    expect(await portal.getStates(id)).toEqual(['Stopped']);
+    expect(await portal.getStates(next.id)).toEqual(['Waiting']);
+  });
 });
 
 it('keeps the component when a workload runs again with other parameters', async () => {
@@ -295,4 +399,15 @@ describe('the author of a batch', () => {
       message: expect.stringContaining('user:default/linus wrote this batch'),
     });
   });
+});
+
+it('runs a pull request again that is behind its base branch', async () => {
+  const targets = listRefs(1);
+  git.replies.set('/pulls/', { body: { ...OPEN, mergeable_state: 'behind' } });
+  const { id } = await portal.create({ targets });
+  await approveAndTrack(targets);
+  await portal.finish(targets, 'nothing');
+  expect(await run(id, targets)).toMatchObject([
+    { state: 'NothingToChange', pullRequest: { isBehind: true } },
+  ]);
 });

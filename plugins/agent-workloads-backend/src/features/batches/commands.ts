@@ -17,10 +17,11 @@ import {
   type VisibleTarget,
 } from './access';
 import type { TargetStatus } from './BatchReader';
-import type { BatchRecord, TargetChanges, TargetRecord } from './BatchStore';
+import type { BatchRecord, TargetRecord } from './BatchStore';
 import { findRunRefusal } from './findRunRefusal';
 import { isUnfinished } from './getRunState';
 import type { UserContext } from './queries';
+import { recordReadAccess } from './relatedWorkloads';
 
 type TargetChange = Partial<TargetRecord>;
 
@@ -38,8 +39,10 @@ export async function controlBatch(
   if (action === 'stop') return stopTargets(context, visible);
   const states = action === 'launch' ? ['NotLaunched'] : ['Failed', 'Refused'];
   const targets = visible.targets.filter(
-    ({ state, tracked }) =>
-      states.includes(state) && !hasEnded(tracked?.pullRequest.state),
+    ({ state, target, tracked }) =>
+      states.includes(state) &&
+      !target.continuedIn &&
+      !hasEnded(tracked?.pullRequest.state),
   );
   return startTargets(
     context,
@@ -107,6 +110,7 @@ export async function startTargets(
 ): Promise<void> {
   const { reader, credentials } = context;
   await assertSamePipeline(context, batch);
+  await recordReadAccess(context, batch, targets);
   // Otherwise the queue wouldn't know the new workloads until their uids are recorded.
   const launchingBy = credentials.principal.userEntityRef;
   const launching = new Map(
@@ -119,19 +123,50 @@ export async function startTargets(
   );
   if (launching.size > 0) await reader.store.update(batch, launching);
   const launch = { ...batch.launch, owner: await chooseOwner(context, batch) };
-  const changes = await applyToTargets(context, batch, targets, status =>
+  await applyToTargets(context, batch, targets, status =>
     launching.has(status.target.entityRef)
       ? launchTarget(context, { ...batch, launch }, status.target)
       : rerunTarget(context, batch, status),
   );
-  const continued = new Map<string, TargetChange>();
-  for (const [entityRef, { uid }] of changes)
-    if (uid)
-      continued.set(entityRef, { continuedIn: batch.id, otherUids: [uid] });
-  for (const id of batch.ancestors ?? []) {
-    const ancestor = await reader.store.get(id);
-    if (ancestor) await reader.store.update(ancestor, continued);
+  await withdrawReplaced(context, (await reader.store.get(batch.id)) ?? batch);
+}
+
+/**
+ * Leaves each target that this batch has launched to the newest related batch that has launched it, which can be a
+ * simultaneous copy. It works from what exists, so the next call finishes what a crash has interrupted.
+ */
+async function withdrawReplaced(
+  context: UserContext,
+  batch: BatchRecord,
+): Promise<void> {
+  const { reader } = context;
+  const launched = reader.listLaunched(batch);
+  const replaced = new Map<string, TargetChange>();
+  for await (const related of reader.store.listRelated(batch)) {
+    if (related.targets.some(({ entityRef }) => replaced.has(entityRef))) {
+      await reader.store.update(related, replaced);
+      await stopPermitted(context, related.id, new Set(replaced.keys()));
+    }
+    for (const [entityRef, uid] of reader.listLaunched(related))
+      if (launched.has(entityRef) && !replaced.has(entityRef))
+        replaced.set(entityRef, { continuedIn: related.id, otherUids: [uid] });
   }
+}
+
+/** A run that the caller may not stop continues, and its gate says that it was replaced. */
+async function stopPermitted(
+  context: UserContext,
+  id: string,
+  entityRefs: ReadonlySet<string>,
+): Promise<void> {
+  const visible = await readVisibleBatch(context, id).catch(error => {
+    if (error.name !== 'NotFoundError') throw error;
+  });
+  if (!visible) return;
+  const targets = visible.targets.filter(
+    ({ may, target }) => may.stop && entityRefs.has(target.entityRef),
+  );
+  await stopTargets(context, { ...visible, targets });
 }
 
 /** A later pipeline of the same name isn't the one that the batch's creator chose. */
@@ -220,6 +255,7 @@ async function stopTargets(
       (state === 'Unknown' && target.uid && reader.findCacheProblem(batch)),
   );
   const targets = keepPermitted(visible, active, 'stop');
+  if (targets.length === 0) return;
   // Closes the queue first. Otherwise each run that ends would make room for a queued one.
   const closed = targets
     .filter(({ may }) => may.stop)
@@ -249,7 +285,7 @@ async function applyToTargets<T extends TargetStatus>(
   batch: BatchRecord,
   targets: readonly T[],
   act: (status: T) => Promise<TargetChange>,
-): Promise<TargetChanges> {
+): Promise<void> {
   const changes = new Map<string, TargetChange>();
   await mapLimited(targets, WRITE_CONCURRENCY, async status => {
     const change = await act(status).catch(error =>
@@ -258,7 +294,6 @@ async function applyToTargets<T extends TargetStatus>(
     changes.set(status.target.entityRef, { error: undefined, ...change });
   });
   await context.reader.store.update(batch, changes);
-  return changes;
 }
 
 function markRequested(context: UserContext, attempt: number): TargetChange {

@@ -19,7 +19,7 @@ import { startTargets } from './commands';
 import { defineBatch } from './defineBatch';
 import type { UserContext } from './queries';
 
-/** Returns the batch's id. A repeated request launches what the first one didn't get to. */
+/** Returns the batch's id. A repeated request launches and withdraws what the first one didn't get to. */
 export async function createBatch(
   context: UserContext,
   request: BatchRequest,
@@ -55,12 +55,14 @@ export async function createBatch(
     throw new ConflictError(
       `This Idempotency-Key has already created the batch ${id} with other content. Use a new key for another batch`,
     );
-  const all = await reader.readTargets(batch);
+  const all = await reader.readTargets(await reader.withReplacements(batch));
   const first = request.tryFirst ? all.slice(0, 1) : all;
   await startTargets(
     context,
     batch,
-    first.filter(({ state }) => state === 'NotLaunched'),
+    first.filter(
+      ({ state, target }) => state === 'NotLaunched' && !target.continuedIn,
+    ),
   );
   return id;
 }
@@ -84,6 +86,10 @@ async function linkToOriginal(
   const permitted = targets.filter(({ may }) => may.copy);
   return {
     ...copy,
+    // The newer batch replaces the older one, and the clocks of replicas can differ.
+    createdAt: new Date(
+      Math.max(Date.parse(copy.createdAt), Date.parse(batch.createdAt) + 1),
+    ).toISOString(),
     firstBatch: batch.firstBatch ?? id,
     ancestors: [...(batch.ancestors ?? []), id].slice(-MAX_RELATED),
     earlierAuthors: await listBatchAuthors(context.reader.store, batch),

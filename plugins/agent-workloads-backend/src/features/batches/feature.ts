@@ -6,6 +6,7 @@ import type {
 import { findWorkloadAuthors } from './authors';
 import { BatchQueue } from './BatchQueue';
 import { BatchReader } from './BatchReader';
+import { findRelatedWorkloads } from './relatedWorkloads';
 import { TargetResults } from './TargetResults';
 import {
   getValidatedQuery,
@@ -34,6 +35,10 @@ export function initBatches(
     queue.createController(store, wake),
   );
   extensions.addAuthorSource(ref => findWorkloadAuthors(reader.store, ref));
+  extensions.addReplacementSource(workload => reader.findReplacement(workload));
+  extensions.addRelatedWorkloadSource(workload =>
+    findRelatedWorkloads(reader, workload),
+  );
   extensions.addPruner(before => reader.prune(before));
   return start => queue.check(start);
 }

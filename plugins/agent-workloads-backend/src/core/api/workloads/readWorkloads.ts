@@ -18,6 +18,7 @@ import {
   createWorkloadNotFoundError,
   type AllowedWorkloads,
 } from '../permissions/WorkloadPermissions';
+import { withReplacement } from '../gates/withReplacement';
 import { buildArchiveQuery } from './buildArchiveQuery';
 import {
   type AttemptSnapshot,
@@ -144,13 +145,16 @@ export async function getWorkload(
           gates: () => listAllGates(found.live, currentRecord),
         }
       : newest;
-  return withApproverProblems(context, {
+  const detail = await withApproverProblems(context, {
     ...toWorkloadDetail(snapshot, attempts, buildViewContext(context, caller)),
     ...(usage && { usage }),
     ...(found.kind === 'live' && {
       controls: buildRunControls(found.live, caller, currentRecord?.spec),
     }),
   });
+  return found.kind === 'live'
+    ? withReplacement(context, found.live.stored, detail)
+    : detail;
 }
 
 async function getEarlierAttempt(
