@@ -91,7 +91,7 @@ it(
     });
     expect(again.status).toBeLessThan(300);
     const second = await approve(2);
-    expect(second.report).toContain('no changes found');
+    expect(second.report).toContain('no price changes');
     expect(second.files).toEqual(
       expect.arrayContaining(['prices.csv', 'price-history.png']),
     );

@@ -71,7 +71,7 @@ export function countChanges(changes: readonly Change[]): string {
 
 export function describeChanges(changes: Changes): string {
   const { since, entries, unchecked } = changes;
-  const found = countChanges(entries) || 'no changes found';
+  const found = countChanges(entries) || 'no price changes';
   const rest =
     unchecked.length > 0
       ? ` ${count(unchecked.length, 'published listing')} could not be checked.`
