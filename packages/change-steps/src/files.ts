@@ -20,6 +20,7 @@ const requestSchema = z.object({
   target: z.object(
     {
       entityRef: z.string(),
+      owner: z.string().optional(),
       repository: z.string(),
       treePath: z.string().default(''),
     },

@@ -86,6 +86,17 @@ describe('the change of a command', () => {
     await expect(new Scenario().run(command)).rejects.toThrow(message);
   });
 
+  it('learns its component, repository and branch from variables', async () => {
+    const s = new Scenario({ 'api/a.txt': '' });
+    Object.assign(s.target, { treePath: 'HEAD/api', owner: 'group:default/a' });
+    await s.run(
+      'echo $COMPONENT_REF $COMPONENT_NAME $COMPONENT_OWNER $COMPONENT_FOLDER $REPOSITORY_URL $REPOSITORY_NAME $BASE_BRANCH > a.txt',
+    );
+    expect(s.diff).toContain(
+      `+component:default/shop shop group:default/a api ${s.target.repository} shop trunk\n`,
+    );
+  });
+
   it('runs without a sandbox in an older environment', async () => {
     const s = new Scenario();
     await s.run('echo two >> a.txt', { SANDBOX_SOCKET: '' });

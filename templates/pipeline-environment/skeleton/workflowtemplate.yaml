@@ -245,7 +245,7 @@ ${{- userIds() }}
     - name: in
       projected:
         sources:
-{%- for name in ["request", "previous", "approved"] %}
+{%- for name in ["request", "previous", "reviews", "approved"] %}
           - configMap:
               name: '{{workflow.name}}-${{ name }}'
               optional: true

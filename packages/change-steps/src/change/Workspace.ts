@@ -1,12 +1,12 @@
-import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { agentPath, createFolder, type Environment } from '../environment';
+import { createFolder, type Environment } from '../environment';
 import { readRequest } from '../files';
 import { nameUser } from '../nameUser';
-import { readPrevious } from '../previous';
+import { readReviews } from '../reviews';
 import { readSource } from '../source/source';
 import { StepError } from '../StepError';
+import { getTargetVariables } from './getTargetVariables';
 import { type Outcome, runScript } from './runScript';
 import { WorkTree } from './WorkTree';
 
@@ -30,7 +30,7 @@ export async function openWorkspace(
   environment: Environment,
   print: (text: string) => void,
 ): Promise<Workspace> {
-  const { objective, parameters } = await readRequest(environment);
+  const { objective, parameters, target } = await readRequest(environment);
   const command = parameters.command?.trim();
   const program = command || environment.CODING_AGENT_COMMAND?.trim();
   if (!program) {
@@ -46,7 +46,11 @@ export async function openWorkspace(
   ].join('\n\n');
   const cwd = join(tree.root, source.folder);
   const home = createFolder(environment, 'home');
-  const env = await prepareHome(environment, home, prompt);
+  // An image that already sets one of these names keeps its value.
+  const env = {
+    ...getTargetVariables(target, source),
+    ...(await prepareHome(environment, home, prompt)),
+  };
   const stopsOnError = parameters.stop_at_the_first_failing_line === 'true';
   const options = { cwd, folder: home, print };
   return {
@@ -71,26 +75,33 @@ export async function openWorkspace(
 }
 
 /**
- * After Send back, returns what to add to the prompt, and applies the last diff to `tree`. A command starts afresh,
+ * After a review, returns what to add to the prompt, and applies the last diff to `tree`. A command starts afresh,
  * because it would otherwise make its change twice.
  */
 async function resume(
   environment: Environment,
   tree: WorkTree | undefined,
 ): Promise<string[]> {
-  const previous = await readPrevious(environment);
-  if (!previous) return [];
-  const comments = previous.comments?.map(({ text }) => text) ?? [];
-  const paragraphs = [
-    'A reviewer sent your last change back:',
-    ...new Set([...comments, previous.comment ?? ''].filter(Boolean)),
-  ];
-  const diff = agentPath(environment, 'in/previous.diff');
-  if (!tree || !existsSync(diff)) return paragraphs;
+  const { comments, sentBack, approved } = await readReviews(environment);
+  const heading = sentBack
+    ? 'A reviewer sent your last change back:'
+    : 'Reviewers commented on earlier versions of this change:';
+  const paragraphs = comments.length > 0 ? [heading, ...comments] : [];
+  const last = sentBack ?? approved;
+  if (!tree || !last?.patch) return paragraphs;
+  const diff = join(createFolder(environment, 'review'), 'previous.diff');
+  await writeFile(diff, last.patch);
+  const name = sentBack ? 'That change' : 'The last approved change';
+  // Applying it would bring back the mistake that the new request corrects.
+  if (!last.isSameRequest)
+    return paragraphs.concat(
+      `${name} was made for an earlier request, so it isn't applied. Its diff is in ${diff}.`,
+    );
+  const task = sentBack ? 'Revise it.' : 'Change it only where necessary.';
   return paragraphs.concat(
     (await tree.tryApply(diff))
-      ? 'That change is already applied: `git diff HEAD` shows it. Revise it.'
-      : `That change no longer applies, so make it again. Its diff is in ${diff}.`,
+      ? `${name} is already applied: \`git diff HEAD\` shows it. ${task}`
+      : `${name} no longer applies, so make it again. Its diff is in ${diff}.`,
   );
 }
 

@@ -89,7 +89,10 @@ export {
   loadAttempt,
 } from './api/workloads/readWorkloads';
 export type { LiveWorkload } from './api/workloads/LiveWorkloads';
-export type { WorkloadSnapshot } from './api/workloads/WorkloadSnapshot';
+export {
+  toArchivedResource,
+  type WorkloadSnapshot,
+} from './api/workloads/WorkloadSnapshot';
 export {
   computeLaunchId,
   generateWorkloadName,
@@ -466,6 +469,7 @@ export type {
 export { toStorableRow } from './storage/history/storable';
 export { RunFiles, type StoredRun } from './storage/runFiles/RunFiles';
 export { mapLimited } from './storage/runFiles/mapLimited';
+export type { RelatedWorkload } from './reconciler/relatedWorkloads';
 export { toArchivedRun } from './storage/runFiles/storedRun';
 export {
   type UsageLoss,

@@ -15,6 +15,8 @@ export const controlMessages = {
   effect: {
     runAgain:
       'Starts a new attempt with you as the requester. It reuses what failed attempts stored, and needs approval again.',
+    changeAgain:
+      'Makes the change again on the latest code, with the owner’s earlier comments and edits. You become the requester. The owner must approve again, and sees what differs from the last approved diff.',
     runAnew:
       'Starts a new attempt from the beginning, with you as the requester. It needs approval again.',
     runInArgo:

@@ -1,7 +1,8 @@
-import type {
-  LaunchRequest,
-  RunAgainRequest,
-  WorkloadDetail,
+import {
+  CHANGE_PIPELINE,
+  type LaunchRequest,
+  type RunAgainRequest,
+  type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /** What people can do with a run, in the order of the menu. */
@@ -49,11 +50,13 @@ export function changesOf({
 
 /** The key of the text that says what an action does to a run. */
 export function getEffectText(
-  run: Pick<WorkloadDetail, 'connection' | 'external'>,
+  run: Pick<WorkloadDetail, 'connection' | 'external' | 'pipeline'>,
   action: ControlAction,
 ) {
   if (action === 'delete' && run.external) return 'control.effect.deleteRecord';
   if (action === 'runAgain' && run.external) return 'control.effect.runInArgo';
   if (action === 'runAgain' && run.connection) return 'control.effect.runAnew';
+  if (action === 'runAgain' && run.pipeline.name === CHANGE_PIPELINE)
+    return 'control.effect.changeAgain';
   return `control.effect.${action}` as const;
 }

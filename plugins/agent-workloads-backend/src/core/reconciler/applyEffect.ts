@@ -16,6 +16,11 @@ import {
   buildResultsFile,
   type RunFile,
 } from '../domain/contract/runFiles';
+import {
+  buildReviewsFile,
+  REVIEWS_MOUNT,
+  type Reviews,
+} from '../domain/contract/reviewsFile';
 import type { Effect } from '../domain/workload/planReconcile';
 import { getWorkflowName } from '../domain/run/attempts';
 import type {
@@ -30,6 +35,7 @@ import { toGateKey } from '../storage/ActionStore';
 import { buildAttemptRecord } from './buildAttemptRecord';
 import { readEarlierReports, type EarlierAttempt } from './earlierAttempts';
 import type { ReconcilerPorts } from './ports';
+import { readEarlierReviews } from './readEarlierReviews';
 import { admitWrite } from './admitWrite';
 import type {
   ResolveGateEffect,
@@ -105,7 +111,10 @@ async function createRun(
   const hold = await admitWrite(ports, observed, 'start', true);
   if (hold) return hold;
   let earlier: EarlierAttempt[] = [];
+  let reviews: Reviews | undefined;
   try {
+    if (mounted.has(REVIEWS_MOUNT) && observed.target)
+      reviews = await readEarlierReviews(ports, observed, signal);
     if (mounted.has(RESULTS_MOUNT))
       earlier = await readEarlierReports(ports, observed, signal);
   } catch (error) {
@@ -119,8 +128,22 @@ async function createRun(
   }
   const name = getWorkflowName(workload, attempt);
   const results = buildResultsFile({ workflowName: name, mounted, earlier });
+  const reviewFiles = reviews
+    ? [
+        buildReviewsFile({
+          workflowName: name,
+          reviews,
+          sealer: ports.sealer,
+          scope: observed.seals.scope,
+        }),
+      ]
+    : [];
   return (
-    (await createFiles(ports, [...files, ...results], observed)) ??
+    (await createFiles(
+      ports,
+      [...files, ...results, ...reviewFiles],
+      observed,
+    )) ??
     (await admitWrite(ports, observed, 'start')) ??
     createWorkflow(ports, manifest, observed)
   );

@@ -20,6 +20,7 @@ import type { TargetResolver } from './resolveTarget';
 import type { AutoApprovalStore } from '../storage/AutoApprovalStore';
 import type { StopRegistry } from '../kube/StopRegistry';
 import type { UsageCollector } from './usage/UsageCollector';
+import type { RelatedWorkloadSource } from './relatedWorkloads';
 import type { Admit } from '../admission/admission';
 
 /** Dependencies of the reconciler of one cluster. */
@@ -42,6 +43,9 @@ export interface ReconcilerPorts {
   usage: UsageCollector;
   pendingPods: Pick<PendingPodInspector, 'explain'>;
   history: History;
+  /** How long the archive keeps attempts. Undefined means forever. */
+  retentionMs: number | undefined;
+  relatedWorkloadSources: readonly RelatedWorkloadSource[];
   sealer: Sealer;
   settings: DomainSettings;
   metrics: Metrics;

@@ -25,7 +25,7 @@ import { useText } from '../../shared/hooks/useText';
 import { factsFrom } from '../gates';
 import { formatPercent } from '../proposal/sharedFacts';
 import { listFailedChecks } from './boundEvidence';
-import { EvidenceDiff } from './EvidenceDiff';
+import { EvidenceDiffs } from './EvidenceDiffs';
 import { EvidenceFiles } from './EvidenceFiles';
 import type { OnDiffState } from './useDiffCheck';
 
@@ -142,17 +142,11 @@ export const EvidenceSection = (props: {
           {t('gate.evidence.moreFiles', { count: hidden })}
         </Link>
       )}
-      {diffs.map(diff => (
-        <EvidenceDiff
-          key={artifactKey(diff)}
-          diff={diff}
-          bound={
-            props.actions.find(action => action.evidence?.file === diff.file)
-              ?.evidence
-          }
-          onState={props.onDiffState}
-        />
-      ))}
+      <EvidenceDiffs
+        diffs={diffs}
+        actions={props.actions}
+        onState={props.onDiffState}
+      />
       {viewed && (
         <ArtifactViewer
           artifact={viewed}

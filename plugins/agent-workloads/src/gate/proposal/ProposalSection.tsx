@@ -32,6 +32,7 @@ import { LazyDetails } from '../../shared/components/LazyDetails';
 import { Choice } from '../../shared/components/Choice';
 import { SearchField } from '../../shared/components/SearchField';
 import { formatTotal } from '../decision/formatSelection';
+import { omitFailedChecks } from '../evidence/boundEvidence';
 import { getActionReason } from '../explainGate';
 import { getSharedFacts } from './sharedFacts';
 import { type Text, useText } from '../../shared/hooks/useText';
@@ -192,7 +193,9 @@ export const ProposalSection = (props: {
       className={classes.root}
       aria-label={t('gate.proposal.title', { count: actions.length })}
     >
-      {summary && <p className={classes.text}>{summary}</p>}
+      {summary && (
+        <p className={classes.text}>{omitFailedChecks(summary, actions)}</p>
+      )}
       {actions.length > MANY && (
         <div className={classes.tools}>
           <SearchField

@@ -12,10 +12,11 @@ const fileWithResults = z
  * with the outcome of an action that is unknown now. Nothing else may differ.
  */
 export function isSameFile(
-  { text, legacyTexts = [] }: RunFile,
+  { text, legacyTexts = [], isOwnText }: RunFile,
   found: string | undefined,
 ): boolean {
   if ([text, ...legacyTexts].some(known => known === found)) return true;
+  if (isOwnText) return isOwnText(found);
   const [ours, theirs] = [text, found].map(
     content => fileWithResults.safeParse(parseJson(content)).data,
   );

@@ -27,6 +27,8 @@ export interface RunFile {
   text: string;
   /** What earlier releases wrote. One may have created the ConfigMap just before an upgrade. */
   legacyTexts?: string[];
+  /** Recognizes what an earlier reconcile wrote, if the content can change until the run starts. */
+  isOwnText?: (text: string | undefined) => boolean;
   /** A second file in the same ConfigMap. */
   attachment?: { name: string; bytes: Buffer };
 }
@@ -37,7 +39,7 @@ export const PREVIOUS_MOUNT = 'previous';
 /** For the ConfigMap with the results of earlier attempts. */
 export const RESULTS_MOUNT = 'results';
 /** A ConfigMap has at most 1 MiB. */
-const MAX_FILE_BYTES = 900 * 1024;
+export const MAX_FILE_BYTES = 900 * 1024;
 const MAX_PREVIOUS_RESULTS = 1000;
 const MAX_RESULT_MESSAGE_LENGTH = 256;
 const MOUNT_PATTERN = /"\{\{ *workflow\.name *\}\}-([-a-z0-9]+)"/g;

@@ -21,6 +21,7 @@ export type SealKind =
   | 'resolution'
   | 'nothing-found'
   | 'draw'
+  | 'reviews'
   | 'node-message';
 
 /** Seals records with an HMAC over their content and scope. The config sets the key. */

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import {
   ANNOTATIONS,
   type Batch,
@@ -24,6 +25,10 @@ const TASKS: Task[] = [
   { name: 'publish', after: ['gate'] },
 ];
 const ACTION = { id: 'pull-request', title: 'Open a pull request' };
+const REVIEWS_VOLUME = {
+  name: 'reviews',
+  configMap: { name: '{{workflow.name}}-reviews', optional: true },
+};
 export const PULL_REQUEST = 'https://git.example.com/acme/c0/pulls/1';
 
 /** How the steps of a target end. Without an outcome, the first step keeps running. */
@@ -47,7 +52,7 @@ function aComponent(ref: string): Entity {
 }
 
 /** The API, the controllers and a simulated Argo. Ada launches, and Grace and Linus own the components. */
-export async function startBatches(db: Knex) {
+export async function startBatches(db: Knex, { hasDiffs = false } = {}) {
   await migrate(db);
   const api = await startApi({
     db,
@@ -80,6 +85,7 @@ export async function startBatches(db: Knex) {
       },
       spec: {
         ...aDagSpec(TASKS),
+        ...(hasDiffs && { templateDefaults: { volumes: [REVIEWS_VOLUME] } }),
         arguments: {
           parameters: [
             ...parameters.filter(({ name }) => name !== 'target_urls'),
@@ -103,13 +109,27 @@ export async function startBatches(db: Knex) {
       if (!workload || workflow.status?.finishedAt) continue;
       const { component = '' } = workload.spec.orchestration.parameters ?? {};
       const outcome = outcomes.get(component);
-      const putFile = (path: string, content: object) => {
+      const putFile = (path: string, content: object | string) => {
         const key = `runs/demo/${workload.metadata.uid}/${name}/${uid}/${path}`;
-        artifactStore.put('artifacts', key, JSON.stringify(content));
+        artifactStore.put(
+          'artifacts',
+          key,
+          typeof content === 'string' ? content : JSON.stringify(content),
+        );
         return key;
       };
+      const diff = `Diff of ${run}`;
+      const reviewable = hasDiffs && {
+        evidence: {
+          file: 'change.diff',
+          sha256: createHash('sha256').update(diff).digest('hex'),
+        },
+        schema: { type: 'object', properties: { title: { type: 'string' } } },
+      };
       const actions =
-        outcome === 'nothing' ? [] : [{ ...ACTION, parameters: { run } }];
+        outcome === 'nothing'
+          ? []
+          : [{ ...ACTION, ...reviewable, parameters: { run } }];
       const next = advanceWorkflow(workflow, {
         ...{ spec, now: toKubeTimestamp(clock.now()) },
         tasks: TASKS.map(task =>
@@ -122,6 +142,15 @@ export async function startBatches(db: Knex) {
           ? { change: outcome === 'crash' ? 'Failed' : 'Succeeded' }
           : {},
       });
+      const proposed =
+        next.status?.nodes?.[`${run}-propose`]?.outputs?.artifacts;
+      if (hasDiffs && proposed?.length === 1) {
+        const key = putFile('propose/evidence/change.diff', diff).replace(
+          '/change.diff',
+          '',
+        );
+        proposed.push({ name: 'evidence', s3: { key } });
+      }
       const publish = next.status?.nodes?.[`${run}-publish`];
       if (publish?.phase === 'Succeeded' && outcome !== 'nothing') {
         const result =

@@ -1,0 +1,14 @@
+import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+
+/** Another workload that made the same change. */
+export interface RelatedWorkload {
+  uid: string;
+  /** Whether the user who started the new run may read this one and its files. Undefined if nobody has checked. */
+  isReadable?: boolean;
+  /** It wasn't created before this time. */
+  since: string;
+}
+
+export type RelatedWorkloadSource = (
+  workload: AgentWorkload,
+) => Promise<RelatedWorkload[]>;
