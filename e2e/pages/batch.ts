@@ -16,6 +16,7 @@ const withPullRequest = (state: PullRequest['state'], number: number) => ({
     url: `https://git.example.com/acme/shop/pull/${number}`,
     openedAt: hoursAgo(50),
     checkedAt: hoursAgo(0.1),
+    ...(state === 'conflicting' && { ciCheckedAt: hoursAgo(0.5) }),
     ...(state === 'merged' && { endedAt: hoursAgo(number) }),
   },
 });

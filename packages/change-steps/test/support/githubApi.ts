@@ -1,7 +1,7 @@
 import Ajv from 'ajv';
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 
 const VERSION = '24.0.0';
 
@@ -18,9 +18,11 @@ function readDescription() {
   );
   const path = 'package/generated/api.github.com.json';
   if (!fs.existsSync(join(folder, path))) {
-    fs.mkdirSync(folder, { recursive: true });
+    fs.mkdirSync(dirname(join(folder, path)), { recursive: true });
+    // Two test files can download it at the same time.
+    const cwd = fs.mkdtempSync(join(folder, 'download-'));
     const run = (program: string, ...args: string[]) =>
-      execFileSync(program, args, { cwd: folder, encoding: 'utf8' }).trim();
+      execFileSync(program, args, { cwd, encoding: 'utf8' }).trim();
     const archive = run(
       'npm',
       'pack',
@@ -28,9 +30,16 @@ function readDescription() {
       `@octokit/openapi@${VERSION}`,
     );
     run('tar', '-xzf', archive, path);
-    fs.rmSync(join(folder, archive));
+    fs.renameSync(join(cwd, path), join(folder, path));
+    fs.rmSync(cwd, { recursive: true });
   }
   return JSON.parse(fs.readFileSync(join(folder, path), 'utf8'));
+}
+
+function matchesPath(template: string, { pathname }: URL): boolean {
+  return new RegExp(`^${template.replace(/\{[^}]+\}/g, '[^/]+')}$`).test(
+    pathname,
+  );
 }
 
 /** Lists how a request differs from GitHub's published description of its API. */
@@ -42,11 +51,7 @@ export function findGithubProblems(
   const { paths, components } = readDescription();
   const [operation] = Object.entries<Record<string, Operation>>(paths).flatMap(
     ([path, methods]) =>
-      (new RegExp(`^${path.replace(/\{[^}]+\}/g, '[^/]+')}$`).test(
-        url.pathname,
-      ) &&
-        methods[method.toLowerCase()]) ||
-      [],
+      (matchesPath(path, url) && methods[method.toLowerCase()]) || [],
   );
   if (!operation) return [`There is no ${method} ${url.pathname}`];
   const parameters = (operation.parameters ?? []).map(one =>
@@ -76,4 +81,13 @@ export function findGithubProblems(
     ...check({ properties: query }, Object.fromEntries(url.searchParams), true),
     ...check(schema, body ?? {}, false),
   ];
+}
+
+/** GitHub's own example of a response to a GET request. */
+export function readGithubExample(url: URL): unknown {
+  const { paths, components } = readDescription();
+  const path = Object.keys(paths).find(one => matchesPath(one, url)) ?? '';
+  const { examples } =
+    paths[path].get.responses[200].content['application/json'];
+  return components.examples[examples.default.$ref.replace(/.*\//, '')].value;
 }

@@ -817,6 +817,19 @@ export class AgentWorkloadsClient {
     return this.#json('get', '/pull-requests', { query: { target } }, options);
   }
 
+  /** Asks the backend to read these pull requests from their Git servers soon. */
+  refreshPullRequests(
+    urls: string[],
+    options?: RequestOptions,
+  ): Promise<RequestResult> {
+    return this.#json(
+      'post',
+      '/pull-requests/refresh',
+      { body: { urls } },
+      options,
+    );
+  }
+
   /** The stops in force that concern the caller, and those released in the last 7 days. */
   listEmergencyStops(options?: RequestOptions): Promise<EmergencyStopList> {
     return this.#json('get', '/emergency-stops', {}, options);

@@ -108,7 +108,45 @@ describe('BatchPage', () => {
 
   it('claims no exact number while a state is unknown', async () => {
     await renderBatch(aBatch([...MIXED, target('x', 'Done', pull('unknown'))]));
-    expect(screen.getByText('At least 1 of 8 merged')).toBeVisible();
+    expect(screen.getByText('1 of 8 merged, 1 unknown')).toBeVisible();
+  });
+
+  it('says what was not read, also in the CSV, and refreshes it', async () => {
+    const { pullRequest: open } = pull('open');
+    const targets = [
+      target('a', 'Done', { pullRequest: { ...open, ci: 'unread' } }),
+      target('b', 'Done', {
+        pullRequest: {
+          ...open,
+          isBehind: true,
+          isOutdated: true,
+          checkedAt: open.openedAt,
+        },
+      }),
+    ];
+    const { api, answers } = await renderBatch(aBatch(targets));
+    expect(getRows()).toEqual([
+      expect.stringMatching(/Behind base branch.*last known state/),
+      expect.stringContaining('CI not read'),
+    ]);
+    expect(
+      screen.getByText(
+        /1 is counted by its last known state. CI wasn’t read for 1/,
+      ),
+    ).toBeVisible();
+    expect(toCsv(targets, {})).toMatch(/,unread,,,\r\n.*,true,true\r\n$/);
+
+    const refreshing = aBatch([
+      target('a', 'Done', {
+        pullRequest: { ...open, ci: 'unread', isRefreshing: true },
+      }),
+    ]);
+    answers.set('POST /pull-requests/refresh', refreshing);
+    answers.set('/batches/b1', refreshing);
+    await press('CI not read 1');
+    await press('Refresh');
+    await screen.findByText('Refresh requested');
+    expect(api.sent('/refresh')).toEqual([{ urls: [open.url] }]);
   });
 
   it('runs again and copies only what the filter shows', async () => {

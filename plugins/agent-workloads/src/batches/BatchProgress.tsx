@@ -37,6 +37,8 @@ export const BatchProgress = ({
     ).length;
   const unchanged = count('NothingToChange');
   const declined = count('closed', 'Rejected');
+  const ciUnread = count('ciUnread');
+  const outdated = targets.filter(one => one.pullRequest?.isOutdated).length;
   const total = targets.length - unchanged;
   const mergedAt = targets.flatMap(({ pullRequest }) =>
     pullRequest?.state === 'merged' ? pullRequest.endedAt ?? [] : [],
@@ -52,7 +54,10 @@ export const BatchProgress = ({
     number: String(isTracked ? mergedAt.length : count('Done')),
     total: String(total),
   });
-  const title = unknown > 0 ? t('batch.atLeast', { progress }) : progress;
+  const title =
+    unknown > 0
+      ? t('batch.withUnknown', { progress, unknown: String(unknown) })
+      : progress;
   return (
     <Section title={total > 0 ? title : t('batch.state.NothingToChange')}>
       <Box display="grid" gridGap={12}>
@@ -66,6 +71,8 @@ export const BatchProgress = ({
         <Muted as="div">
           {[
             unknown > 0 && t('batch.unknown', { count: unknown }),
+            outdated > 0 && t('batch.outdated', { count: outdated }),
+            ciUnread > 0 && t('batch.ciUnread', { count: ciUnread }),
             declined > 0 && t('batch.declined', { count: declined }),
             unchanged > 0 && t('batch.unchanged', { count: unchanged }),
             batch.isPartial && t('batch.hidden'),

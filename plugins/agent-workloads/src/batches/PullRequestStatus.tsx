@@ -5,23 +5,20 @@ import { Muted } from '../shared/components/Muted';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { RelativeTime } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
-import { TARGET_TONES } from './targetStates';
+import { getPullRequestState, TARGET_TONES } from './targetStates';
 
 /** A pull request's state and link, and how old that knowledge is. */
-export const PullRequestStatus = ({
-  url,
-  number,
-  state,
-  endedAt,
-  checkedAt,
-  problem,
-}: PullRequest) => {
+export const PullRequestStatus = (pull: PullRequest) => {
+  const { url, number, endedAt, checkedAt, ciCheckedAt, problem, isOutdated } =
+    pull;
   const t = useText();
-  const shown = state in TARGET_TONES ? state : 'unknown';
+  const shown = getPullRequestState(pull);
   return (
     <div>
       <ButtonRow>
-        <StatusLabel tone={TARGET_TONES[shown]}>
+        <StatusLabel
+          tone={shown === 'open' && problem ? 'blocked' : TARGET_TONES[shown]}
+        >
           {t(`batch.state.${shown}`)}
         </StatusLabel>
         <Link
@@ -32,13 +29,23 @@ export const PullRequestStatus = ({
           #{number}
         </Link>
         <Muted small>
-          {endedAt ? (
+          {endedAt && !isOutdated ? (
             <RelativeTime at={endedAt} short />
           ) : (
             checkedAt &&
-            t('batch.checked', { time: <RelativeTime at={checkedAt} short /> })
+            t(isOutdated ? 'batch.lastKnown' : 'batch.checked', {
+              time: <RelativeTime at={checkedAt} short />,
+            })
           )}
         </Muted>
+        {ciCheckedAt && checkedAt && ciCheckedAt < checkedAt && (
+          <Muted small>
+            {t('batch.ciChecked', {
+              time: <RelativeTime at={ciCheckedAt} short />,
+            })}
+          </Muted>
+        )}
+        {pull.isRefreshing && <Muted small>{t('batch.refreshing')}</Muted>}
       </ButtonRow>
       {problem && <Muted as="div">{problem}</Muted>}
     </div>

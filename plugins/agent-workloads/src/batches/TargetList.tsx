@@ -9,6 +9,7 @@ import { Section } from '../shared/components/Section';
 import { ValuePicker } from '../shared/components/ValuePicker';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useText } from '../shared/hooks/useText';
+import { RefreshButton } from './RefreshButton';
 import { SelectionActions } from './SelectionActions';
 import {
   filterTargets,
@@ -40,6 +41,7 @@ export const TargetList = ({
     async () => new Blob([toCsv(shown, owners)], { type: 'text/csv' }),
   );
   const checked = shown.filter(({ entityRef }) => chosen.has(entityRef));
+  const selected = checked.length > 0 ? checked : shown;
   const canSelect = batch.canControl || batch.targets.some(one => one.canRun);
   const renderFilter = (value?: TargetState) => (
     <Chip
@@ -61,14 +63,19 @@ export const TargetList = ({
       flush
       title={t('batch.targets')}
       aside={
-        <Button
-          size="small"
-          color="primary"
-          disabled={shown.length === 0}
-          onClick={csv.download}
-        >
-          {t('batch.export')}
-        </Button>
+        <ButtonRow>
+          <RefreshButton
+            pullRequests={selected.flatMap(one => one.pullRequest ?? [])}
+          />
+          <Button
+            size="small"
+            color="primary"
+            disabled={shown.length === 0}
+            onClick={csv.download}
+          >
+            {t('batch.export')}
+          </Button>
+        </ButtonRow>
       }
     >
       <Box px={2} py={1.5}>
@@ -97,7 +104,7 @@ export const TargetList = ({
           {canSelect && (
             <SelectionActions
               batch={batch}
-              targets={checked.length > 0 ? checked : shown}
+              targets={selected}
               onStarted={() => setChosen(new Set())}
             />
           )}

@@ -1,4 +1,7 @@
-import type { BatchTarget } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  BatchTarget,
+  PullRequest,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Tone } from '../shared/theme/tone';
 
 /** The states of runs and, in lower case, of pull requests. What needs attention comes first. */
@@ -9,10 +12,12 @@ export const TARGET_TONES = {
   Refused: 'blocked',
   conflicting: 'blocked',
   failing: 'failed',
+  behind: 'blocked',
   Expired: 'expired',
   Stopped: 'stopped',
   Unknown: 'blocked',
   unknown: 'blocked',
+  ciUnread: 'blocked',
   Waiting: 'waiting',
   Running: 'running',
   open: 'waiting',
@@ -49,6 +54,17 @@ export function getRunState(target: BatchTarget): TargetState {
   return state in TARGET_TONES ? state : 'Unknown';
 }
 
+/** The API's `open` also covers pull requests that aren't known to be ready. */
+export function getPullRequestState({
+  state,
+  isBehind,
+  ci,
+}: PullRequest): TargetState {
+  if (state !== 'open') return state in TARGET_TONES ? state : 'unknown';
+  if (isBehind) return 'behind';
+  return ci === 'unread' ? 'ciUnread' : 'open';
+}
+
 /** The filters that find a target, in the order of the page. Beside a pull request, only a run that needs attention counts. */
 export function listStates(target: BatchTarget): TargetState[] {
   const { pullRequest, failedCheck } = target;
@@ -57,7 +73,9 @@ export function listStates(target: BatchTarget): TargetState[] {
   const isQuiet =
     pullRequest && ['Done', 'NothingToChange', 'Continued'].includes(run);
   const states = [
-    pullRequest?.state,
+    pullRequest && getPullRequestState(pullRequest),
+    pullRequest?.ci === 'unread' && 'ciUnread',
+    pullRequest?.ci === 'failing' && 'failing',
     !isOver && !isQuiet && run,
     !isOver && run !== 'Continued' && failedCheck && 'CheckFailed',
   ];

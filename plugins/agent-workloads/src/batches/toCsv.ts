@@ -16,6 +16,10 @@ export function toCsv(targets: readonly BatchTarget[], owners: Owners): string {
     checked_at: pullRequest?.checkedAt,
     problem: pullRequest?.problem,
     continued_in_batch: target.continuedIn,
+    ci: pullRequest?.ci,
+    ci_checked_at: pullRequest?.ciCheckedAt,
+    behind_base: pullRequest?.isBehind?.toString(),
+    outdated: pullRequest?.isOutdated?.toString(),
   }));
   const escaped = rows.map(row =>
     Object.fromEntries(

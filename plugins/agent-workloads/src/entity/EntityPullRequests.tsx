@@ -1,5 +1,6 @@
 import { type Entity, stringifyEntityRef } from '@backstage/catalog-model';
 import { PullRequestStatus } from '../batches/PullRequestStatus';
+import { RefreshButton } from '../batches/RefreshButton';
 import { ListRow } from '../list/ListRow';
 import { DividedList } from '../shared/components/DividedList';
 import { Failure } from '../shared/components/Failure';
@@ -21,7 +22,11 @@ export const EntityPullRequests = (props: {
     return <Failure title={t('batch.pullRequestsFailed')} error={error} />;
   if (shown.length === 0) return null;
   return (
-    <Section flush title={t('batch.pullRequests')}>
+    <Section
+      flush
+      title={t('batch.pullRequests')}
+      aside={<RefreshButton pullRequests={shown} />}
+    >
       <DividedList inset>
         {shown.map(pull => (
           <ListRow

@@ -31,7 +31,7 @@ export const insightMessages = {
     'Approved, Changed and Rejected count people’s decisions. Changed means that they edited or excluded an action, or sent the run back. A run with nothing to do isn’t an auto-approval.',
   merged: 'Pull requests merged: {{number}}',
   mergedAtLeast:
-    'Pull requests merged: at least {{number}}. The state of {{unknown}} more is unknown.',
+    'Pull requests merged: {{number}}. The state of {{unknown}} more is unknown.',
   longestWait: 'Longest wait',
   stillWaiting: '{{time}}, still waiting',
   perDay: '{{figure}} per day',

@@ -16,6 +16,9 @@ export function findRunRefusal({
   // The old command would replace the corrected commit.
   if (target.continuedIn) return 'it continues in a newer batch';
   if (state === 'Rejected') return 'it was rejected';
-  const isStuck = pullRequest === 'conflicting' || pullRequest === 'failing';
+  const isStuck =
+    pullRequest === 'conflicting' ||
+    pullRequest === 'failing' ||
+    tracked?.pullRequest.isBehind;
   return RUNNABLE.includes(state) || isStuck ? undefined : "it hasn't failed";
 }

@@ -10,6 +10,8 @@ import { gitea, github, gitlab, type Provider } from './providers';
 export interface RepositoryApi {
   provider: Provider;
   url: string;
+  /** Set for a GitHub App, which has a separate rate limit for each owner. */
+  installation?: string;
   getHeaders(): Promise<Record<string, string> | undefined>;
 }
 
@@ -53,6 +55,9 @@ export class GitServers {
       return {
         provider: github,
         url: hub.apiBaseUrl + getRepoPath(),
+        installation: hub.apps?.length
+          ? `${host}/${pathname.split('/')[1]}`.toLowerCase()
+          : undefined,
         async getHeaders() {
           const { headers } = await credentials.getCredentials({
             url: repository,

@@ -13,9 +13,11 @@ import {
   type HistoryFilter,
   type WorkloadResource,
 } from '../../core';
+import { planNextPoll } from './pollSchedule';
+import { toPullRequestView } from './toPullRequestView';
 import {
-  planNextPoll,
-  toPullRequestView,
+  hasEnded,
+  withRefresh,
   withReport,
   type TrackedPullRequest,
 } from './tracking';
@@ -44,6 +46,8 @@ type MergedOfDay = Record<'day' | (typeof TEAM)[number], string> & {
   merged: number;
 };
 
+const toId = (url: string): string => sha256Hex(url.toLowerCase());
+
 const parseRow = (row: {
   id: string;
   version: number;
@@ -66,7 +70,7 @@ export class PullRequestStore {
 
   /** Idempotent. */
   async add(reported: TrackedPullRequest, run: AttemptRecord): Promise<void> {
-    const id = sha256Hex(reported.url.toLowerCase());
+    const id = toId(reported.url);
     const { workloadUid: uid, cluster, namespace, name, target } = run;
     await this.#db.transaction(async tx => {
       const row = await tx(PULLS).where({ id }).forUpdate().first();
@@ -96,7 +100,7 @@ export class PullRequestStore {
     });
   }
 
-  /** Does nothing if a run has reported the pull request since it was read. */
+  /** Does nothing if the pull request has changed since it was read. */
   async update({ id, version, pull }: StoredPullRequest): Promise<void> {
     await this.#db(PULLS)
       .where({ id, version })
@@ -105,6 +109,54 @@ export class PullRequestStore {
 
   listHosts(): Promise<string[]> {
     return this.#db(PULLS).where('deadline', '>', '').distinct().pluck('host');
+  }
+
+  async countOpen(host: string): Promise<number> {
+    const [row] = await this.#selectOpen(host).count({ count: '*' });
+    return Number(row?.count);
+  }
+
+  /** Open ones, with the latest deadlines, so they were read recently. */
+  async listOpen(host: string, limit: number): Promise<TrackedPullRequest[]> {
+    const rows: Parameters<typeof parseRow>[0][] = await this.#selectOpen(host)
+      .orderBy('deadline', 'desc')
+      .limit(limit);
+    return rows.map(row => parseRow(row).pull);
+  }
+
+  /** Makes the readable ones due. False if none needed it, and undefined if none is readable. */
+  async requestRefresh(
+    urls: readonly string[],
+    readable: HistoryFilter,
+  ): Promise<boolean | undefined> {
+    const rows = await this.#select(readable)
+      .whereIn('id', urls.map(toId))
+      .distinct('id', 'version', 'record');
+    if (rows.length === 0) return undefined;
+    let changed = false;
+    for (const row of rows) {
+      const stored = parseRow(row);
+      const pull = withRefresh(stored.pull, this.#services.clock.now());
+      if (!pull) continue;
+      await this.update({ ...stored, pull });
+      changed = true;
+    }
+    return changed;
+  }
+
+  /** The next one to read out of turn. The latest goes first, so that one refresh doesn't wait for that of a whole batch. */
+  async findPrioritized(
+    host: string,
+    now: Date,
+  ): Promise<StoredPullRequest | undefined> {
+    const row = await this.#db(PULLS)
+      .where({ host })
+      .where('due_at', '<=', now.toISOString())
+      .whereNotNull('priority')
+      .orderBy('priority', 'desc')
+      .orderBy('due_at', 'desc')
+      .first();
+    return row && parseRow(row);
   }
 
   /** The most urgent one that is due. */
@@ -136,7 +188,7 @@ export class PullRequestStore {
     return this.#list(
       this.#select(readable)
         .where({ target })
-        .orderByRaw('due_at is null')
+        .orderByRaw("(due_at is null or state = 'closed')")
         .limit(limit),
     );
   }
@@ -187,6 +239,13 @@ export class PullRequestStore {
       });
   }
 
+  #selectOpen(host: string): Knex.QueryBuilder {
+    return this.#db(PULLS)
+      .where({ host })
+      .whereNotNull('due_at')
+      .whereNot({ state: 'closed' });
+  }
+
   #select(readable?: HistoryFilter): Knex.QueryBuilder {
     const query = this.#db(WORKLOADS).join(PULLS, 'id', 'pull_request');
     if (readable)
@@ -204,8 +263,19 @@ export class PullRequestStore {
         row.requester ?? undefined,
       ];
       const pullRequest = toPullRequestView(parseRow(row).pull);
-      if (Date.parse(row.deadline) + LATE_MS < now)
-        pullRequest.problem ??= `This may be outdated, because ${row.host} is unavailable or a rate limit is reached`;
+      if (
+        pullRequest.checkedAt &&
+        !pullRequest.isOutdated &&
+        Date.parse(row.deadline) + LATE_MS < now
+      ) {
+        pullRequest.isOutdated = true;
+        pullRequest.problem = [
+          pullRequest.problem,
+          `This may be outdated, because ${row.host} is unavailable or a rate limit is reached`,
+        ]
+          .filter(Boolean)
+          .join('. ');
+      }
       const resource = { cluster, namespace, name, owner, requester };
       found.push({ uid, objective, resource, pullRequest });
     }
@@ -217,12 +287,14 @@ export class PullRequestStore {
     const next = planNextPoll(pull);
     return {
       host: new URL(pull.url).host.slice(0, 300),
-      state,
+      // Counts and pruning don't rely on a last known state.
+      state: pull.problem && !hasEnded(state) ? 'unknown' : state,
       ended_day: endedAt
         ? toLocalDay(endedAt, this.#services.settings.timeZone)
         : null,
       due_at: next?.dueAt ?? null,
       deadline: next?.deadline ?? null,
+      priority: next?.priority ?? null,
       record: JSON.stringify(pull),
     };
   }

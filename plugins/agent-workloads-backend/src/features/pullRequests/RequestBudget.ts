@@ -1,8 +1,14 @@
 import type { Knex } from 'knex';
 
-/** With the burst, that is at most 981 requests in any hour. */
-const MS_PER_REQUEST = 3_700;
-const BURST = 8;
+const BUCKETS = {
+  /** With the burst, that is at most 981 requests in any hour. */
+  all: { suffix: '', msPerRequest: 3_700, burst: 8 },
+  /** How many of those may go out of turn: at most 120 in any hour. */
+  priority: { suffix: ' priority', msPerRequest: 40_000, burst: 30 },
+};
+const NEVER = new Date(0).toISOString();
+
+type Bucket = keyof typeof BUCKETS;
 
 interface Row {
   host: string;
@@ -19,30 +25,69 @@ export class RequestBudget {
   }
 
   /** False if the requests must wait. */
-  async take(host: string, requests: number, now: Date): Promise<boolean> {
-    const never = new Date(0).toISOString();
-    const table = () => this.#db<Row>('git_hosts');
-    await table()
-      .insert({ host, spent_until: never, paused_until: never })
-      .onConflict('host')
-      .ignore();
-    const row = await table().where({ host }).first();
-    if (!row || new Date(row.paused_until) > now) return false;
+  async take(
+    host: string,
+    requests: number,
+    now: Date,
+    bucket: Bucket = 'all',
+  ): Promise<boolean> {
+    const { suffix, msPerRequest, burst } = BUCKETS[bucket];
+    const row = await this.#getOrCreate(host + suffix);
+    if (new Date(row.paused_until) > now) return false;
     const from = Math.max(
       Date.parse(row.spent_until),
-      now.getTime() - BURST * MS_PER_REQUEST,
+      now.getTime() - burst * msPerRequest,
     );
-    const until = new Date(from + requests * MS_PER_REQUEST);
-    if (until > now) return false;
-    return (
-      (await table().where(row).update({ spent_until: until.toISOString() })) >
-      0
+    const until = new Date(from + requests * msPerRequest);
+    return until <= now && this.#setSpent(row, until);
+  }
+
+  /** Returns requests that weren't made, or that the server didn't count. */
+  async refund(
+    host: string,
+    requests: number,
+    bucket: Bucket = 'all',
+  ): Promise<void> {
+    if (requests === 0) return;
+    const { suffix, msPerRequest } = BUCKETS[bucket];
+    const row = await this.#getOrCreate(host + suffix);
+    await this.#setSpent(
+      row,
+      new Date(Date.parse(row.spent_until) - requests * msPerRequest),
     );
   }
 
-  async pause(host: string, until: Date): Promise<void> {
-    await this.#db<Row>('git_hosts')
+  /** The key is a host, or an App's installation. */
+  async pause(key: string, until: Date): Promise<void> {
+    const { host } = await this.#getOrCreate(key);
+    await this.#table()
       .where({ host })
       .update({ paused_until: until.toISOString() });
+  }
+
+  async getPausedUntil(key: string): Promise<string> {
+    return (await this.#getOrCreate(key)).paused_until;
+  }
+
+  async #getOrCreate(key: string): Promise<Row> {
+    const host = key.slice(0, 300);
+    const found = await this.#table().where({ host }).first();
+    if (found) return found;
+    const row = { host, spent_until: NEVER, paused_until: NEVER };
+    await this.#table().insert(row).onConflict('host').ignore();
+    return row;
+  }
+
+  /** False if another replica has changed the row. */
+  async #setSpent(row: Row, until: Date): Promise<boolean> {
+    return (
+      (await this.#table()
+        .where(row)
+        .update({ spent_until: until.toISOString() })) > 0
+    );
+  }
+
+  #table() {
+    return this.#db<Row>('git_hosts');
   }
 }

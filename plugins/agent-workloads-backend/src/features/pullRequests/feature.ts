@@ -1,6 +1,8 @@
+import { NotFoundError } from '@backstage/errors';
 import {
   agentWorkloadArtifactReadPermission,
   agentWorkloadReadPermission,
+  type RequestResult,
   type TargetPullRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
@@ -9,6 +11,7 @@ import {
   type CallContext,
   type CoreServices,
   type ExtensionRegistry,
+  type HistoryFilter,
 } from '../../core';
 import { discoverPullRequests } from './discoverPullRequests';
 import { GitServers } from './GitServers';
@@ -19,7 +22,7 @@ import { RequestBudget } from './RequestBudget';
 const MAX_LISTED_WORKLOADS = 500;
 const MAX_LISTED = 50;
 
-/** Follows the pull requests that runs have opened, until they are merged or closed. */
+/** Follows the pull requests that runs have opened. */
 export function initPullRequests(
   services: CoreServices,
   extensions: ExtensionRegistry,
@@ -28,7 +31,7 @@ export function initPullRequests(
   const store = new PullRequestStore(services);
   const servers = new GitServers(config.readIntegrations);
   const budget = new RequestBudget(db);
-  extensions.addRoutes((router, { read }) =>
+  extensions.addRoutes((router, { read, mutate }) => {
     router.get(
       '/pull-requests',
       read((req, caller) =>
@@ -38,8 +41,18 @@ export function initPullRequests(
           getValidatedQuery(req),
         ),
       ),
-    ),
-  );
+    );
+    router.post(
+      '/pull-requests/refresh',
+      mutate(({ body }) => ({
+        eventId: 'pull-request-refresh',
+        severityLevel: 'low',
+        meta: { count: body.urls.length },
+        act: caller =>
+          refreshPullRequests({ ...services, ...caller }, store, body.urls),
+      })),
+    );
+  });
   const schedule = {
     frequency: { seconds: ROUND_SECONDS },
     timeout: { minutes: 2 },
@@ -61,18 +74,47 @@ export function initPullRequests(
   });
 }
 
-async function listPullRequests(
-  { permissions, credentials }: CallContext,
-  store: PullRequestStore,
-  query: { target: string },
-): Promise<{ items: TargetPullRequest[] }> {
+async function getReadableFilter({
+  permissions,
+  credentials,
+}: CallContext): Promise<HistoryFilter> {
   const { readable, results } = await permissions.authorize(credentials, {
     readable: agentWorkloadReadPermission,
     results: agentWorkloadArtifactReadPermission,
   });
+  return { allOf: [readable, results].flatMap(({ filter }) => filter ?? []) };
+}
+
+/** Only marks them. The poller reads them, within its budget. */
+async function refreshPullRequests(
+  context: CallContext,
+  store: PullRequestStore,
+  urls: string[],
+): Promise<RequestResult> {
+  const changed = await store.requestRefresh(
+    urls,
+    await getReadableFilter(context),
+  );
+  if (changed === undefined)
+    throw new NotFoundError(
+      "These pull requests aren't tracked, or you don't have permission to view them",
+    );
+  return {
+    changed,
+    message: changed
+      ? 'The refresh was requested'
+      : 'There is nothing more to refresh',
+  };
+}
+
+async function listPullRequests(
+  context: CallContext,
+  store: PullRequestStore,
+  query: { target: string },
+): Promise<{ items: TargetPullRequest[] }> {
   const found = await store.listByTarget(
     normalizeTargetRef(query.target) ?? '',
-    { allOf: [readable, results].flatMap(({ filter }) => filter ?? []) },
+    await getReadableFilter(context),
     MAX_LISTED_WORKLOADS,
   );
   // Several workloads can have updated one pull request.

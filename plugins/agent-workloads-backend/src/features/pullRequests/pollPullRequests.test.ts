@@ -4,12 +4,27 @@ import { migrate } from '../../core/storage/history/migrate';
 import { FakeClock } from '../../testUtils';
 import { openTestDatabase } from '../../testUtils/openTestDatabase';
 import { MERGED, OPEN, startGitServer } from './__testUtils__/startGitServer';
+import { checkTracking, checkTrackingCredentials } from './checkTracking';
 import { pollPullRequests, ROUND_SECONDS } from './pollPullRequests';
 import { PullRequestStore } from './PullRequestStore';
 import { RequestBudget } from './RequestBudget';
 import { parseReportedUrl } from './tracking';
 
 const MINUTE = 60_000;
+const DAY = 24 * 60 * MINUTE;
+const ALL = { allOf: [] };
+const getUrl = (name: string) => `https://git.example.com/acme/${name}/pull/7`;
+const OPENED = { state: 'opened', has_conflicts: false, head_pipeline: null };
+/** The oldest first. */
+const checkRuns = (...runs: Array<[conclusion: string, app?: number]>) => ({
+  total_count: runs.length,
+  check_runs: runs.map(([conclusion, app = 1], id) => ({
+    id,
+    name: 'test',
+    app: { id: app },
+    conclusion,
+  })),
+});
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
 
 let clock: FakeClock;
@@ -65,7 +80,11 @@ it.each([
   ['github', '/api/repos/acme/shop/pulls/7', MERGED, 'merged'],
   ['github', '/pulls/7', { ...OPEN, state: 'closed' }, 'closed'],
   ['github', '/pulls/7', { ...OPEN, mergeable: false }, 'conflicting'],
-  ['github', '/pulls/7', { ...OPEN, mergeable: null }, 'open'],
+  ['github', '/check-runs', checkRuns(['failure'], ['success']), 'open'],
+  ['github', '/check-runs', checkRuns(['failure'], ['success', 2]), 'failing'],
+  ['github', '/check-runs', checkRuns(['failure'], ['skipped']), 'failing'],
+  ['github', '/check-runs', checkRuns(['success'], ['cancelled']), 'failing'],
+  ['github', '/check-runs', checkRuns(['action_required']), 'failing'],
   ['github', '/pulls/7', { ...OPEN, mergeable_state: 'unstable' }, 'open'],
   ['github', '/abc/status', { state: 'failure' }, 'failing'],
   [
@@ -75,15 +94,14 @@ it.each([
     'failing',
   ],
   ['gitea', '/api/v1/repos/acme/shop/pulls/7', MERGED, 'merged'],
-  ['gitea', '/pulls/7', { ...OPEN, mergeable: false, draft: true }, 'open'],
   ['gitea', '/abc/status', { state: 'error' }, 'failing'],
   ['gitlab', '/acme%2Fshop/merge_requests/7', { state: 'merged' }, 'merged'],
-  ['gitlab', '/7', { state: 'locked' }, 'open'],
-  ['gitlab', '/7', { state: 'opened', has_conflicts: true }, 'conflicting'],
+  ['gitlab', '/7', { ...OPENED, state: 'locked' }, 'open'],
+  ['gitlab', '/7', { ...OPENED, has_conflicts: true }, 'conflicting'],
   [
     'gitlab',
     '/7',
-    { state: 'opened', head_pipeline: { status: 'failed' } },
+    { ...OPENED, head_pipeline: { status: 'failed' } },
     'failing',
   ],
 ])('reads %s at %s: %j is %s', async (provider, path, body, state) => {
@@ -139,13 +157,192 @@ it.each([
   expect(git.requests).toEqual([]);
 });
 
-it("says if it can't read the checks", async () => {
-  git.replies.set('/check-runs', { status: 403 });
-  expect(await (await track()).wait(1)).toMatchObject({
+it.each([
+  ['github', '/check-runs', { status: 403 }, 'unread', /403.*access to Checks/],
+  [
+    'gitlab',
+    '/7',
+    { body: { ...OPENED, head_pipeline: undefined } },
+    'unread',
+    /Can't read its pipeline/,
+  ],
+  [
+    'gitlab',
+    '/7',
+    {
+      body: {
+        ...OPENED,
+        merge_status: 'unchecked',
+        detailed_merge_status: 'not_approved',
+      },
+    },
+    'notFailing',
+    /Developer role/,
+  ],
+])(
+  'names a missing permission on %s at %s, also in Setup',
+  async (provider, path, reply, ci, why) => {
+    git.replies.set(path, reply);
+    const { wait, store } = await track(git.as(provider));
+    const problem = expect.stringMatching(why);
+    expect(await wait(1)).toMatchObject({ state: 'open', ci, problem });
+    expect(await checkTracking(store)).toMatchObject([
+      { warning: true, reason: problem },
+    ]);
+    git.replies.clear();
+    git.replies.set('/merge_requests', { body: OPENED });
+    await wait(6);
+    expect(await checkTracking(store)).toEqual([
+      { what: 'Pull requests on git.example.com are tracked', healthy: true },
+    ]);
+  },
+);
+
+it.each([
+  ['github', { ...OPEN, mergeable_state: 'behind' }, { isBehind: true }],
+  [
+    'gitlab',
+    { ...OPENED, detailed_merge_status: 'need_rebase' },
+    { isBehind: true },
+  ],
+  [
+    'gitea',
+    { ...OPEN, mergeable: false, draft: true },
+    { problem: "Gitea doesn't report conflicts for a draft" },
+  ],
+])('qualifies the state open on %s for %j', async (provider, body, more) => {
+  git.replies.set('/7', { body });
+  expect(await (await track(git.as(provider))).wait(2)).toMatchObject({
     state: 'open',
-    problem: expect.stringMatching(/^Can't read its checks.*403/),
+    ...more,
   });
 });
+
+it('warns in Setup of an allowed host without credentials', () => {
+  const data = {
+    git_provider: 'github',
+    allowed_repositories:
+      'https://git.example.com/acme,https://other.example.com/a',
+  };
+  expect(checkTrackingCredentials(git.as('github'), data)).toMatchObject([
+    {
+      warning: true,
+      reason: expect.stringContaining('no credentials for other.example.com'),
+    },
+  ]);
+});
+
+it('asks twice more while GitHub looks for conflicts', async () => {
+  git.replies.set('/pulls', { body: { ...OPEN, mergeable: null } });
+  const { wait } = await track();
+  await clock.advance(2 * DAY);
+  expect((await wait(14))?.problem).toMatch(/for conflicts yet/);
+  expect(
+    git.requests.filter(({ url }) => url?.includes('/pulls')),
+  ).toHaveLength(3);
+  await wait(0.75);
+  git.replies.set('/pulls', { body: { ...OPEN, mergeable: false } });
+  expect(await wait(0.25)).toMatchObject({ state: 'conflicting' });
+});
+
+it('keeps the last known state and its time after a failed poll', async () => {
+  git.replies.set('/pulls', { body: { ...OPEN, mergeable: false } });
+  const { wait, store } = await track();
+  const known = await wait(1);
+  git.replies.set('/pulls', { status: 502 });
+  expect(await wait(2)).toMatchObject({
+    state: 'conflicting',
+    checkedAt: known?.checkedAt,
+    isOutdated: true,
+    problem: expect.stringContaining('502'),
+  });
+  expect((await store.countMerged('', '', ALL)).unknown).toBe(1);
+});
+
+it('reads a closed pull request daily for a month, and later on request', async () => {
+  git.replies.set('/', { body: { ...OPEN, state: 'closed' } });
+  const { wait, store } = await track();
+  for (let halfDay = 0; halfDay < 70; halfDay++) {
+    await clock.advance(DAY / 2);
+    await wait(0.25);
+  }
+  expect(git.requests).toHaveLength(31);
+  git.replies.set('/', { body: MERGED });
+  await store.requestRefresh([getUrl('shop')], ALL);
+  expect(await wait(0.25)).toMatchObject({ state: 'merged' });
+});
+
+it('notices that a pull request was reopened', async () => {
+  git.replies.set('/', { body: { ...OPEN, state: 'closed' } });
+  const { wait } = await track();
+  expect(await wait(1)).toMatchObject({ state: 'closed' });
+  git.replies.clear();
+  expect(await wait(5)).toMatchObject({ state: 'open', ci: 'notFailing' });
+});
+
+it("doesn't let a 304 confirm what an earlier version has stored", async () => {
+  const db = openTestDatabase();
+  git.replies.set('/pulls', { body: { ...OPEN, mergeable_state: 'behind' } });
+  const { wait } = await track(undefined, db);
+  await wait(1);
+  const { record } = await db('pull_requests').first();
+  await db('pull_requests').update({
+    record: record.replace(/,"(revision|isBehind|retries)":\w+/g, ''),
+  });
+  expect(await wait(0)).not.toHaveProperty('isBehind');
+  expect(await wait(2)).toMatchObject({ isBehind: true });
+});
+
+it("doesn't count GitHub's 304 against the budget", async () => {
+  git.replies.set('/', { body: { ...OPEN, mergeable_state: 'clean' } });
+  const { wait, add } = await track();
+  for (let n = 1; n < 30; n++) await add(`c${n}`);
+  await wait(2);
+  await clock.advance(5 * MINUTE);
+  git.requests.length = 0;
+  await wait(0.5);
+  expect(git.requests.map(({ status }) => status)).toEqual(Array(20).fill(304));
+});
+
+it('pauses only the App installation that has reached its limit', async () => {
+  const app = {
+    appId: 1,
+    clientId: 'a',
+    clientSecret: 'b',
+    privateKey: 'c',
+    webhookSecret: 'd',
+    allowedInstallationOwners: ['nobody'],
+  };
+  git.replies.set('/busy/', { status: 429, headers: { 'retry-after': '600' } });
+  const { wait, add } = await track(git.as('github', { apps: [app] }));
+  await add('../busy/a');
+  await add('../busy/b');
+  await wait(1);
+  git.replies.set('/shop/', { body: MERGED });
+  expect(await wait(8)).toMatchObject({ state: 'merged' });
+  const count = () =>
+    git.requests.filter(({ status }) => status === 429).length;
+  expect(count()).toBe(1);
+  await wait(2);
+  expect(count()).toBe(2);
+});
+
+it('reads the state and CI of 1,000 pull requests in 190 minutes, and a refreshed one at once', async () => {
+  git.replies.set('/check-runs', { body: checkRuns(['failure']) });
+  const { wait, add, store } = await track();
+  const names = Array.from({ length: 999 }, (_, n) => `c${n}`);
+  for (const name of names) await add(name);
+  await wait(60);
+  expect(git.requests.length).toBeLessThanOrEqual(1000);
+  git.replies.set('/shop/', { body: MERGED });
+  await store.requestRefresh([getUrl('shop')], ALL);
+  expect(await wait(0.25)).toMatchObject({ state: 'merged' });
+  await wait(129);
+  const states = (await store.listByWorkloads(names)).map(
+    one => one.pullRequest.state,
+  );
+  expect(states).toEqual(Array(999).fill('failing'));
+}, 120_000);
 
 it('says that the repository is archived', async () => {
   git.replies.set('/pulls', {
@@ -169,11 +366,16 @@ it.each<[number, Record<string, string>]>([
   expect(await wait(1)).toMatchObject({ state: 'merged' });
 });
 
-it('reads each of 200 pull requests every 15 minutes, with at most 1,000 requests in any hour', async () => {
-  const { wait, add } = await track();
+it('reads each of 200 pull requests every 15 minutes, with at most 1,000 requests in any hour, however often they are refreshed', async () => {
+  const { wait, add, store } = await track(git.as('gitea'));
   for (let n = 1; n < 200; n++) await add(`c${n}`);
   const start = clock.now().getTime();
-  await wait(100);
+  await wait(20);
+  const urls = Array.from({ length: 200 }, (_, n) => getUrl(`c${n}`));
+  for (let n = 0; n < 5; n++) {
+    await store.requestRefresh(urls, ALL);
+    await wait(16);
+  }
   const times = git.requests.map(({ at }) => at);
   const hours = times.slice(1000).map((at, n) => at - Number(times[n]));
   expect(Math.min(...hours)).toBeGreaterThan(60 * MINUTE);
@@ -208,6 +410,7 @@ it.each(databases.eachSupportedId())(
     git.replies.set('/', {
       body: { ...MERGED, merged_at: '2026-11-25T01:00:00+02:00' },
     });
+    expect(await store.requestRefresh([getUrl('shop')], ALL)).toBe(true);
     await wait(30);
     expect(git.requests).toHaveLength(1);
 

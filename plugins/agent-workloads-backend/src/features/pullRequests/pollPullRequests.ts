@@ -1,17 +1,14 @@
 import { getErrorMessage, type Clock } from '../../core';
 import type { GitServers, RepositoryApi } from './GitServers';
-import type { Endpoint } from './providers';
-import type { PullRequestStore } from './PullRequestStore';
-import { readEndpoint } from './readEndpoint';
+import { choosePollSubjects, needsChecks } from './pollSchedule';
+import type { PullRequestStore, StoredPullRequest } from './PullRequestStore';
+import { readPullRequest } from './readPullRequest';
 import type { RequestBudget } from './RequestBudget';
-import {
-  planNextPoll,
-  withObservation,
-  type Cached,
-  type TrackedPullRequest,
-} from './tracking';
+import type { TrackedPullRequest } from './tracking';
 
 export const ROUND_SECONDS = 15;
+/** Bounds the requests that the budget doesn't count. */
+const MAX_READS_PER_ROUND = 10;
 
 interface Context {
   store: PullRequestStore;
@@ -20,72 +17,94 @@ interface Context {
   clock: Clock;
 }
 
+type Outcome = 'read' | 'skipped' | 'mustWait' | 'noPriorityLeft';
+
 /** One round: reads what is due, as far as each server's budget goes. Each server gets one request at a time. */
 export async function pollPullRequests(context: Context): Promise<void> {
   const { store, clock } = context;
   // A slow server must not delay the next round of the others.
   const end = clock.now().getTime() + ROUND_SECONDS * 1000;
   const pollHost = async (host: string) => {
-    while (clock.now().getTime() < end) {
-      const due = await store.findDue(host, clock.now());
-      const pull = due && (await poll(context, host, due.pull));
-      if (!due || !pull) return;
-      await store.update({ ...due, pull });
+    const openOnHost = await store.countOpen(host);
+    let hasPriority = true;
+    let reads = 0;
+    while (clock.now().getTime() < end && reads < MAX_READS_PER_ROUND) {
+      const urgent: StoredPullRequest | undefined = hasPriority
+        ? await store.findPrioritized(host, clock.now())
+        : undefined;
+      hasPriority = urgent !== undefined;
+      const due = urgent ?? (await store.findDue(host, clock.now()));
+      if (!due) return;
+      const outcome = await poll(context, due, {
+        host,
+        openOnHost,
+        hasPriority,
+      });
+      if (outcome === 'mustWait') return;
+      if (outcome === 'noPriorityLeft') hasPriority = false;
+      if (outcome === 'read') reads += 1;
     }
   };
   await Promise.all((await store.listHosts()).map(pollHost));
 }
 
-/** Undefined if the poll must wait. */
 async function poll(
-  { servers, budget, clock }: Context,
-  host: string,
-  pull: TrackedPullRequest,
-): Promise<TrackedPullRequest | undefined> {
+  { store, servers, budget, clock }: Context,
+  due: StoredPullRequest,
+  options: { host: string; openOnHost: number; hasPriority: boolean },
+): Promise<Outcome> {
+  const { host, hasPriority } = options;
   const now = clock.now();
   const polledAt = now.toISOString();
+  const save = (change: Partial<TrackedPullRequest>) =>
+    store.update({ ...due, pull: { ...due.pull, ...change } });
   let api: RepositoryApi;
   try {
-    api = servers.getApi(pull.repository ?? '');
+    api = servers.getApi(due.pull.repository ?? '');
   } catch (error) {
-    return { ...pull, polledAt, problem: getErrorMessage(error) };
+    await save({
+      polledAt,
+      problem: getErrorMessage(error),
+      refreshAt: undefined,
+    });
+    return 'skipped';
+  }
+  const { installation, provider } = api;
+  const pausedUntil =
+    installation && (await budget.getPausedUntil(installation));
+  if (pausedUntil && pausedUntil > polledAt) {
+    await save({
+      pausedUntil,
+      problem: `The rate limit of ${host} is reached`,
+    });
+    return 'skipped';
   }
 
-  let isPaused = false;
-  const pause = (until: Date) => {
-    isPaused = true;
-    return budget.pause(host, until);
-  };
-  const read = <T>(endpoint: Endpoint<T>, cached: Cached<T> | undefined) =>
-    readEndpoint(api, endpoint, { cached, now, pause }).catch(getErrorMessage);
+  const subjects = choosePollSubjects(due.pull, polledAt, options);
+  const reserved =
+    (subjects.state ? 1 : 0) +
+    (subjects.checks ? provider.checks('').length : 0);
+  if (hasPriority && !(await budget.take(host, reserved, now, 'priority')))
+    return 'noPriorityLeft';
+  const result = (await budget.take(host, reserved, now))
+    ? await readPullRequest(api, due.pull, subjects, now)
+    : undefined;
+  const unused = reserved - (result?.spent ?? 0);
+  if (hasPriority) await budget.refund(host, unused, 'priority');
+  if (!result) return 'mustWait';
 
-  const next = planNextPoll(pull);
-  if (
-    !pull.observed ||
-    next?.subject !== 'checks' ||
-    next.deadline <= polledAt
-  ) {
-    if (!(await budget.take(host, 1, now))) return undefined;
-    const observed = await read(
-      api.provider.pullRequest(pull.number),
-      pull.observed,
+  const { pull, pause } = result;
+  await budget.refund(host, unused);
+  if (pause)
+    await budget.pause(
+      pause.isRateLimit ? installation ?? host : host,
+      pause.until,
     );
-    return typeof observed === 'string'
-      ? { ...pull, polledAt, problem: observed }
-      : withObservation(pull, observed, polledAt);
-  }
-
-  const endpoints = api.provider.checks(pull.observed.value.head);
-  if (!(await budget.take(host, endpoints.length, now))) return undefined;
-  const checks: TrackedPullRequest['checks'] = { polledAt, results: [] };
-  for (const [index, endpoint] of endpoints.entries()) {
-    const cached = pull.checks?.results[index];
-    const result = isPaused ? `${host} is busy` : await read(endpoint, cached);
-    if (typeof result === 'string')
-      checks.problem ??= `Can't read its checks. ${result}`;
-    checks.results.push(
-      typeof result === 'string' ? cached ?? { value: false } : result,
-    );
-  }
-  return { ...pull, checks };
+  const isRefreshed = subjects.checks || !needsChecks(pull);
+  await save({
+    ...pull,
+    refreshAt: isRefreshed ? undefined : pull.refreshAt,
+    pausedUntil: undefined,
+  });
+  return 'read';
 }

@@ -5,9 +5,13 @@ import type { Observation } from './tracking';
 export interface Endpoint<T> {
   path: string;
   schema: z.ZodType<T>;
+  /** What the credentials need, for the message after a 403. */
+  permission?: string;
 }
 
 export interface Provider {
+  /** True if a 304 doesn't count against the rate limit. */
+  isUnchangedFree?: boolean;
   pullRequest(number: number): Endpoint<Observation>;
   /** Each is true if a check has failed. */
   checks(head: string): Endpoint<boolean>[];
@@ -47,16 +51,40 @@ const commitStatus = (head: string): Endpoint<boolean> => ({
     .transform(({ state }) => state === 'failure' || state === 'error'),
 });
 
-const FAILED_CONCLUSIONS = ['failure', 'timed_out', 'startup_failure'];
+const FAILED_CONCLUSIONS = [
+  'failure',
+  'timed_out',
+  'startup_failure',
+  'cancelled',
+  'action_required',
+  'stale',
+];
+
+const checkRunSchema = z.object({
+  id: z.number().default(0),
+  name: z.string().optional(),
+  app: z.object({ id: z.number() }).nullish(),
+  conclusion: z.string().nullable(),
+});
 
 const checkRunsSchema = z
   .object({
     total_count: z.number(),
-    check_runs: z.array(z.object({ conclusion: z.string().nullable() })),
+    check_runs: z.array(checkRunSchema).max(100),
   })
   .transform(({ total_count: total, check_runs: runs }, context) => {
-    const hasFailed = runs.some(({ conclusion }) =>
-      FAILED_CONCLUSIONS.includes(conclusion ?? ''),
+    // GitHub lists the latest run of each suite, and every event starts a new suite. A skipped run has tested nothing.
+    const isSuperseded = (run: z.infer<typeof checkRunSchema>) =>
+      runs.some(
+        ({ id, name, app, conclusion }) =>
+          id > run.id &&
+          name === run.name &&
+          app?.id === run.app?.id &&
+          conclusion !== 'skipped',
+      );
+    const hasFailed = runs.some(
+      run =>
+        FAILED_CONCLUSIONS.includes(run.conclusion ?? '') && !isSuperseded(run),
     );
     if (!hasFailed && total > runs.length)
       context.addIssue(`Only ${runs.length} of ${total} checks were read`);
@@ -64,12 +92,15 @@ const checkRunsSchema = z
   });
 
 export const github: Provider = {
+  isUnchangedFree: true,
   pullRequest: number => ({
     path: `/pulls/${number}`,
+    permission: 'read access to Pull requests',
     schema: pullSchema.transform(pull => ({
       ...readPull(pull),
       ...(typeof pull.mergeable === 'boolean' && {
         hasConflicts: !pull.mergeable,
+        isBehind: pull.mergeable_state === 'behind',
       }),
       // `unstable` and `blocked` can also mean that a check or a review is pending.
       ...(pull.mergeable_state === 'clean' && { hasFailedChecks: false }),
@@ -78,9 +109,11 @@ export const github: Provider = {
   checks: head => [
     {
       path: `/commits/${head}/check-runs?per_page=100`,
+      permission:
+        'read access to Checks. That may take a GitHub App or a classic token',
       schema: checkRunsSchema,
     },
-    commitStatus(head),
+    { ...commitStatus(head), permission: 'read access to Commit statuses' },
   ],
 };
 
@@ -91,7 +124,9 @@ export const gitea: Provider = {
       (pull): Observation => ({
         ...readPull(pull),
         // For Gitea, neither a draft is mergeable, nor one that it is still testing for conflicts.
-        ...(!pull.draft && { hasConflicts: pull.mergeable ? false : 'maybe' }),
+        ...(pull.draft
+          ? { conflictsSkipped: 'draft' }
+          : { hasConflicts: pull.mergeable ? false : 'maybe' }),
       }),
     ),
   }),
@@ -104,26 +139,43 @@ const mergeRequestSchema = z.object({
   closed_at: time,
   sha: z.string().max(64).nullish(),
   has_conflicts: z.boolean().optional(),
+  merge_status: z.string().optional(),
   detailed_merge_status: z.string().optional(),
   head_pipeline: z.object({ status: z.string() }).nullish(),
 });
 
+function readMergeRequest({
+  state,
+  head_pipeline: pipeline,
+  ...request
+}: z.infer<typeof mergeRequestSchema>): Observation {
+  // The detailed status names only one obstacle, which can hide that conflicts weren't checked.
+  const status = request.merge_status ?? request.detailed_merge_status ?? '';
+  const isUnchecked = ['unchecked', 'cannot_be_merged_recheck'].includes(
+    status,
+  );
+  const isKnown = !isUnchecked && !['checking', 'preparing'].includes(status);
+  const isBehind = request.detailed_merge_status === 'need_rebase';
+  return {
+    state: state === 'merged' || state === 'closed' ? state : 'open',
+    endedAt: request.merged_at ?? request.closed_at,
+    head: request.sha ?? '',
+    hasConflicts: isKnown ? request.has_conflicts : undefined,
+    conflictsSkipped: isUnchecked ? 'unchecked' : undefined,
+    isBehind: isKnown || isBehind ? isBehind : undefined,
+    // It is null without a pipeline, and missing if the token may not read it.
+    hasFailedChecks:
+      pipeline === undefined
+        ? undefined
+        : ['failed', 'canceled'].includes(pipeline?.status ?? ''),
+  };
+}
+
 export const gitlab: Provider = {
   pullRequest: number => ({
     path: `/merge_requests/${number}`,
-    schema: mergeRequestSchema.transform(
-      ({ state, ...request }): Observation => ({
-        state: state === 'merged' || state === 'closed' ? state : 'open',
-        endedAt: request.merged_at ?? request.closed_at,
-        head: request.sha ?? '',
-        hasConflicts: /^(checking|unchecked)$/.test(
-          request.detailed_merge_status ?? '',
-        )
-          ? undefined
-          : request.has_conflicts,
-        hasFailedChecks: request.head_pipeline?.status === 'failed',
-      }),
-    ),
+    permission: 'the scope read_api',
+    schema: mergeRequestSchema.transform(readMergeRequest),
   }),
   checks: () => [],
 };

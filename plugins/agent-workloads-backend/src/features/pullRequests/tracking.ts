@@ -1,9 +1,8 @@
 import type { PullRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
-const MINUTE_MS = 60_000;
-/** 200 pull requests then take 857 requests an hour, and the last minute of the promised 15 is left for the queue. */
-const MAX_INTERVAL_MS = 14 * MINUTE_MS;
-const CHECKS_INTERVAL_FACTOR = 3;
+const REFRESH_COOLDOWN_MS = 60_000;
+/** Regular polls are at least this far apart. */
+const RETRY_WINDOW_MS = 120_000;
 
 /** What a Git server says about a pull request. */
 export interface Observation {
@@ -13,6 +12,10 @@ export interface Observation {
   isArchived?: boolean;
   /** Undefined while the server doesn't know. `maybe` counts once it has been said twice. */
   hasConflicts?: boolean | 'maybe';
+  /** Why the server isn't looking for conflicts. */
+  conflictsSkipped?: 'draft' | 'unchecked';
+  /** Whether it must be updated before it can be merged. Undefined while the server doesn't know. */
+  isBehind?: boolean;
   /** Undefined if that takes more requests. */
   hasFailedChecks?: boolean;
 }
@@ -20,6 +23,8 @@ export interface Observation {
 /** A response that a conditional request can confirm. */
 export interface Cached<T> {
   etag?: string;
+  /** Of the code that derived the value. */
+  revision?: number;
   value: T;
 }
 
@@ -37,8 +42,23 @@ export interface TrackedPullRequest {
   problem?: string;
   observed?: Cached<Observation>;
   hasConflicts?: boolean;
+  isBehind?: boolean;
+  /** How many quick polls have followed the last regular one. */
+  retries?: number;
+  /** True if our requests don't make GitLab look for conflicts. */
+  staysUnchecked?: boolean;
+  /** When the refresh that a user asked for is due. */
+  refreshAt?: string;
+  /** When the rate limit of its App installation ends. */
+  pausedUntil?: string;
   /** Of the observed head. Each result is true if a check has failed. */
-  checks?: { polledAt: string; results: Cached<boolean>[]; problem?: string };
+  checks?: {
+    polledAt: string;
+    results: Cached<boolean>[];
+    problem?: string;
+    /** The last success before the problem. */
+    readAt?: string;
+  };
 }
 
 /** Takes only the number from a step's link, and only if the link is about the run's repository. */
@@ -72,14 +92,22 @@ export function withObservation(
   observed: Cached<Observation>,
   now: string,
 ): TrackedPullRequest {
-  const { head, hasConflicts, hasFailedChecks } = observed.value;
+  const { head, hasConflicts, hasFailedChecks, isBehind } = observed.value;
   const before = pull.observed?.value.head === head ? pull : undefined;
+  const isRetry =
+    before?.polledAt &&
+    Date.parse(now) - Date.parse(before.polledAt) < RETRY_WINDOW_MS;
   return {
     ...pull,
     observed,
     polledAt: now,
     checkedAt: now,
     problem: undefined,
+    retries: isRetry ? (pull.retries ?? 0) + 1 : 0,
+    staysUnchecked: [before?.observed, observed].every(
+      one => one?.value.conflictsSkipped === 'unchecked',
+    ),
+    isBehind: isBehind ?? before?.isBehind,
     hasConflicts:
       hasConflicts === 'maybe'
         ? before?.observed?.value.hasConflicts === 'maybe'
@@ -88,76 +116,47 @@ export function withObservation(
   };
 }
 
+export function getCiResult({
+  observed,
+  checks,
+}: TrackedPullRequest): NonNullable<PullRequest['ci']> {
+  const reported = observed?.value.hasFailedChecks;
+  if (reported ?? checks?.results.some(({ value }) => value)) return 'failing';
+  return reported === false || (checks && !checks.problem)
+    ? 'notFailing'
+    : 'unread';
+}
+
+/** The last known state, also after a failed poll. */
 export function getState(pull: TrackedPullRequest): PullRequest['state'] {
-  if (!pull.observed || pull.problem) return 'unknown';
-  const { state, hasFailedChecks } = pull.observed.value;
+  const state = pull.observed?.value.state ?? 'unknown';
   if (state !== 'open') return state;
   if (pull.hasConflicts) return 'conflicting';
-  return hasFailedChecks ?? pull.checks?.results.some(({ value }) => value)
-    ? 'failing'
-    : 'open';
+  return getCiResult(pull) === 'failing' ? 'failing' : 'open';
 }
 
 export const hasEnded = (state: PullRequest['state'] | undefined): boolean =>
   state === 'merged' || state === 'closed';
 
-export interface NextPoll {
-  subject: 'pullRequest' | 'checks';
-  dueAt: string;
-  /** From then on, reading the pull request itself goes before everything that is only due. */
-  deadline: string;
-}
-
-/** Undefined if there is nothing more to find out. */
-export function planNextPoll(pull: TrackedPullRequest): NextPoll | undefined {
-  const { polledAt, reportedAt, checks, observed } = pull;
-  const state = getState(pull);
-  if (!pull.repository || hasEnded(state)) return undefined;
-  if (!polledAt)
-    return { subject: 'pullRequest', dueAt: reportedAt, deadline: reportedAt };
-  const interval = getInterval(Date.parse(polledAt) - Date.parse(reportedAt));
-  const deadline = addMs(polledAt, MAX_INTERVAL_MS);
-  const isUnconfirmed =
-    !pull.problem &&
-    observed?.value.hasConflicts === 'maybe' &&
-    !pull.hasConflicts;
-  const dueAt = addMs(polledAt, isUnconfirmed ? MINUTE_MS : interval);
-  const needsChecks =
-    (state === 'open' || state === 'failing') &&
-    observed?.value.hasFailedChecks === undefined;
-  const checksDueAt = checks
-    ? addMs(checks.polledAt, CHECKS_INTERVAL_FACTOR * interval)
-    : reportedAt;
-  return needsChecks && checksDueAt < dueAt
-    ? { subject: 'checks', dueAt: checksDueAt, deadline }
-    : { subject: 'pullRequest', dueAt, deadline };
-}
-
-function getInterval(ageMs: number): number {
-  if (ageMs < 60 * MINUTE_MS) return 2 * MINUTE_MS;
-  return ageMs < 24 * 60 * MINUTE_MS ? 5 * MINUTE_MS : MAX_INTERVAL_MS;
-}
-
-function addMs(time: string, ms: number): string {
-  return new Date(Date.parse(time) + ms).toISOString();
-}
-
-export function toPullRequestView(pull: TrackedPullRequest): PullRequest {
-  const { url, number, openedAt, checkedAt, observed } = pull;
-  const state = getState(pull);
-  const view = { url, number, state, openedAt, checkedAt };
-  if (hasEnded(state))
-    return { ...view, endedAt: observed?.value.endedAt ?? checkedAt };
-  if (observed?.value.isArchived && !pull.problem)
-    return {
-      ...view,
-      problem: "The repository is archived, so it can't be merged",
-    };
-  const unread = pull.repository
-    ? "It hasn't been checked yet"
-    : 'It was opened before pull requests were tracked';
+/** Undefined if a refresh would find nothing new, or one is already waiting. */
+export function withRefresh(
+  pull: TrackedPullRequest,
+  now: Date,
+): TrackedPullRequest | undefined {
+  if (!pull.repository || pull.refreshAt || getState(pull) === 'merged')
+    return undefined;
+  const earliest = pull.polledAt
+    ? Date.parse(pull.polledAt) + REFRESH_COOLDOWN_MS
+    : 0;
   return {
-    ...view,
-    problem: pull.problem ?? (observed ? pull.checks?.problem : unread),
+    ...pull,
+    refreshAt: new Date(Math.max(earliest, now.getTime())).toISOString(),
   };
+}
+
+/** When all checks were last read. */
+export function getChecksReadAt({
+  checks,
+}: TrackedPullRequest): string | undefined {
+  return checks?.problem ? checks.readAt : checks?.polledAt;
 }

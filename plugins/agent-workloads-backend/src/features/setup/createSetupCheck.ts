@@ -24,6 +24,12 @@ import {
   toCheckResults,
 } from '../provisioning';
 import { checkNetworkSetup, checkSharedValues } from '../network';
+import {
+  checkTracking,
+  checkTrackingCredentials,
+  GitServers,
+  PullRequestStore,
+} from '../pullRequests';
 import { checkChangePipeline } from './checkChangePipeline';
 import { checkCluster } from './checkCluster';
 import { checkPipelinePolicies } from './checkPipelinePolicies';
@@ -95,6 +101,10 @@ export function createSetupCheck(
             ...(visible.isDenied ? [NO_PERMISSION] : []),
             ...checkSignInClaim(person),
             ...(await backendChecks),
+            // Hosts and their problems can come from any namespace.
+            ...(visible.isUnconditional
+              ? await checkTracking(new PullRequestStore(services))
+              : []),
           ],
         },
         ...(await Promise.all(sections)),
@@ -281,16 +291,19 @@ async function checkEnvironments(
         .filter(({ healthy }) => !healthy)
         .map(line => ({ ...line, what: `${namespace}: ${line.what}` }));
     });
-  const outdated = targetNamespaces.flatMap(namespace =>
-    checkChangePipeline(environments.get({ namespace, name })?.data).map(
-      line => ({ ...line, what: `${namespace}: ${line.what}` }),
-    ),
-  );
+  const servers = new GitServers(services.config.readIntegrations);
+  const changeFindings = targetNamespaces.flatMap(namespace => {
+    const data = environments.get({ namespace, name })?.data;
+    return [
+      ...checkChangePipeline(data),
+      ...checkTrackingCredentials(servers, data),
+    ].map(line => ({ ...line, what: `${namespace}: ${line.what}` }));
+  });
   return (
     await Promise.all([
       ...lines,
       vulnerable,
-      outdated,
+      changeFindings,
       unchecked,
       more > 0 ? rest : [],
     ])

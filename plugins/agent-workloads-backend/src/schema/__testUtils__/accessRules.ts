@@ -283,6 +283,9 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
     LINUS,
   ),
   remindBatchApprovers: users(['read', 'rerun'], byId('batch'), LINUS),
+  refreshPullRequests: users(['read', 'artifact.read'], {
+    body: { urls: ['https://git.example.com/acme/shop/pulls/1'] },
+  }),
   listPullRequests: list(['read', 'artifact.read'], {
     query: { target: 'shop' },
   }),

@@ -44,6 +44,7 @@ const BODIES: Record<string, object> = {
   deleteSchedule: {},
   runSchedule: { generation: 1 },
   createBatch: { launch: LAUNCH, targets: ['component:default/shop'] },
+  refreshPullRequests: { urls: ['https://git.example.com/a/b/pull/1'] },
   runBatchTargets: { targets: ['component:default/shop'] },
   revokeHeldApprovals: { allNotReceived: true },
   createEmergencyStop: { scope: {}, reason: 'Wrong amounts' },
