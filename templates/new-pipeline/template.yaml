@@ -19,6 +19,7 @@ spec:
         heading: New pipeline
         changeHeading: Change pipeline
         basisField: basis
+        pipelineField: name
         folds:
           - { title: Details, fields: [name, description, owner] }
           - { title: Steps, fields: [propose.model, propose.internet, act.image, act.secret, act.internet] }
@@ -379,7 +380,7 @@ spec:
         default: true
         if: ${{ parameters.delivery == 'apply' and steps.apply.output.managers != '' }}
         content: |
-          ${{ steps.apply.output.managers }} owns **${{ parameters.name }}**, so nothing was changed. Apply this manifest there, for example by committing it to your GitOps repository.
+          ${{ steps.apply.output.managers }} manages **${{ parameters.name }}**, so nothing was changed. Apply this manifest there, for example by committing it to your GitOps repository.
 
           ````yaml
           ${{ steps.apply.output.manifest }}

@@ -49,12 +49,8 @@ export function listChangeWarnings(
     notInForm.length > 0 &&
       t('fields.changes.notInForm', { parts: notInForm.join(', ') }),
     managers.length > 0 &&
-      t(
-        managers.every(each => each.startsWith('user:'))
-          ? 'fields.changes.notYours'
-          : 'fields.changes.managed',
-        { managers: managers.join(' and ') },
-      ),
+      !form.locked &&
+      t('fields.changes.managed', { managers: managers.join(' and ') }),
     waiting.length > 0 &&
       t('fields.changes.waiting', { names: waiting.join(', ') }),
     schedules.length > 0 &&

@@ -7,6 +7,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { CommandSnippet } from '../shared/components/CommandSnippet';
 import { useText } from '../shared/hooks/useText';
+import { Fold } from './Fold';
 import type { Answers } from './listChanges';
 import { useNetworkWarnings } from './useNetworkWarnings';
 import { exceedsStorage, resizedServices } from './volumes';
@@ -59,10 +60,10 @@ export const EnvironmentHints = (props: {
         </Alert>
       ))}
       {commands.length > 0 && (
-        <Alert severity="info">
+        <Fold title={t('fields.changes.secretsTitle')}>
           {t('fields.changes.secrets')}
           <CommandSnippet commands={commands} />
-        </Alert>
+        </Fold>
       )}
     </>
   );

@@ -83,6 +83,9 @@ describe('the environment template', () => {
       await fill(/^Title/, 'Pri');
       await fill(/^Title/, 'Prices');
       await userEvent.click(screen.getByLabelText('Our own agents'));
+      expect(
+        screen.getByText(/Each pipeline names its approvers/),
+      ).toBeVisible();
       expect(listOpenFolds()).toEqual([]);
       expect(screen.queryByText('Cluster')).toBeNull();
       await press('Review');
@@ -112,6 +115,22 @@ describe('the environment template', () => {
     expect(screen.getByLabelText(/^Database DSN/)).toBeVisible();
     await userEvent.click(screen.getByLabelText('Change a component'));
     expect(screen.queryByLabelText(/^Database DSN/)).toBeNull();
+  });
+
+  it('folds the Secrets and Git defaults of a change environment, and says who approves', async () => {
+    const { created } = await renderTemplate('pipeline-environment', {
+      initial: {
+        ...PRICES,
+        pipeline: 'change-component',
+        allowedRepositories: 'https://git.example/acme',
+      },
+    });
+    expect(await screen.findByText(/owner approves/)).toBeVisible();
+    expect(await screen.findByText(/^Create these Secrets/)).not.toBeVisible();
+    await press('Review');
+    await press('Create');
+    expect(screen.queryByText(/Commit|Git token|No model/)).toBeNull();
+    expect(created.mock.calls[0][0]).toMatchObject({ maxDiffKib: 512 });
   });
 
   it('opens a fold that has an error', async () => {
@@ -171,5 +190,61 @@ it('the pipeline template needs a title, an image and two commands', async () =>
     act: { command: 'act', internet: true },
     mode: 'Manual',
     basis: 'new',
+  });
+});
+
+describe('changing a pipeline', () => {
+  const answers = {
+    cluster: 'embedded',
+    namespace: 'team-prices',
+    name: 'refunds',
+    title: 'Refunds',
+    owner,
+    propose: { image: 'python:3', command: 'propose' },
+    act: { command: 'act' },
+    requiredApprovals: 2,
+    runUsd: 5,
+  };
+  const renderChange = (restrictions: object, changes = {}) =>
+    renderTemplate('new-pipeline', {
+      ...WITH_PRICES,
+      answers: new Map([
+        [
+          '/pipelines/embedded/team-prices/refunds/form',
+          { ...form, answers, ...restrictions },
+        ],
+      ]),
+      initial: { ...answers, basis: form.basis, ...changes },
+    });
+
+  it('marks what needs a governor, and goes on once that is reverted', async () => {
+    const { created } = await renderChange(
+      {
+        lockedFields: ['requiredApprovals', 'owner'],
+        cappedFields: ['runUsd'],
+      },
+      { requiredApprovals: 1, runUsd: 6 },
+    );
+    await screen.findByText(/Enter at most 5/);
+    await press('Review');
+    await screen.findAllByText(/Revert them to continue/);
+    expect(listOpenFolds()).toEqual(['Approval', 'Budget']);
+    await fill(/^Required approvals/, '2');
+    await fill(/^Cost limit/, '4');
+    await press('Review');
+    await press('Create');
+    expect(created.mock.calls[0][0]).toMatchObject({ runUsd: 4 });
+  });
+
+  it('stops an outsider', async () => {
+    await renderChange({ locked: true });
+    await screen.findByText(/You can’t change this/);
+    await press('Review');
+    await waitFor(() =>
+      expect(
+        screen.getAllByText(/You can’t change this/).length,
+      ).toBeGreaterThan(1),
+    );
+    expect(screen.queryByText('Create')).toBeNull();
   });
 });

@@ -2,11 +2,15 @@ import { useRef } from 'react';
 import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
+import Alert from '@material-ui/lab/Alert';
 import { Readable } from '../shared/components/Readable';
+import { useText } from '../shared/hooks/useText';
 import { isEqual } from '../shared/isEqual';
 import { type FormSources, isChange, placeIn } from './fieldProps';
+import { findForbiddenChanges, isApplied } from './findForbiddenChanges';
 import { Fold, useReveal } from './Fold';
 import { type FormField, listFormFields, matchesPath } from './listFormFields';
+import { useExisting } from './useExisting';
 
 type Options = FormSources & {
   heading?: string;
@@ -26,6 +30,7 @@ const useStyles = makeStyles(theme => ({
   page: { maxWidth: 720, margin: '0 auto', overflowWrap: 'anywhere' },
   heading: { marginBottom: theme.spacing(3) },
   folds: { marginBottom: theme.spacing(2) },
+  problem: { margin: theme.spacing(-1, 0, 2.5) },
   field: {
     '& > div > div': { display: 'flex', flexDirection: 'column' },
     // A field that shows nothing takes no space.
@@ -38,7 +43,15 @@ export const FoldedForm = (props: Props) => {
   const options: Options = props.uiSchema['ui:options'] ?? {};
   const { folds = [], fixedFields = [], basisField } = options;
   const classes = useStyles();
-  const isChanging = isChange(placeIn(props.formData, options));
+  const t = useText();
+  const answers = props.formData ?? {};
+  const place = placeIn(answers, options);
+  const isChanging = isChange(place);
+  const form = useExisting(
+    isChanging && options.pipelineField ? place : {},
+    true,
+  ).data?.existing?.form;
+  const problems = findForbiddenChanges(t, form, answers);
   const heading = (isChanging && options.changeHeading) || options.heading;
   const fields = listFormFields(
     props,
@@ -49,8 +62,11 @@ export const FoldedForm = (props: Props) => {
     folds.find(fold => fold.fields.some(each => matchesPath(each, path)));
   const unfolded = fields.filter(field => !findFold(field));
   const renderField = (field: FormField) => (
-    <div key={field.path} className={classes.field}>
-      <Field page={page} field={field} />
+    <div key={field.path}>
+      <div className={classes.field}>
+        <Field page={page} field={field} />
+      </div>
+      {problems.has(field.path) && <Problem text={problems.get(field.path)} />}
     </div>
   );
   return (
@@ -60,6 +76,9 @@ export const FoldedForm = (props: Props) => {
           <Typography variant="h5" component="h3" className={classes.heading}>
             {heading}
           </Typography>
+        )}
+        {form?.locked && isApplied(answers) && (
+          <Problem text={t('fields.changes.notYours')} />
         )}
         {unfolded.filter(({ path }) => path !== basisField).map(renderField)}
         <div className={classes.folds}>
@@ -79,6 +98,16 @@ export const FoldedForm = (props: Props) => {
     </Readable>
   );
 };
+
+function Problem({ text }: { text?: string }) {
+  const classes = useStyles();
+  useReveal(true);
+  return (
+    <Alert severity="error" className={classes.problem}>
+      {text}
+    </Alert>
+  );
+}
 
 function ListTitle({ id, title }: { id: string; title: string }) {
   return (
@@ -118,11 +147,17 @@ function Field(props: { page: Props; field: FormField }) {
   // SchemaField doesn't render again for a new function, so it would merge its value into outdated answers.
   const latest = useRef(field);
   latest.current = field;
+  // The context has all answers, so every field that gets it renders again on every keystroke.
+  const needsAnswers =
+    field.uiSchema['ui:field'] || field.schema.properties || field.schema.items;
+  const formContext = needsAnswers
+    ? page.formContext
+    : { ...page.formContext, formData: undefined };
   return SchemaField ? (
     <SchemaField
       {...field}
-      registry={page.registry}
-      formContext={page.formContext}
+      registry={{ ...page.registry, formContext }}
+      formContext={formContext}
       disabled={page.disabled}
       readonly={page.readonly}
       onChange={(...change) => latest.current.onChange(...change)}

@@ -211,7 +211,10 @@ export const form = {
   schema: makeFieldSchema({
     output: z => z.record(z.unknown()),
     uiOptions: z =>
-      sources('basis')(z).extend({
+      sources(
+        'basis',
+        'pipeline',
+      )(z).extend({
         heading: z.string().describe('Heading of the page').optional(),
         changeHeading: z
           .string()

@@ -72,7 +72,14 @@ export const fieldMessages = {
     managed:
       'This is managed by {{managers}}, so Backstage won’t change it. Choose “Open a pull request”, or copy the new manifest from the result.',
     notYours:
-      'You can’t change this. Ask {{managers}}, a member of its owner or your platform team.',
+      'You can’t change this. Ask its author, a member of its owner or your platform team.',
+    lockedField:
+      'You don’t have permission to change this setting. Revert it, or ask your platform team.',
+    cappedField:
+      'You don’t have permission to raise or remove this limit. Enter at most {{max}}, or ask your platform team.',
+    forbidden:
+      'You don’t have permission for some of these changes. Revert them to continue.',
+    secretsTitle: 'Required Secrets',
     minio: 'MinIO no longer gets security fixes. Choose other S3 storage.',
     resized:
       'The volume of {{names}} can’t be resized here. Keep the old size, and expand its PersistentVolumeClaim with kubectl.',

@@ -19,12 +19,15 @@ import {
 import {
   type FormPlace,
   type FormSources,
+  isVersion,
   NEW,
   placeIn,
   TAKEN,
   UNCONFIRMED,
   UNREAD,
 } from './fieldProps';
+import { findForbiddenChanges, isApplied } from './findForbiddenChanges';
+import type { Answers } from './listChanges';
 import type { Named } from './NamedList';
 import type { ParameterValues } from './ParametersField';
 import { pipelineAt, takesPages } from './pipelinesIn';
@@ -35,6 +38,7 @@ type Tools = {
   t: Text;
   place: FormPlace;
   options: FormSources;
+  answers: Answers;
 };
 
 /** Makes a validator from a function that finds problems. It runs outside of React. */
@@ -55,7 +59,13 @@ const validator =
       throw new Error('The texts of this form are not loaded yet. Try again.');
     const options = uiSchema?.['ui:options'] ?? {};
     const place = placeIn(formData, options);
-    const problems = await find(value, { api, t: texts.t, place, options });
+    const problems = await find(value, {
+      api,
+      t: texts.t,
+      place,
+      options,
+      answers: formData,
+    });
     for (const problem of new Set(problems))
       if (problem !== undefined) validation.addError(problem);
   };
@@ -114,13 +124,33 @@ export const validateNamespaceName = validator<string>(
   },
 );
 
-/** Refuses to go on while the user does not know what changes. */
+async function checkPermissions({
+  api,
+  t,
+  place,
+  answers,
+}: Tools): Promise<string[]> {
+  if (!isApplied(answers)) return [];
+  const { cluster = '', namespace = '', pipeline: name = '' } = place;
+  // The task reads it again, and reports why that fails.
+  const form = await api
+    .getPipelineForm({ cluster, namespace, name })
+    .catch(() => undefined);
+  if (form?.locked) return [t('fields.changes.notYours')];
+  return findForbiddenChanges(t, form, answers).size > 0
+    ? [t('fields.changes.forbidden')]
+    : [];
+}
+
+/** Refuses to go on while the user does not know what changes, or may not change it. */
 export const validateChanges = validator<string>(
-  async (value = UNREAD, { api, t, place, options }) => {
+  async (value = UNREAD, tools) => {
+    const { api, t, place, options } = tools;
     const isPipeline = options.pipelineField !== undefined;
     // People can submit a name before the field has looked it up.
     if (value === NEW && !(await isAbsent(api, place, isPipeline)))
       return [t('fields.changes.notNew')];
+    if (isPipeline && isVersion(value)) return checkPermissions(tools);
     if (value === TAKEN) return [t('fields.changes.taken')];
     if (value === UNREAD) return [t('fields.changes.unread')];
     return value === UNCONFIRMED ? [t('fields.changes.unconfirmed')] : [];

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import {
   parameterFields,
@@ -33,6 +34,8 @@ export const ParameterList = (props: {
 }) => {
   const { pipeline, names, values, getProblem, onChange } = props;
   const classes = useStyles();
+  // An empty number isn't sent, so the launch page gives it its preselected value again.
+  const [emptied, setEmptied] = useState<readonly string[]>([]);
   return (
     <div className={classes.fields}>
       {parameterFields(pipeline)
@@ -47,6 +50,8 @@ export const ParameterList = (props: {
           const isPreselected = preselected !== undefined;
           const hidesDefault =
             isPreselected || (unset !== '' && value === unset);
+          const isEmptied = emptied.includes(name) && value === preselected;
+          const shownDefault = hidesDefault ? undefined : field.default;
           return (
             <div
               key={name}
@@ -55,9 +60,12 @@ export const ParameterList = (props: {
               }
             >
               <SchemaField
-                schema={hidesDefault ? { ...field, default: undefined } : field}
+                schema={{
+                  ...field,
+                  default: isEmptied ? preselected : shownDefault,
+                }}
                 required={parameter.required}
-                value={value}
+                value={isEmptied ? '' : value}
                 staysEmpty={values[name] === ''}
                 problem={getProblem(name)}
                 onChange={typed => {
@@ -65,6 +73,8 @@ export const ParameterList = (props: {
                   // The default isn't sent, so that a schedule follows later changes of it.
                   const isSent =
                     typed !== unset || (isPreselected && field['ui:widget']);
+                  const rest = emptied.filter(each => each !== name);
+                  setEmptied(typed === '' ? [...rest, name] : rest);
                   onChange(isSent ? { ...others, [name]: typed } : others);
                 }}
               />

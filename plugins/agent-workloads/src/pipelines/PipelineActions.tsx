@@ -13,7 +13,10 @@ import { useText } from '../shared/hooks/useText';
 type Props = { pipeline: PipelineView };
 
 /** Change, Remove and Launch, each only for users who may. */
-export function PipelineActions({ pipeline }: Props) {
+export function PipelineActions({
+  pipeline,
+  onRemoved,
+}: Props & { onRemoved(): void }) {
   const t = useText();
   const links = useLinks();
   const [isRemoving, setRemoving] = useState(false);
@@ -44,6 +47,7 @@ export function PipelineActions({ pipeline }: Props) {
           onClose={() => setRemoving(false)}
           onRemoved={() => {
             setRemoving(false);
+            onRemoved();
             invalidate();
           }}
         />

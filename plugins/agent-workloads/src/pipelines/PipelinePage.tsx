@@ -1,4 +1,5 @@
 import type { PipelineRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { useState } from 'react';
 import { useParams } from 'react-router-dom';
 import { canLaunch } from '../entity/useOffersLaunch';
 import { PolicyTab } from '../policies/PolicyTab';
@@ -35,8 +36,12 @@ export const PipelinePage = () => {
   const links = useLinks();
   const { cluster = '', namespace = '', name = '', tab } = useParams();
   const ref = { cluster, namespace, name };
-  const query = usePipeline(ref);
-  const pipeline = query.data;
+  const query = usePipeline(ref, { poll: true });
+  const key = links.pipeline(ref);
+  const [removedKey, setRemovedKey] = useState<string>();
+  const isRemoved = removedKey === key;
+  // The backend's cache can list a removed pipeline for another moment.
+  const pipeline = isRemoved ? null : query.data;
   const value = TABS.find(each => each === tab) ?? 'runs';
   const hasSettings = pipeline !== null && !pipeline?.connected;
   const tabs = TABS.filter(
@@ -47,17 +52,34 @@ export const PipelinePage = () => {
       <PageHeader
         title={pipeline?.title ?? name}
         back={{ to: links.pipelines(), label: t('pipelines.back') }}
-        actions={pipeline && <PipelineActions pipeline={pipeline} />}
+        actions={
+          pipeline && (
+            <PipelineActions
+              pipeline={pipeline}
+              onRemoved={() => setRemovedKey(key)}
+            />
+          )
+        }
       >
-        <Await query={query} failed={t('launch.pipeline.failed')} skeleton={80}>
-          {found =>
-            found ? (
-              <PipelineSummary pipeline={found} />
-            ) : (
-              <MissingNotice {...ref} />
-            )
-          }
-        </Await>
+        {isRemoved ? (
+          <Notice severity="success" style={{ marginTop: 8 }}>
+            {t('pipelines.removed')}
+          </Notice>
+        ) : (
+          <Await
+            query={query}
+            failed={t('launch.pipeline.failed')}
+            skeleton={80}
+          >
+            {found =>
+              found ? (
+                <PipelineSummary pipeline={found} />
+              ) : (
+                <MissingNotice {...ref} />
+              )
+            }
+          </Await>
+        )}
       </PageHeader>
       <LinkTabs
         label={t('launch.pipeline.title')}
@@ -67,7 +89,7 @@ export const PipelinePage = () => {
         getLink={each => links.pipeline(ref, each)}
         notices={<StopBanner target={{ ...ref, pipeline: ref }} />}
       >
-        <TabContent key={links.pipeline(ref)} {...ref} tab={value} />
+        <TabContent key={key} {...ref} tab={value} />
       </LinkTabs>
     </>
   );

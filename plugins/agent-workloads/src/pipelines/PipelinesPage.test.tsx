@@ -1,4 +1,5 @@
-import { screen, within } from '@testing-library/react';
+import { AgentWorkloadsClient } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
 
@@ -192,4 +193,47 @@ it('shows the runs of a removed pipeline, and offers nothing', async () => {
     expect.objectContaining({ pipeline: 'removed', archived: 'true' }),
   );
   expect(screen.queryByText(/^(Launch|Change|Remove)$/)).toBeNull();
+});
+
+describe('an open pipeline page', () => {
+  const client = AgentWorkloadsClient.prototype;
+  const open = async () => {
+    await renderPages('/pipelines/embedded/a/refunds/runs', {
+      ...INVENTORY,
+      pipelines: [{ ...aPipeline('a', 'refunds'), mayRemove: true }],
+    });
+    return screen.findByText('Remove');
+  };
+  afterEach(() => jest.restoreAllMocks());
+
+  it('notices that somebody else removed the pipeline', async () => {
+    await open();
+    jest
+      .spyOn(client, 'listPipelines')
+      .mockResolvedValue({ items: [], incomplete: [] });
+    fireEvent(window, new Event('visibilitychange'));
+    expect(await screen.findByText(/may have been removed/)).toBeVisible();
+    expect(screen.queryByText(/^(Launch|Change|Remove)$/)).toBeNull();
+  });
+
+  it('confirms that the user removed it', async () => {
+    const none = { items: [], hasMore: false };
+    jest
+      .spyOn(client, 'deletePipeline')
+      .mockResolvedValue({
+        state: 'Planned',
+        uid: 'seen',
+        problems: [],
+        runs: none,
+        schedules: none,
+      });
+    await userEvent.click(await open());
+    await userEvent.click(
+      await screen.findByText('Remove pipeline', {
+        selector: 'button:enabled *',
+      }),
+    );
+    expect(await screen.findByText(/^The pipeline was removed/)).toBeVisible();
+    expect(screen.queryByText(/^(Launch|Change|Remove)$/)).toBeNull();
+  });
 });

@@ -6,6 +6,7 @@ export const pipelineMessages = {
   empty: 'No environments yet',
   emptyText: 'An environment is a namespace where a team’s pipelines run.',
   none: 'No pipelines yet.',
+  removed: 'The pipeline was removed. You can still read its runs.',
   gone: 'This pipeline wasn’t found. It may have been removed, or you may not have permission to see it.',
   connected: 'Connected namespace in {{cluster}}',
   connectedText:

@@ -252,6 +252,13 @@ describe('with the basis of a form', () => {
     expect(calls.applied).toHaveLength(1);
   });
 
+  it('tells an outsider whom to ask', async () => {
+    const calls = backend();
+    exists({ basis: '1a2b', managers: ['user:default/adam'], locked: true });
+    expect((await runWith('1a2b')).error?.message).toContain('Ask its author');
+    expect(calls.applied).toEqual([]);
+  });
+
   it('gives the new text if a tool owns the pipeline', async () => {
     const calls = backend();
     exists({ basis: '1a2b', managers: ['argocd-controller'] });

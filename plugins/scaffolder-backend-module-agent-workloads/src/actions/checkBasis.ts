@@ -1,4 +1,4 @@
-import { ConflictError } from '@backstage/errors';
+import { ConflictError, NotAllowedError } from '@backstage/errors';
 import type { ActionContext } from '@backstage/plugin-scaffolder-node';
 import {
   ApiError,
@@ -41,6 +41,10 @@ export async function checkBasis(
           `There is already ${what}, and it belongs to ${
             form.answers.owner ?? 'nobody'
           }. Choose another name, or change it from its page`,
+        );
+      if (basis && form?.locked)
+        throw new NotAllowedError(
+          `You can't change ${what}, so nothing was changed. Ask its author, a member of its owner or your platform team`,
         );
       if (basis === NEW) await claim?.();
       return basis && form ? form.managers : [];

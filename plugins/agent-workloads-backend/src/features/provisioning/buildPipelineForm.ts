@@ -20,6 +20,7 @@ import {
   splitCommaList,
   type WorkflowTemplate,
 } from '../../core';
+import { describeFormRestrictions } from './describeFormRestrictions';
 import { formatFieldManager } from './kubeFailures';
 import { omitPlatformFields } from './omitPlatformFields';
 
@@ -130,6 +131,7 @@ export function buildPipelineForm(
     managers: listPipelineManagers(template)
       .filter(manager => !editable.includes(manager))
       .map(formatFieldManager),
+    ...describeFormRestrictions(template, editor),
     notInForm: [
       ...others.map(({ title }) => title),
       ...Object.keys({ ...own.metadata.annotations, ...own.metadata.labels })

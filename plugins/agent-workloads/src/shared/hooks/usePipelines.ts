@@ -5,16 +5,18 @@ import type {
 import { isSameEnvironment } from '../isSameEnvironment';
 import { useServerQuery, type ServerQuery } from './useServerQuery';
 
-export const usePipelines = ({ enabled = true } = {}) =>
+export const usePipelines = ({ enabled = true, poll = false } = {}) =>
   useServerQuery(['pipelines'], (api, options) => api.listPipelines(options), {
     enabled,
+    poll,
   });
 
 /** The pipeline with this name, or null if there is none. A namespace's own comes before a cluster-wide one. */
 export function usePipeline(
   ref: PipelineRef,
+  options: { poll?: boolean } = {},
 ): ServerQuery<PipelineView | null> {
-  const query = usePipelines();
+  const query = usePipelines(options);
   const found = query.data?.items.find(
     each => isSameEnvironment(each, ref) && each.name === ref.name,
   );

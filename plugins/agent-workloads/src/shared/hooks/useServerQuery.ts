@@ -126,13 +126,21 @@ function useData<T>(
 export function useServerQuery<T>(
   queryKey: QueryKey,
   queryFn: QueryFunction<T>,
-  options: Options = {},
+  {
+    poll,
+    ...options
+  }: Options & {
+    /** Also loads it at each poll, and when the user returns to the tab. */
+    poll?: boolean;
+  } = {},
 ): ServerQuery<T> {
   return useData(queryKey, queryFn, {
     ...options,
     gcTime: 0,
     staleTime: Infinity,
-    refetchOnWindowFocus: false,
+    refetchOnWindowFocus: poll ? 'always' : false,
+    refetchInterval: ({ state }) =>
+      poll && state.data !== undefined ? POLL_MS : false,
   });
 }
 

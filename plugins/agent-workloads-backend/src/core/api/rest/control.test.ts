@@ -83,6 +83,20 @@ describe('POST …/run-again', () => {
     });
   });
 
+  it('says that the pipeline no longer exists, but only if that is known', async () => {
+    putEnded();
+    jest.spyOn(api.store.templates, 'get').mockReturnValue(undefined);
+    const { specDigest, refusals } = await controls();
+    expect(refusals.runAgain).toMatch(/^The pipeline \S+ no longer exists/);
+    const { body, status } = await post('run-again', {
+      attempt: 1,
+      specDigest,
+    });
+    expect([status, body.error.message]).toEqual([400, refusals.runAgain]);
+    api.store.templates.synced = false;
+    expect((await controls()).refusals.runAgain).toBeUndefined();
+  });
+
   it('makes one attempt of two requests at the same time, and says who was first', async () => {
     putEnded();
     const { specDigest } = await controls();

@@ -15,6 +15,7 @@ import { diffSpecFields, computeSpecDigest } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
 import type { WorkloadPermission } from '../permissions/WorkloadPermissions';
 import type { CallerWith } from './CallerResolver';
+import { describeMissingPipeline } from './describeMissingPipeline';
 import type { LiveWorkload } from './LiveWorkloads';
 
 /** What people can do with a whole workload. */
@@ -45,10 +46,9 @@ export function buildRunControls(
     if (missing) return formatMissingPermission(CONTROL_PERMISSIONS[missing]);
     return answer.kind === 'record' ? undefined : answer.message;
   };
-  const runAgain = findDenial(
-    'runAgain',
-    evaluateRunAgain(stored, requests, attempt),
-  );
+  const runAgain =
+    findDenial('runAgain', evaluateRunAgain(stored, requests, attempt)) ??
+    describeMissingPipeline(live);
   const stop = findDenial(
     'stop',
     evaluateStopRequest(stored, requests, {

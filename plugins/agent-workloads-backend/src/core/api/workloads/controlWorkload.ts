@@ -24,6 +24,7 @@ import { stopWorkflow } from '../../kube/stopWorkflow';
 import type { WorkloadRef } from '../permissions/resource';
 import { assertPerson, type CallerWith } from './CallerResolver';
 import { assertNoProblems, validateRunStart } from './validateRunStart';
+import { describeMissingPipeline } from './describeMissingPipeline';
 import type { LiveWorkload } from './LiveWorkloads';
 import { assertNotBeingRemoved } from './prepareLaunch';
 import {
@@ -281,6 +282,8 @@ async function buildRunRequest(
 ): Promise<RunRequest> {
   const { namespace, name } = stored.metadata;
   assertNotBeingRemoved(store, namespace);
+  const missing = describeMissingPipeline({ store, stored });
+  if (missing) throw new InputError(missing);
   const nextSpec = getNextAttemptSpec(stored, requests);
   if (computeSpecDigest(nextSpec) !== request.specDigest)
     throw new ConflictError(
