@@ -220,7 +220,7 @@ test('the form for a change environment asks about Git, and not about a database
   await expect(petra.getByText(/PostgreSQL|Browserless/)).toHaveCount(0);
   await petra.getByRole('button', { name: 'Review', exact: true }).click();
   const review = petra.getByRole('table');
-  await expect(review).toContainText('Git token for pull requests');
+  await expect(review).toContainText('Git provider');
   await expect(review).not.toContainText(/approvers|postgres/i);
 });
 
