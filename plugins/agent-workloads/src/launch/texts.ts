@@ -25,7 +25,7 @@ export const launchMessages = {
       'The pipeline has changed since you opened this form. Check the parameters, then try again. Your input is kept.',
     empty: 'No pipelines available',
     emptyText:
-      'Create one with the “New pipeline” template, or label a WorkflowTemplate agent-workloads.io/pipeline="true". If pipelines exist, check on the Setup page that you have the agentworkload.environment.read permission.',
+      'Create one with the “Agent pipeline” template, or label a WorkflowTemplate agent-workloads.io/pipeline="true". If pipelines exist, check on the Setup page that you have the agentworkload.environment.read permission.',
     noMatch: 'No matching pipelines',
     where: '{{namespace}} on {{cluster}}',
     fixed:
