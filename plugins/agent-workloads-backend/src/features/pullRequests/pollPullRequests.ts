@@ -1,6 +1,6 @@
 import { getErrorMessage, type Clock } from '../../core';
 import type { GitServers, RepositoryApi } from './GitServers';
-import { choosePollSubjects, needsChecks } from './pollSchedule';
+import { canWait, choosePollSubjects, needsChecks } from './pollSchedule';
 import type { PullRequestStore, StoredPullRequest } from './PullRequestStore';
 import { readPullRequest } from './readPullRequest';
 import type { RequestBudget } from './RequestBudget';
@@ -29,13 +29,15 @@ export async function pollPullRequests(context: Context): Promise<void> {
     let hasPriority = true;
     let reads = 0;
     while (clock.now().getTime() < end && reads < MAX_READS_PER_ROUND) {
-      const urgent: StoredPullRequest | undefined = hasPriority
-        ? await store.findPrioritized(host, clock.now())
-        : undefined;
-      hasPriority = urgent !== undefined;
-      const due = urgent ?? (await store.findDue(host, clock.now()));
+      const now = clock.now();
+      const due = await store.findDue(host, now);
       if (!due) return;
-      const outcome = await poll(context, due, {
+      const urgent: StoredPullRequest | undefined =
+        hasPriority && canWait(due.pull, now.toISOString(), openOnHost)
+          ? await store.findPrioritized(host, now)
+          : undefined;
+      hasPriority = urgent !== undefined;
+      const outcome = await poll(context, urgent ?? due, {
         host,
         openOnHost,
         hasPriority,

@@ -10,6 +10,7 @@ const CROWDED_ABOVE = 200;
 const CHECKS_INTERVAL_FACTOR = 3;
 const MAX_CHECKS_AGE_MS = 4 * HOUR_MS;
 const CLOSED_TRACKING_MS = 30 * DAY_MS;
+const MAX_PRIORITY_DELAY_MS = 30_000;
 const RETRY_MS = 15_000;
 const MAX_RETRIES = 2;
 const PRIORITIES = { retry: 1, refresh: 2 };
@@ -80,6 +81,18 @@ export function choosePollSubjects(
     checks:
       (isOverdue || openOnHost > CROWDED_ABOVE) && (checksDueAt ?? now) <= now,
   };
+}
+
+/** False if reading another one first would break the promised 15 minutes. A crowded host has no such promise. */
+export function canWait(
+  pull: TrackedPullRequest,
+  now: string,
+  openOnHost: number,
+): boolean {
+  const deadline = planNextPoll(pull)?.deadline ?? now;
+  return (
+    openOnHost > CROWDED_ABOVE || now < addMs(deadline, MAX_PRIORITY_DELAY_MS)
+  );
 }
 
 /** True if its CI result takes requests of its own. */
