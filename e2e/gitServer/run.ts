@@ -4,6 +4,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+// eslint-disable-next-line @backstage/no-forbidden-package-imports -- it tests the real tracker, which the plugin doesn't export
 import {
   createTracker,
   type Tracker,

@@ -51,3 +51,4 @@ export { previewNetwork } from '@agent-workloads/backstage-plugin-agent-workload
 export { openRecord } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/openRecord';
 export { KINDS } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/kinds';
 export { findPipelineManager } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/pipeline/findPipelineManager';
+export { github } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/pullRequests/providers';

@@ -1,9 +1,9 @@
-import { github } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/pullRequests/providers';
 import { expect, it } from 'vitest';
 import {
   findGithubProblems,
   readGithubExample,
-} from '../../../packages/change-steps/test/support/githubApi';
+} from '@agent-workloads/change-steps/test/support/githubApi';
+import { github } from '../engine/backend';
 
 it.each([github.pullRequest(7), ...github.checks('abc')])(
   "GitHub's API description has the tracker's call $path, and the tracker understands its example",

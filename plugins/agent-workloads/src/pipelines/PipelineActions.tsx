@@ -7,7 +7,6 @@ import { RemovePipelineDialog } from './RemovePipelineDialog';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
 import { useMayChange } from '../shared/hooks/useMayChange';
-import { useInvalidate } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
 
 type Props = { pipeline: PipelineView };
@@ -20,7 +19,6 @@ export function PipelineActions({
   const t = useText();
   const links = useLinks();
   const [isRemoving, setRemoving] = useState(false);
-  const invalidate = useInvalidate('pipelines', 'environments', 'schedules');
   const { changeLink } = useEnvironmentLinks(pipeline);
   return (
     <>
@@ -48,7 +46,6 @@ export function PipelineActions({
           onRemoved={() => {
             setRemoving(false);
             onRemoved();
-            invalidate();
           }}
         />
       )}

@@ -1,19 +1,17 @@
 import { Link } from '@backstage/core-components';
-import { useApi } from '@backstage/core-plugin-api';
 import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
 import type {
   PipelineRemoval,
   PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { agentWorkloadsApiRef } from '../api';
 import { Await } from '../shared/components/Await';
 import { BulletList } from '../shared/components/BulletList';
 import { Clipped } from '../shared/components/Clipped';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { useLinks } from '../shared/hooks/useLinks';
-import { useServerQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
+import { usePipelineRemoval } from './usePipelineRemoval';
 
 /** Shows what uses a pipeline, and then removes it. */
 export function RemovePipelineDialog(props: {
@@ -22,26 +20,9 @@ export function RemovePipelineDialog(props: {
   onRemoved(): void;
 }) {
   const { pipeline, onClose, onRemoved } = props;
-  const { cluster, namespace, name, title } = pipeline;
-  const ref = { cluster, namespace, name };
+  const { title } = pipeline;
   const t = useText();
-  const api = useApi(agentWorkloadsApiRef);
-  const query = useServerQuery(
-    ['pipelineRemoval', cluster, namespace, name],
-    (client, options) =>
-      client.deletePipeline(ref, { ...options, dryRun: true }),
-  );
-  const remove = async (): Promise<void> => {
-    const uid = query.data?.uid;
-    try {
-      // Without a uid, somebody else has removed it already.
-      if (uid) await api.deletePipeline(ref, { uid });
-    } catch (error) {
-      query.refetch();
-      throw error;
-    }
-    onRemoved();
-  };
+  const { query, remove } = usePipelineRemoval(pipeline, onRemoved);
   return (
     <ConfirmDialog
       title={t('pipelines.removal.title', { title })}

@@ -16,11 +16,7 @@ import {
   buildResultsFile,
   type RunFile,
 } from '../domain/contract/runFiles';
-import {
-  buildReviewsFile,
-  REVIEWS_MOUNT,
-  type Reviews,
-} from '../domain/contract/reviewsFile';
+import { REVIEWS_MOUNT, type Reviews } from '../domain/contract/reviewsFile';
 import type { Effect } from '../domain/workload/planReconcile';
 import { getWorkflowName } from '../domain/run/attempts';
 import type {
@@ -42,6 +38,7 @@ import type {
   StartActionsEffect,
 } from '../domain/gate/planGateActions';
 import { assertNever } from '../domain/assertNever';
+import { buildReviewsFile } from '../domain/seals/buildReviewsFile';
 
 export interface EffectContext {
   observed: ObservedWorkload;

@@ -2,7 +2,7 @@ import { gunzipSync } from 'node:zlib';
 import { TestDatabases } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { isSameFile } from '../../core/domain/contract/isSameFile';
-import { buildReviewsFile } from '../../core/domain/contract/reviewsFile';
+import { buildReviewsFile } from '../../core/domain/seals/buildReviewsFile';
 import { startBatches } from './__testUtils__/startBatches';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3'] });

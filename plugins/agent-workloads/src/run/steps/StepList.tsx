@@ -86,8 +86,8 @@ export const StepList = (props: Props) => {
   const matches = useMemo(() => {
     const wanted = toSearchText(text);
     return steps.filter(step =>
-      [getStepTitle(step), step.displayName].some(text =>
-        toSearchText(text).includes(wanted),
+      [getStepTitle(step), step.displayName].some(name =>
+        toSearchText(name).includes(wanted),
       ),
     );
   }, [steps, text]);

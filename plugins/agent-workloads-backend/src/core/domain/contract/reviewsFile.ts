@@ -1,11 +1,8 @@
-import { isDeepStrictEqual } from 'node:util';
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { z } from 'zod';
 import { readSelection } from '../gate/selection';
-import { parseJson } from '../parseJson';
-import type { Sealer, SealScope } from '../seals/Sealer';
 import type { Proposal } from './proposal';
-import { MAX_FILE_BYTES, type RunFile } from './runFiles';
+import { MAX_FILE_BYTES } from './runFiles';
+import { canonicalJson } from '../digest';
 
 export const REVIEWS_MOUNT = 'reviews';
 /** The steps put comments into a variable, which Linux limits to 128 KiB. */
@@ -38,8 +35,6 @@ export interface Reviews {
   sentBack?: ReviewedDiff;
 }
 
-const sealedSchema = z.looseObject({ seal: z.string() });
-
 /** `reviews` are oldest first, and a later edit of a parameter wins. */
 export function mergeReviews(reviews: readonly Review[]): Reviews {
   const edited = new Map<string, Record<string, unknown>>();
@@ -54,7 +49,8 @@ export function mergeReviews(reviews: readonly Review[]): Reviews {
       const changed = Object.keys({ ...proposed?.parameters, ...parameters })
         .filter(
           name =>
-            !isDeepStrictEqual(parameters[name], proposed?.parameters?.[name]),
+            canonicalJson({ value: parameters[name] }) !==
+            canonicalJson({ value: proposed?.parameters?.[name] }),
         )
         .map(name => [name, parameters[name] ?? '']);
       edited.set(id, { ...edited.get(id), ...Object.fromEntries(changed) });
@@ -78,33 +74,7 @@ export function mergeReviews(reviews: readonly Review[]): Reviews {
   };
 }
 
-/** The archive can change between two tries to start a run, so a seal identifies the file that the first try wrote. */
-export function buildReviewsFile(options: {
-  workflowName: string;
-  reviews: Reviews;
-  sealer: Sealer;
-  scope: SealScope;
-}): RunFile {
-  const { workflowName, sealer, scope } = options;
-  const configMap = `${workflowName}-${REVIEWS_MOUNT}`;
-  const reviews = fitIntoConfigMap(options.reviews);
-  const toSealed = (content: object) => [configMap, JSON.stringify(content)];
-  return {
-    configMap,
-    name: 'reviews.json',
-    text: JSON.stringify({
-      ...reviews,
-      seal: sealer.seal('reviews', scope, toSealed(reviews)),
-    }),
-    isOwnText(text) {
-      const { seal, ...content } =
-        sealedSchema.safeParse(parseJson(text)).data ?? {};
-      return sealer.verify('reviews', scope, toSealed(content), seal);
-    },
-  };
-}
-
-function fitIntoConfigMap(reviews: Reviews): Reviews {
+export function fitIntoConfigMap(reviews: Reviews): Reviews {
   const fitted = { ...reviews };
   for (const name of ['sentBack', 'approved'] as const) {
     const diff = fitted[name];
