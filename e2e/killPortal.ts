@@ -145,7 +145,9 @@ async function play(
 /** Asks for two templates, approves, and continues after each kill. Then counts their tasks. Returns the problems. */
 async function playTemplates(number: number): Promise<string | undefined> {
   const actions = ['a', 'b'].map(id => ({
-    ...{ id, title: id, use: 'scaffolder:execute-template' },
+    id,
+    title: id,
+    use: 'scaffolder:execute-template',
     parameters: {
       templateRef: 'template:default/database',
       values: { name: `run-${number}-${id}` },

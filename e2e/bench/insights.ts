@@ -62,16 +62,29 @@ function createAttempt(index: number, days: number) {
   };
   const name = `run-${index}`;
   const record = JSON.stringify({
-    ...{ ...scope, name, workloadUid: name, attempt: 1, createdAt, spec },
+    ...scope,
+    name,
+    workloadUid: name,
+    attempt: 1,
+    createdAt,
+    spec,
     workflow: { name, uid: name },
     status: { gates: [{ ...gate, openedAt: createdAt, resolution }] },
   });
   return {
     usage: { ...scope, day: createdAt.slice(0, 10) },
     row: {
-      ...{ ...scope, name, record, search: '', created_at: createdAt },
-      ...{ cluster_uid: 'cluster', workload_uid: name, attempt: 1 },
-      ...{ phase: 'Completed', ended: true, newest: true },
+      ...scope,
+      name,
+      record,
+      search: '',
+      created_at: createdAt,
+      cluster_uid: 'cluster',
+      workload_uid: name,
+      attempt: 1,
+      phase: 'Completed',
+      ended: true,
+      newest: true,
     },
   };
 }

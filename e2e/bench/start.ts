@@ -45,7 +45,9 @@ async function measure(count: number) {
   });
   const start = async () => {
     const backend = await serveTestBackend({
-      ...{ clock, connection, db },
+      clock,
+      connection,
+      db,
       settings: { defaultApprovers: [PERSON], unknownRequester: 'allow' },
       backstage: {
         notifications: {

@@ -21,8 +21,12 @@ const COUNT = 1_000;
 const TARGET_MS = 10_000;
 const ACTION_MS = 50;
 const REFUND = {
-  ...{ id: 'shop:refund', pluginId: 'shop', name: 'refund' },
-  ...{ title: 'Refund', description: '', schema: { input: {}, output: {} } },
+  id: 'shop:refund',
+  pluginId: 'shop',
+  name: 'refund',
+  title: 'Refund',
+  description: '',
+  schema: { input: {}, output: {} },
   attributes: { readOnly: false, destructive: false, idempotent: false },
 };
 const PROPOSAL = {
@@ -50,7 +54,10 @@ async function main(): Promise<void> {
   let isShopOpen = false;
   let actionsStarted = 0;
   const options: Parameters<typeof serveTestBackend>[0] = {
-    ...{ db, bucket, clock: systemClock, connection: aConnection(store) },
+    db,
+    bucket,
+    clock: systemClock,
+    connection: aConnection(store),
     policy: {
       engine: 'test',
       evaluate: async () => ({ verdict: 'allow', reasons: [] }),

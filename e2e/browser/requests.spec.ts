@@ -84,13 +84,19 @@ test('one call asks, and the webhook has the edited answer', async ({
       description: String((decided?.at ?? 0) - decidedAt),
     });
     expect(done?.data).toMatchObject({
-      ...{ id, url, state: 'Approved', by: ['user:default/adam'] },
+      id,
+      url,
+      state: 'Approved',
+      by: ['user:default/adam'],
       actions: [{ result: { state: 'done' } }, { id: 'own' }],
     });
     expect(
       await valuesOfTask(rita, done?.data.actions[0]?.result?.task),
     ).toEqual({
-      ...{ name: 'shop-eu', size: 'small', seconds: 1, fails: false },
+      name: 'shop-eu',
+      size: 'small',
+      seconds: 1,
+      fails: false,
       createdBy: 'user:default/adam',
     });
     await expect(adam.getByText('Left to the requester')).toBeVisible();
@@ -140,7 +146,9 @@ test('an AI tool asks for a template, and reads the result', async ({
   await expect
     .poll(() => call('get-approval', { id }))
     .toMatchObject({
-      ...{ state: 'Approved', isEnded: true, by: ['user:default/adam'] },
+      state: 'Approved',
+      isEnded: true,
+      by: ['user:default/adam'],
       actions: [{ id: 'db', result: { state: 'done' } }],
     });
   await client.close();
@@ -233,12 +241,15 @@ test('the policy alone runs only what the config lists', async () => {
   const rita = await aRequester('pipeline.yaml', pipeline);
   const alone = { pipeline, mode: 'PolicyThenManual', confidence: 1 };
   const look = {
-    ...{ id: 'look', title: 'Look', use: 'catalog:get-catalog-entity' },
+    id: 'look',
+    title: 'Look',
+    use: 'catalog:get-catalog-entity',
     parameters: { kind: 'User', name: 'adam' },
   };
   const listed = await ask(rita, { ...alone, actions: [look] });
   expect((await endOf(rita, listed.id)).actions[0]?.result).toMatchObject({
-    ...{ state: 'done', by: 'policy' },
+    state: 'done',
+    by: 'policy',
     output: { metadata: { name: 'adam' } },
   });
   const actions = [{ ...aDatabase({ name: 'shop' }), destructive: false }];

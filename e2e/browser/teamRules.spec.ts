@@ -10,12 +10,18 @@ import { freshName } from './freshName';
 import { open, test } from './portal';
 
 const refund = (amount: number, id = 'a') => ({
-  ...{ id, kind: 'refund', title: `Refund ${amount} EUR`, destructive: false },
+  id,
+  kind: 'refund',
+  title: `Refund ${amount} EUR`,
+  destructive: false,
   parameters: { amount, currency: 'EUR' },
 });
 
 const shell = (command: string) => ({
-  ...{ id: 'a', kind: 'shell', title: 'Run a command', destructive: false },
+  id: 'a',
+  kind: 'shell',
+  title: 'Run a command',
+  destructive: false,
   parameters: { command },
 });
 
@@ -25,7 +31,10 @@ async function aPipeline() {
   const rita = await aRequester('pipeline.yaml', pipeline);
   const asks = (actions: object[], more = {}) =>
     ask(rita, {
-      ...{ pipeline, actions, title: 'Refunds', confidence: 0.9 },
+      pipeline,
+      actions,
+      title: 'Refunds',
+      confidence: 0.9,
       mode: 'PolicyThenManual',
       approvers: ['user:default/adam', 'user:default/petra'],
       ...more,
@@ -255,7 +264,9 @@ test('sixty actions fit on one screen, and allowed ones do not wait', async ({
 }) => {
   const { rita, asks } = await aPipeline();
   const reads = Array.from({ length: 4 }, (_, place) => ({
-    ...{ id: `read-${place}`, title: 'Read Rita', independent: true },
+    id: `read-${place}`,
+    title: 'Read Rita',
+    independent: true,
     use: 'catalog:get-catalog-entity',
     parameters: { kind: 'User', name: 'rita' },
   }));

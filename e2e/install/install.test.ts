@@ -35,8 +35,11 @@ beforeAll(async () => {
     const target = join(portal, 'node_modules', name);
     await mkdir(target, { recursive: true });
     await run('tar', [
-      ...['-xzf', join(tarballs, file)],
-      ...['--strip-components=1', '-C', target],
+      '-xzf',
+      join(tarballs, file),
+      '--strip-components=1',
+      '-C',
+      target,
     ]);
   }
 }, 60_000);
@@ -132,7 +135,8 @@ it(
         '--require',
         join(root, 'node_modules/@backstage/cli/config/nodeTransform.cjs'),
         join(portal, 'backend.ts'),
-        ...['--config', config],
+        '--config',
+        config,
       ],
       { cwd: portal, stdio: ['ignore', 'pipe', 'pipe'] },
     );

@@ -56,7 +56,10 @@ export class People {
 
   async launch(run: string, approval: object = {}): Promise<void> {
     await this.#submit(run, '/workloads', {
-      ...{ ...PLACE, name: run, objective: run, pipeline: { name: 'agent' } },
+      ...PLACE,
+      name: run,
+      objective: run,
+      pipeline: { name: 'agent' },
       approval: { approvers: [APPROVERS], ...approval },
     });
   }

@@ -95,7 +95,8 @@ export const SETTINGS: TestBackendOptions = {
   },
   config: {
     approvals: {
-      ...{ cluster: 'embedded', namespace: 'demo' },
+      cluster: 'embedded',
+      namespace: 'demo',
       webhooks: [{ origin: WEBHOOKS, secret: `whsec_${'A'.repeat(32)}` }],
       withoutPeople: { actions: [REFUND] },
     },

@@ -46,7 +46,9 @@ export const aRefund = (run: string, id = 'refund'): ProposedAction => ({
 });
 
 const aDatabase = (run: string): ProposedAction => ({
-  ...{ id: 'database', title: `Database for ${run}`, use: RUN_TEMPLATE },
+  id: 'database',
+  title: `Database for ${run}`,
+  use: RUN_TEMPLATE,
   parameters: {
     templateRef: 'template:default/database',
     values: { key: `${run}/database` },

@@ -7,15 +7,26 @@ import {
 
 /** Words that the portal finds anew for each answer, and what it writes when it asks the policy again. */
 const MADE_ANEW = new Set([
-  ...['message', 'missing', 'problems', 'refusals'],
-  ...['evaluatedAt', 'inputDigest', 'revision', 'actionReasons'],
+  'message',
+  'missing',
+  'problems',
+  'refusals',
+  'evaluatedAt',
+  'inputDigest',
+  'revision',
+  'actionReasons',
 ]);
 const SAMPLE_NAMESPACES = ['agent-workloads-sample-changes', 'team-platform'];
 
 /** The pipelines and teams in Insights that have only requests. These run no pod, but 4aff8503 took their cost for unknown. */
 const ONLY_REQUESTS = [
-  ...['approvals', 'spot-checked', 'type-error', 'leading-zero'],
-  ...['negation-saved', 'negation-from-git', 'small-refunds'],
+  'approvals',
+  'spot-checked',
+  'type-error',
+  'leading-zero',
+  'negation-saved',
+  'negation-from-git',
+  'small-refunds',
   'user:default/rita',
   'resource:default/embedded.agent-workloads-demo.metered',
 ];

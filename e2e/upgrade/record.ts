@@ -45,7 +45,11 @@ async function main(version: string | undefined): Promise<void> {
   const server = new ExternalServer();
   await server.start();
   const product = await startProduct({
-    ...{ tools, settings, signal, example: false, configs: [CONFIG_FILE] },
+    tools,
+    settings,
+    signal,
+    example: false,
+    configs: [CONFIG_FILE],
     onDeath: (failure: Error) => console.error(failure.message),
   });
   try {

@@ -29,9 +29,15 @@ export function pack(dataDir: string, file: string): void {
   const tar = execFileSync(
     'tar',
     [
-      ...['-c', '--sort=name', '--owner=0', '--group=0', '--numeric-owner'],
+      '-c',
+      '--sort=name',
+      '--owner=0',
+      '--group=0',
+      '--numeric-owner',
       ...REWRITTEN.map(name => `--exclude=${name}`),
-      ...['-C', dataDir, '.'],
+      '-C',
+      dataDir,
+      '.',
     ],
     { maxBuffer: 2 ** 30 },
   );

@@ -31,7 +31,9 @@ export async function startOnRecording(file: string) {
   await server.start();
   const product = await startProduct({
     tools: { node: process.execPath, env },
-    ...{ settings, example: false, configs: [CONFIG_FILE] },
+    settings,
+    example: false,
+    configs: [CONFIG_FILE],
     signal: new AbortController().signal,
     onDeath: (failure: Error) => console.error(failure.message),
   }).catch(async (error: unknown) => {

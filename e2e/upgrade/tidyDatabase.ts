@@ -17,7 +17,10 @@ export async function tidyDatabase(
   const options = { dataDir: folder, port, password, databases: [] };
   const server = await startPostgres(options);
   const client = new Client({
-    ...{ host: '127.0.0.1', port, user: 'postgres', password },
+    host: '127.0.0.1',
+    port,
+    user: 'postgres',
+    password,
     database: 'postgres',
   });
   try {

@@ -156,7 +156,9 @@ beforeAll(async () => {
         {
           cluster: CLUSTER,
           values: {
-            ...{ agentImage, s3Endpoint, serviceNamespaces },
+            agentImage,
+            s3Endpoint,
+            serviceNamespaces,
             changeImage: 'agent-workloads/change-steps:dev',
             secrets: { s3: 'config:store' },
           },
@@ -188,9 +190,14 @@ it(
       USERS.petra,
       'pipeline-environment',
       {
-        ...{ title: 'Changes', owner: 'group:default/platform' },
-        ...{ cluster: CLUSTER, namespace, delivery: 'apply' },
-        ...{ pipeline: 'change-component', s3: 'shared', litellm: 'bring' },
+        title: 'Changes',
+        owner: 'group:default/platform',
+        cluster: CLUSTER,
+        namespace,
+        delivery: 'apply',
+        pipeline: 'change-component',
+        s3: 'shared',
+        litellm: 'bring',
         litellmUrl: `http://${HOST}:${port}`,
         litellmSecret: 'config:model',
         commitAuthorEmail: 'robot@example.com',
@@ -240,7 +247,9 @@ it(
       },
     );
     const launched = await rita.post('/workloads', {
-      ...{ cluster: CLUSTER, ...at, objective: 'Upgrade to {{Node.js}} 24' },
+      cluster: CLUSTER,
+      ...at,
+      objective: 'Upgrade to {{Node.js}} 24',
       pipeline: { name: 'change-component' },
       parameters: {
         component: 'component:default/shop',
@@ -341,7 +350,9 @@ it.each([
     const path = `/workloads/${CLUSTER}/${namespace}/${name}`;
     const rita = await PortalApi.signIn(portal.url, USERS.rita);
     await rita.post('/workloads', {
-      ...{ cluster: CLUSTER, ...ref, objective: name },
+      cluster: CLUSTER,
+      ...ref,
+      objective: name,
       pipeline: { name: 'change-component' },
       parameters: {
         component: 'component:default/shop',
@@ -382,14 +393,18 @@ it(
       USERS.petra,
       'pipeline-environment',
       {
-        ...{ title: 'App', owner: 'group:default/platform', delivery: 'apply' },
-        ...{ cluster: CLUSTER, namespace: appNamespace },
-        ...{ pipeline: 'change-component', s3: 'shared', litellm: 'none' },
-        ...{
-          gitProvider: 'github',
-          githubAppId: '7',
-          gitWriteSecret: 'config:app',
-        },
+        title: 'App',
+        owner: 'group:default/platform',
+        delivery: 'apply',
+        cluster: CLUSTER,
+        namespace: appNamespace,
+        pipeline: 'change-component',
+        s3: 'shared',
+        litellm: 'none',
+
+        gitProvider: 'github',
+        githubAppId: '7',
+        gitWriteSecret: 'config:app',
         gitApiUrl: `http://${HOST}:${port}/api/v1`,
         allowedRepositories: `${gitea.url}/${gitea.username}`,
         serviceCidrs: [`${HOST}/32`],
@@ -400,7 +415,9 @@ it(
     const rita = await PortalApi.signIn(portal.url, USERS.rita);
     await until('the backend knows the pipeline', async () => {
       const { status } = await rita.post('/workloads', {
-        ...{ cluster: CLUSTER, ...ref, objective: 'Nothing' },
+        cluster: CLUSTER,
+        ...ref,
+        objective: 'Nothing',
         pipeline: { name: 'change-component' },
         parameters: { component: 'component:default/shop', command: 'true' },
       });

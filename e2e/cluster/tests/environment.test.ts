@@ -113,7 +113,10 @@ describe('manifests of an environment with everything installed', () => {
     ]);
     const { stdout } = await run('kube-score', [
       'score',
-      ...['--kubernetes-version', 'v1.30', '--output-format', 'ci'],
+      '--kubernetes-version',
+      'v1.30',
+      '--output-format',
+      'ci',
       ...ignored,
       file,
     ]).catch((error: { stdout: string }) => error);
@@ -126,12 +129,18 @@ describe('manifests of an environment with everything installed', () => {
 
   it('pass strict validation and the enforced Pod Security level, without a warning', async () => {
     await must(
-      ...['apply', '--server-side', '--filename'],
+      'apply',
+      '--server-side',
+      '--filename',
       join(everything, 'namespace.yaml'),
     );
     const output = await must(
-      ...['apply', '--server-side', '--dry-run=server', '--validate=strict'],
-      ...['--kustomize', everything],
+      'apply',
+      '--server-side',
+      '--dry-run=server',
+      '--validate=strict',
+      '--kustomize',
+      everything,
     );
     expect(output).not.toMatch(/warning/i);
     expect(output.match(/server dry run/g)?.length).toBeGreaterThan(40);
@@ -157,7 +166,9 @@ describe('an environment with its own PostgreSQL, S3 and OPA', () => {
   beforeAll(async () => {
     mixed = written('mixed', MIXED);
     await must(
-      ...['apply', '--server-side', '--filename'],
+      'apply',
+      '--server-side',
+      '--filename',
       join(mixed, 'namespace.yaml'),
     );
     const services = await Promise.all([
@@ -177,7 +188,11 @@ describe('an environment with its own PostgreSQL, S3 and OPA', () => {
   const workloadsOf = async () => {
     const { items } = JSON.parse(
       await must(
-        ...['--namespace', NAMESPACE, 'get', '--output', 'json'],
+        '--namespace',
+        NAMESPACE,
+        'get',
+        '--output',
+        'json',
         'deployments,statefulsets,jobs',
       ),
     );
@@ -242,8 +257,12 @@ describe('an environment with its own PostgreSQL, S3 and OPA', () => {
     });
     expect(jobs).toHaveLength(before.length + 1);
     const log = await must(
-      ...['--namespace', NAMESPACE, 'logs', '--tail=-1'],
-      ...['--selector', 'agent-workloads.io/step=prepare'],
+      '--namespace',
+      NAMESPACE,
+      'logs',
+      '--tail=-1',
+      '--selector',
+      'agent-workloads.io/step=prepare',
     );
     expect(log).toContain('bucket made');
     expect(log).toContain('bucket is there');
@@ -303,9 +322,18 @@ describe('an environment with its own PostgreSQL, S3 and OPA', () => {
       60_000,
     );
     const tables = await must(
-      ...['--namespace', NAMESPACE, 'exec', 'postgres-0', '--'],
-      ...['psql', '-h', '/var/run/postgresql', '-U', database.username],
-      ...['-tAc', 'SELECT count(*) FROM agent_workloads_crawls'],
+      '--namespace',
+      NAMESPACE,
+      'exec',
+      'postgres-0',
+      '--',
+      'psql',
+      '-h',
+      '/var/run/postgresql',
+      '-U',
+      database.username,
+      '-tAc',
+      'SELECT count(*) FROM agent_workloads_crawls',
       'agent_checkpoints',
     );
     expect(tables.trim().split('\n').pop()).toBe('0');

@@ -436,7 +436,12 @@ describe('in a namespace that is no environment', () => {
     const file = join(folder, 'object.json');
     writeFileSync(file, JSON.stringify({ ...workload, kind, spec: fields }));
     const { stderr } = await kubectl(
-      ...['create', '--dry-run=server', '-n', 'default', '-f', file],
+      'create',
+      '--dry-run=server',
+      '-n',
+      'default',
+      '-f',
+      file,
     );
     expect(stderr).toContain('no portal looks at the namespace default');
     rmSync(folder, { recursive: true });

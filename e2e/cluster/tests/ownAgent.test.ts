@@ -53,14 +53,19 @@ it(
     expect((await admin.post(TEMPLATES, pipeline)).status).toBe(201);
     const rita = await PortalApi.signIn(portal.url, USERS.rita);
     const action = {
-      ...{ id: 'db', title: 'A database', use: 'scaffolder:execute-template' },
+      id: 'db',
+      title: 'A database',
+      use: 'scaffolder:execute-template',
       parameters: { templateRef: 'database', values: { name: 'shop' } },
     };
     const asked = { namespace, name: '' };
     await until('the portal knows the pipeline and the template', async () => {
       const { status, body } = await rita.post('/approvals', {
-        ...{ cluster: CLUSTER, namespace, pipeline: pipeline.metadata.name },
-        ...{ title: 'A database', actions: [action] },
+        cluster: CLUSTER,
+        namespace,
+        pipeline: pipeline.metadata.name,
+        title: 'A database',
+        actions: [action],
       });
       asked.name = body.id;
       return status === 201;

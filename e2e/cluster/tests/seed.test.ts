@@ -193,9 +193,17 @@ describe('a workload that somebody applies with kubectl', () => {
 
   it('has a status that who applied it may not write', async () => {
     const { code, output } = await kubectl([
-      ...['--as', LENA, '-n', at.namespace, 'patch', 'agentworkload', at.name],
-      ...['--subresource=status', '--type=merge'],
-      ...['--patch', '{"status":{"phase":"Completed"}}'],
+      '--as',
+      LENA,
+      '-n',
+      at.namespace,
+      'patch',
+      'agentworkload',
+      at.name,
+      '--subresource=status',
+      '--type=merge',
+      '--patch',
+      '{"status":{"phase":"Completed"}}',
     ]);
     expect(code).not.toBe(0);
     expect(output).toContain('Forbidden');
@@ -369,8 +377,14 @@ describe('a workload that somebody applies with kubectl', () => {
 describe('the workload, once it is deleted', () => {
   it('leaves no Workflow and no pod, but its record and its artifacts', async () => {
     const { code, output } = await kubectl([
-      ...['--as', LENA, '-n', at.namespace],
-      ...['delete', 'agentworkload', at.name, '--wait=false'],
+      '--as',
+      LENA,
+      '-n',
+      at.namespace,
+      'delete',
+      'agentworkload',
+      at.name,
+      '--wait=false',
     ]);
     expect(code, output).toBe(0);
     const since = Date.now();

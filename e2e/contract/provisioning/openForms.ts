@@ -132,7 +132,11 @@ export function openForms(options: {
     });
     const { answers, basis = 'new' } = present?.form ?? {};
     const parameters = {
-      ...{ cluster, namespace, ...answers, basis, delivery: 'apply' },
+      cluster,
+      namespace,
+      ...answers,
+      basis,
+      delivery: 'apply',
       ...changes,
     };
     const known = new Map([[cluster, shared.values as never]]);

@@ -314,7 +314,10 @@ describe('scripts/render-environment.js', () => {
     const to = join(folder, 'made');
     expect(
       run(
-        ...[values, to, 'namespace=team-b', 'installOpa=true'],
+        values,
+        to,
+        'namespace=team-b',
+        'installOpa=true',
         'images.opa=registry.example/opa:1',
       ),
     ).toBe('');

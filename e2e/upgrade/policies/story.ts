@@ -79,7 +79,9 @@ export function requestDeployment(
   const { confidence, parameters } = DEPLOYMENTS[name];
   const title = `Deploy at ${parameters.start}`;
   return askPolicy(requester, `${pipeline}-${name}-${key}`, {
-    ...{ title, pipeline, confidence },
+    title,
+    pipeline,
+    confidence,
     actions: [
       { id: 'deploy', kind: 'deploy', title, destructive: false, parameters },
     ],

@@ -37,20 +37,24 @@ const PAGES: Record<string, string> = {
     <button aria-controls="year">Yearly</button><div id="year" role="tabpanel" class="off">Two months free</div>
     <div><template shadowrootmode="open">In a <slot></slot></template>component</div>`,
   '/grid': `<div style="display: grid; grid-template-columns: repeat(4, 1fr)">${toCells(
-    ...['', 'Solo', 'Team', 'Firm'],
-    ...[
-      'Drawn',
-      draw('M5 5L19 19M5 19L19 5'),
-      draw('M4 12l5 6L20 6'),
-      draw(`${RING}M8 12l3 3l5 -6`),
-    ],
-    ...['Styled', '', '<b class="has"></b>', '<b class="drawn"></b>'],
-    ...[
-      'Other',
-      draw('M5 9l7 7l7 -7'),
-      draw(RING),
-      `${draw(RING)}<span class="reader">Soon</span>`,
-    ],
+    '',
+    'Solo',
+    'Team',
+    'Firm',
+
+    'Drawn',
+    draw('M5 5L19 19M5 19L19 5'),
+    draw('M4 12l5 6L20 6'),
+    draw(`${RING}M8 12l3 3l5 -6`),
+    'Styled',
+    '',
+    '<b class="has"></b>',
+    '<b class="drawn"></b>',
+
+    'Other',
+    draw('M5 9l7 7l7 -7'),
+    draw(RING),
+    `${draw(RING)}<span class="reader">Soon</span>`,
   )}</div>`,
   '/plans': `<h1>Plans</h1>${toPlan('Solo', 5)}${toPlan(
     'Team',

@@ -65,7 +65,9 @@ async function createRepository(
   }
 
   return {
-    ...{ git, api, propose },
+    git,
+    api,
+    propose,
     /** The request of a batch's workload for a component. */
     inBatch: (component: string, treePath = 'trunk/api') => ({
       batch: 'b1',
@@ -324,8 +326,10 @@ it("makes a signed commit that a company's rules accept", async () => {
     COMMIT_SIGN_OFF: 'true',
   });
   await api('POST', '/branch_protections', {
-    ...{ rule_name: 'bot/*', require_signed_commits: true },
-    ...{ enable_push: true, enable_force_push: true },
+    rule_name: 'bot/*',
+    require_signed_commits: true,
+    enable_push: true,
+    enable_force_push: true,
   });
   await expect(change('echo 1 > x')).rejects.toThrow(
     /Sign commits with an SSH key/,

@@ -45,8 +45,12 @@ async function createRepository(path: string, files: Record<string, string>) {
   await git('init', '--initial-branch=main');
   await git('add', '.');
   await git(
-    ...['-c', 'user.name=Petra Lind', '-c', 'user.email=petra@example.com'],
-    ...['commit', '--message=Initial commit'],
+    '-c',
+    'user.name=Petra Lind',
+    '-c',
+    'user.email=petra@example.com',
+    'commit',
+    '--message=Initial commit',
   );
   await git('config', 'core.bare', 'true');
   await rename(join(draft, '.git'), path);

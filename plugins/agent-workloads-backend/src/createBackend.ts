@@ -70,18 +70,29 @@ export function createBackend(options: BackendOptions): Backend {
   const { autoApprovals, gateEvaluations, policyChanges, usageStore } =
     services;
   const pruners = [
-    ...[gateEvaluations, policyChanges, execution.actionStore],
-    ...[execution.requests, autoApprovals, usageStore],
+    gateEvaluations,
+    policyChanges,
+    execution.actionStore,
+    execution.requests,
+    autoApprovals,
+    usageStore,
   ].map(store => (before: Date) => store.prune(before));
   const background: Array<Partial<Service>> = [
     new WorkloadSignals(services),
     new InventoryEvents(services),
-    ...[actionRunner, controllers, execution.restores, stops],
+    actionRunner,
+    controllers,
+    execution.restores,
+    stops,
     ...extensions.services,
   ];
   let router: Router | undefined;
   return {
-    ...{ services, extensions, approverCredentials, actionRunner, controllers },
+    services,
+    extensions,
+    approverCredentials,
+    actionRunner,
+    controllers,
     // Built on first use, because it takes longer than all the services, and many tests never call a route.
     get router() {
       router ??= createRouter(services, {

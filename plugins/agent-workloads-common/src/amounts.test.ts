@@ -43,8 +43,19 @@ describe('addAmounts', () => {
   });
 
   it.each([
-    ...[null, true, false, [5], { value: 5 }, '', ' ', 'NaN', '0x10'],
-    ...['9,000.00', '900 EUR', '9 000', `1e-${'9'.repeat(9)}`],
+    null,
+    true,
+    false,
+    [5],
+    { value: 5 },
+    '',
+    ' ',
+    'NaN',
+    '0x10',
+    '9,000.00',
+    '900 EUR',
+    '9 000',
+    `1e-${'9'.repeat(9)}`,
   ])('has no sum if one amount is %j', amount => {
     expect(sumsOf([eur(20), eur(amount), eur(amount)])).toBe(2);
   });

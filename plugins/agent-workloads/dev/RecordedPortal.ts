@@ -127,7 +127,9 @@ class Answers {
       ...changes.policy,
     };
     this.#rules = {
-      ...{ rules: [PLATFORM_RULE], teamRules: [], problems: [] },
+      rules: [PLATFORM_RULE],
+      teamRules: [],
+      problems: [],
       mayEdit: this.#policy.mayEdit,
       ...changes.rules,
     };
@@ -291,8 +293,10 @@ class Answers {
     if (last === 'plan') {
       const request = body as ManifestRequest;
       const objects = request.manifests.map(({ apiVersion, kind }) => ({
-        ...{ apiVersion: String(apiVersion), kind: String(kind) },
-        ...{ name: 'new', outcome: 'created' as const },
+        apiVersion: String(apiVersion),
+        kind: String(kind),
+        name: 'new',
+        outcome: 'created' as const,
       }));
       return this.#changes.plan?.(request) ?? { complete: true, objects };
     }
@@ -320,7 +324,10 @@ class Answers {
       const { objective } = launch ?? before;
       const nextRuns = timing.suspend ? [] : aSchedule(Date.now()).nextRuns;
       const after = {
-        ...{ ...before, objective, timing, nextRuns },
+        ...before,
+        objective,
+        timing,
+        nextRuns,
         requester: RITA,
       };
       this.#schedules = this.#schedules.flatMap(each => {
@@ -344,8 +351,12 @@ class Answers {
     const { warnings = [] } = this.#changes;
     if (dryRun) return { ...preview, name, problems, warnings };
     const created = aWorkload(Date.now(), {
-      ...{ name, objective, uid: name, phase: 'Pending' },
-      ...{ gates: [], gateHistory: [] },
+      name,
+      objective,
+      uid: name,
+      phase: 'Pending',
+      gates: [],
+      gateHistory: [],
     });
     this.#workloads = [created, ...this.#workloads];
     return created;
@@ -427,7 +438,10 @@ class Answers {
     const revision = `sha256:${changes.length + 1}`;
     const at = new Date().toISOString();
     this.#policy = {
-      ...{ ...this.#policy, text, tests, revision },
+      ...this.#policy,
+      text,
+      tests,
+      revision,
       version: `${version}+`,
       changes: [{ at, author: RITA, revision, policy: text }, ...changes],
     };

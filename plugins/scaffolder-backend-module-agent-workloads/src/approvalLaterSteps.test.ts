@@ -60,8 +60,11 @@ const portal = createBackendPlugin({
           else
             res.json({
               workload: { cluster: 'a', namespace: 'b', name: 'c', uid: 'd' },
-              ...{ state: world.state, message: '1 approval', by: [] },
-              ...{ actions: ACTIONS, answers: {} },
+              state: world.state,
+              message: '1 approval',
+              by: [],
+              actions: ACTIONS,
+              answers: {},
               proposal: { confidence: 1, actions: ACTIONS },
             });
         });

@@ -92,8 +92,10 @@ const portal = createBackendPlugin({
           await act('read', name);
           res.json({
             state: world.approved ? 'Approved' : 'Waiting',
-            ...{ message: '1 approval', by: ['user:default/petra'] },
-            ...{ actions: ACTIONS, answers: {} },
+            message: '1 approval',
+            by: ['user:default/petra'],
+            actions: ACTIONS,
+            answers: {},
             proposal: { confidence: 1, actions: ACTIONS },
           });
         });

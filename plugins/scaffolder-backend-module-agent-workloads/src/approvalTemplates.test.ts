@@ -23,7 +23,9 @@ const [approval] = question.spec.steps;
 const [action] = approval.input.actions;
 /** The portal's answer. Only `state` changes. */
 const answer = {
-  ...{ state: 'Waiting', message: '1 approval', by: ['user:default/petra'] },
+  state: 'Waiting',
+  message: '1 approval',
+  by: ['user:default/petra'],
   proposal: {
     confidence: 1,
     actions: [{ ...action, parameters: { gigabytes: 100 } }],

@@ -8,9 +8,19 @@ export function companyCertificate(name: string): {
   const pem = execFileSync(
     'openssl',
     [
-      ...['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '1'],
-      ...['-subj', '/CN=Company', '-addext', `subjectAltName=${name}`],
-      ...['-keyout', '-'],
+      'req',
+      '-x509',
+      '-newkey',
+      'rsa:2048',
+      '-nodes',
+      '-days',
+      '1',
+      '-subj',
+      '/CN=Company',
+      '-addext',
+      `subjectAltName=${name}`,
+      '-keyout',
+      '-',
     ],
     { encoding: 'utf8', stdio: 'pipe' },
   );

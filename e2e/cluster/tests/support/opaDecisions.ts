@@ -13,8 +13,11 @@ export interface OpaDecision {
 /** Returns the OPA server's decisions about a workload, oldest first. */
 export async function opaDecisionsOn(name: string): Promise<OpaDecision[]> {
   const { code, output } = await kubectl([
-    ...['--namespace', 'agent-workloads-services'],
-    ...['logs', 'deployment/opa', '--tail=-1'],
+    '--namespace',
+    'agent-workloads-services',
+    'logs',
+    'deployment/opa',
+    '--tail=-1',
   ]);
   if (code !== 0) throw new Error(`the log of OPA: ${output}`);
   return output

@@ -10,7 +10,10 @@ import { NotificationList } from './NotificationList';
 it('marks all notifications as read, also those on later pages', async () => {
   const unread = new Set(Array.from({ length: 501 }, (_, id) => `${id}`));
   const toNotification = (id: string) => ({
-    ...{ id, user: null, origin: 'test', created: new Date(0) },
+    id,
+    user: null,
+    origin: 'test',
+    created: new Date(0),
     payload: { title: id },
   });
   const api: Partial<typeof notificationsApiRef.T> = {

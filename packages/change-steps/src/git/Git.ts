@@ -122,8 +122,13 @@ export class Git {
     options: string[] = [],
   ): Promise<void> {
     await this.run([
-      ...['fetch', '--quiet', '--no-tags', `--depth=${depth}`, ...options],
-      ...['origin', ...refspecs.map(refspec => `+${refspec}`)],
+      'fetch',
+      '--quiet',
+      '--no-tags',
+      `--depth=${depth}`,
+      ...options,
+      'origin',
+      ...refspecs.map(refspec => `+${refspec}`),
     ]);
   }
 

@@ -201,8 +201,11 @@ describe('Forge', () => {
     const moved = githubPull(2, { base: { ref: 'release', repo: { id: 1 } } });
     const { forge, calls } = connect(
       'gitea',
-      ...[recent, { json: githubPull(1) }],
-      ...[recent, { status: 404 }, { json: [moved] }],
+      recent,
+      { json: githubPull(1) },
+      recent,
+      { status: 404 },
+      { json: [moved] },
       { json: [null] },
     );
     expect(await forge.list(...OURS)).toMatchObject([{ number: 1 }]);

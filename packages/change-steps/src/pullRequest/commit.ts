@@ -88,8 +88,14 @@ export async function createCommit(
   const keyFile = join(git.directory, 'signing-key');
   if (key) await writeFile(keyFile, `${key}\n`, { mode: 0o600 });
   const args = [
-    ...['-c', `user.name=${name}`, '-c', `user.email=${email}`],
-    ...['-c', 'gpg.format=ssh', 'commit-tree', tree],
+    '-c',
+    `user.name=${name}`,
+    '-c',
+    `user.email=${email}`,
+    '-c',
+    'gpg.format=ssh',
+    'commit-tree',
+    tree,
     ...parents.flatMap(parent => ['-p', parent]),
     ...(key ? [`-S${keyFile}`] : []),
   ];

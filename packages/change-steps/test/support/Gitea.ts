@@ -101,9 +101,19 @@ export class Gitea {
       await run(
         program,
         [
-          ...['admin', 'user', 'create', '-c', config, '--admin'],
-          ...['--username', USER, '--password', PASSWORD],
-          ...['--email', `${USER}@example.com`, '--must-change-password=false'],
+          'admin',
+          'user',
+          'create',
+          '-c',
+          config,
+          '--admin',
+          '--username',
+          USER,
+          '--password',
+          PASSWORD,
+          '--email',
+          `${USER}@example.com`,
+          '--must-change-password=false',
         ],
         settings,
       );

@@ -70,7 +70,12 @@ export async function startMeter(
   const file = join(folder, 'out/usage.json');
   const readUsage = () => JSON.parse(fs.readFileSync(file, 'utf8'));
   return {
-    ...{ child, exited, env, folder, file, readUsage },
+    child,
+    exited,
+    env,
+    folder,
+    file,
+    readUsage,
     call: (api: Api, fields: object = {}, signal?: AbortSignal) =>
       fetch(`${env.OPENAI_BASE_URL}/${api}`, {
         method: 'POST',

@@ -50,7 +50,10 @@ function toResponse(
     content,
   };
   const response = {
-    ...{ id: 'r', object: 'response', created_at: 1, model },
+    id: 'r',
+    object: 'response',
+    created_at: 1,
+    model,
     status: 'completed',
     output: [item],
     usage: {

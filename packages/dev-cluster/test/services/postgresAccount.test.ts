@@ -35,7 +35,10 @@ describe('postgresAccount', () => {
       const [program = '', ...args] = [
         ...account.prefix,
         initdb,
-        ...[`--pgdata=${data}`, '--auth=trust', '--no-sync', '--locale=C'],
+        `--pgdata=${data}`,
+        '--auth=trust',
+        '--no-sync',
+        '--locale=C',
       ];
       const { status, stderr } = spawnSync(program, args, {
         ...account.run,

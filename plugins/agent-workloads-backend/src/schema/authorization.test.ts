@@ -95,23 +95,20 @@ describe.each(OPERATIONS)('$id', operation => {
     status: RegExp,
     seesNothing: unknown = true,
   ) => ({
-    ...{
-      kind,
-      status: expect.stringMatching(status),
-      text: expect.any(String),
-    },
-    ...{ hasChanged: false, seesNothing },
+    kind,
+    status: expect.stringMatching(status),
+    text: expect.any(String),
+    hasChanged: false,
+    seesNothing,
   });
 
   it.each(callers)('allows %s', async kind => {
     const permissions =
       'isOwnerOnly' in rule ? allBut([]) : only([...needs, ...reveals]);
     expect(await send(kind, permissions)).toEqual({
-      ...{
-        kind,
-        status: expect.stringMatching(/^20[01]$/),
-        text: expect.any(String),
-      },
+      kind,
+      status: expect.stringMatching(/^20[01]$/),
+      text: expect.any(String),
       hasChanged: EITHER,
       // An empty list would prove nothing about the callers who must see nothing.
       seesNothing: isList ? false : EITHER,

@@ -72,8 +72,11 @@ export function advanceWorkflow(
     const key = options.proposalKey(task.name);
     const state = initialState(task, parents);
     nodes[id] = {
-      ...{ id, name: `${run}.${task.name}`, displayName: task.name },
-      ...{ startedAt: now, ...state },
+      id,
+      name: `${run}.${task.name}`,
+      displayName: task.name,
+      startedAt: now,
+      ...state,
       ...(task.proposes &&
         state.phase === 'Succeeded' && {
           outputs: {

@@ -62,7 +62,8 @@ export async function serveTestBackend(options: TestBackendOptions = {}) {
   const backend = createTestBackend({
     ...options,
     backstage: {
-      ...{ httpAuth, catalog: catalog as CatalogService },
+      httpAuth,
+      catalog: catalog as CatalogService,
       ...options.backstage,
     },
   });

@@ -64,8 +64,10 @@ it.each<[string, GateDossier, ReturnType<typeof needsPage>]>([
     'an attempt after others that nobody knows',
     dossier(one, [], {
       policy: {
-        ...{ verdict: 'review', engine: 'test', evaluatedAt: '' },
-        ...{ inputDigest: '' },
+        verdict: 'review',
+        engine: 'test',
+        evaluatedAt: '',
+        inputDigest: '',
         reasons: [{ code: 'earlier-unknown', message: 'Nobody knows' }],
       },
     }),
@@ -75,8 +77,10 @@ it.each<[string, GateDossier, ReturnType<typeof needsPage>]>([
     'an incomplete result',
     dossier(one, [], {
       policy: {
-        ...{ verdict: 'review', engine: 'test', evaluatedAt: '' },
-        ...{ inputDigest: '' },
+        verdict: 'review',
+        engine: 'test',
+        evaluatedAt: '',
+        inputDigest: '',
         reasons: [{ code: 'incomplete', message: 'Out of budget' }],
       },
     }),

@@ -318,7 +318,10 @@ describe('the policy of a pipeline', () => {
 
   it('groups the rules by verdict with the pipeline’s threshold, and folds the Rego and what can’t apply', async () => {
     const rule = (code: string, verdict: Rule['verdict'], title: string) => ({
-      ...{ source: 'platform' as const, codes: [code], verdict, title },
+      source: 'platform' as const,
+      codes: [code],
+      verdict,
+      title,
       mayOverrule: false,
     });
     await open({

@@ -225,12 +225,10 @@ describe('the card on an entity page', () => {
     const preview = jest
       .spyOn(RecordedPortal.prototype, 'previewLaunch')
       .mockImplementation(async ({ pipeline }) => ({
-        ...{
-          name: 'new',
-          manifest: '',
-          terms: {} as LaunchPreview['terms'],
-          warnings: [],
-        },
+        name: 'new',
+        manifest: '',
+        terms: {} as LaunchPreview['terms'],
+        warnings: [],
         problems: pipeline.name === 'other' ? [{ message: 'Not allowed' }] : [],
       }));
     await renderPages('', {

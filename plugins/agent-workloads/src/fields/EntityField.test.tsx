@@ -19,7 +19,10 @@ async function renderField(groups: string[], formData?: string) {
     ownershipEntityRefs: ['user:default/rita', ...groups],
   });
   const props = {
-    ...{ formData, onChange, name: 'owner', rawErrors: [] },
+    formData,
+    onChange,
+    name: 'owner',
+    rawErrors: [],
     schema: { type: 'string', title: 'Owner' },
     uiSchema: { 'ui:options': { ownGroup: true } },
     idSchema: { $id: 'owner' },

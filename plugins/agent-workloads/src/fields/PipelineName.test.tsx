@@ -7,7 +7,10 @@ const PLACE = { cluster: 'embedded', namespace: 'team-a' };
 it('a name says at once that its pipeline exists, and offers its values', async () => {
   const form = {
     template: 'template:default/new-pipeline',
-    ...{ answers: {}, basis: '1a2b', managers: [], notInForm: [] },
+    answers: {},
+    basis: '1a2b',
+    managers: [],
+    notInForm: [],
   };
   const name = { type: 'string', 'ui:field': 'AgentWorkloadPipelineName' };
   await renderForm([page({ name })], {

@@ -9,7 +9,11 @@ import { ReportView } from './ReportView';
 const stored = (file: string, view: Artifact['view']): Artifact => ({
   workload: { cluster: 'c', namespace: 'n', name: 'w' },
   attempt: 1,
-  ...{ nodeId: 'n', step: 'propose', artifact: 'evidence', file, view },
+  nodeId: 'n',
+  step: 'propose',
+  artifact: 'evidence',
+  file,
+  view,
   contentType: 'text/plain',
 });
 const report = stored('report.md', 'markdown');

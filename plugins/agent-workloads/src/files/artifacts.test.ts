@@ -68,8 +68,12 @@ describe('fileName', () => {
 it('takes the picture beside its report, and none of another one', () => {
   const at = (nodeId: string, file: string): Artifact => ({
     ...RUN,
-    ...{ nodeId, step: nodeId, artifact: 'evidence', file },
-    ...{ view: 'image', contentType: 'image/png' },
+    nodeId,
+    step: nodeId,
+    artifact: 'evidence',
+    file,
+    view: 'image',
+    contentType: 'image/png',
   });
   const [north, south] = [at('a', 'north/c.png'), at('a', 'south/c.png')];
   const other = at('b', 'c.png');
@@ -86,8 +90,12 @@ it('takes the picture beside its report, and none of another one', () => {
 it('names the step of files that have the same title', () => {
   const at = (step: string, file: string): Artifact => ({
     ...RUN,
-    ...{ nodeId: step, step, artifact: 'evidence', file },
-    ...{ view: 'markdown', contentType: 'text/markdown' },
+    nodeId: step,
+    step,
+    artifact: 'evidence',
+    file,
+    view: 'markdown',
+    contentType: 'text/markdown',
   });
   const files = [
     at('north', 'report.md'),

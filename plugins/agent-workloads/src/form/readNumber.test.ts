@@ -43,8 +43,19 @@ it.each([
 );
 
 it.each([
-  ...['', ' ', '-', 'ten', '12 apples', '1,2,3', '1.25.00', '1,250,00'],
-  ...['12 34', '1.250,000,5', 'NaN', 'Infinity', '0x10'],
+  '',
+  ' ',
+  '-',
+  'ten',
+  '12 apples',
+  '1,2,3',
+  '1.25.00',
+  '1,250,00',
+  '12 34',
+  '1.250,000,5',
+  'NaN',
+  'Infinity',
+  '0x10',
 ])('does not guess what %j means', typed => {
   expect(readNumber(typed)).toEqual({ unclear: true });
 });

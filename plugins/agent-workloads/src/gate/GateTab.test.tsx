@@ -50,7 +50,9 @@ function ownEvidence(): ArtifactView[] {
   const from = { nodeId: 'n', step: 'propose', artifact: 'evidence' };
   return files.map(([file, view]) => ({
     ...from,
-    ...{ file, view, contentType: 'text/plain' },
+    file,
+    view,
+    contentType: 'text/plain',
   }));
 }
 
@@ -229,7 +231,8 @@ describe('GateTab', () => {
 
   it('shows the verdict on each action, and keeps denied ones out', async () => {
     const reason = {
-      ...{ code: 'below-threshold', message: 'It is below' },
+      code: 'below-threshold',
+      message: 'It is below',
       wouldPass: 'a confidence of 0.95 or more',
     };
     await renderPages(GATE, {

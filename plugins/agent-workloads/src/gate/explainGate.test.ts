@@ -9,7 +9,9 @@ const t = ((key: string) => key.split('.').at(-1)) as unknown as Text;
 
 const reason = (code: string) => ({ code, message: `Because of ${code}` });
 const action = (verdict: JudgedAction['verdict'], code?: string) => ({
-  ...{ id: `${verdict} ${code}`, title: 'Refund', verdict },
+  id: `${verdict} ${code}`,
+  title: 'Refund',
+  verdict,
   ...(code && { reason: reason(code) }),
 });
 

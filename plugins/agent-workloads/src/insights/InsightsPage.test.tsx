@@ -7,28 +7,47 @@ import type {
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
 
 const figures = (changes: Partial<InsightFigures> = {}): InsightFigures => ({
-  ...{ runs: 0, autoApproved: 0, rejectedByPolicy: 0, isCostLowerBound: false },
-  ...{ approved: 0, changed: 0, rejected: 0, expired: 0, ...changes },
+  runs: 0,
+  autoApproved: 0,
+  rejectedByPolicy: 0,
+  isCostLowerBound: false,
+  approved: 0,
+  changed: 0,
+  rejected: 0,
+  expired: 0,
+  ...changes,
 });
 const EMPTY: Insights = {
-  ...{ from: '2026-11-17', to: '2026-11-23', timeZone: 'Europe/Berlin' },
-  ...{ isCatchingUp: false, isPartial: false, incomplete: [] },
-  ...{ pipelines: [], pipelineCount: 0, teams: [], teamCount: 0 },
-  ...{ total: figures(), days: [] },
+  from: '2026-11-17',
+  to: '2026-11-23',
+  timeZone: 'Europe/Berlin',
+  isCatchingUp: false,
+  isPartial: false,
+  incomplete: [],
+  pipelines: [],
+  pipelineCount: 0,
+  teams: [],
+  teamCount: 0,
+  total: figures(),
+  days: [],
 };
 const SCOPE = { cluster: 'embedded', namespace: 'demo' };
 const BUSY: Insights = {
   ...EMPTY,
   total: figures({
-    ...{
-      runs: 1200,
-      costUsd: 12.5,
-      isCostLowerBound: true,
-      medianSeconds: 611,
-    },
+    runs: 1200,
+    costUsd: 12.5,
+    isCostLowerBound: true,
+    medianSeconds: 611,
     longestWait: {
-      ...{ ...SCOPE, name: 'slow', uid: 'u', attempt: 2, nodeId: 'gate' },
-      ...{ objective: 'Refund Kim', seconds: 7200, isWaiting: true },
+      ...SCOPE,
+      name: 'slow',
+      uid: 'u',
+      attempt: 2,
+      nodeId: 'gate',
+      objective: 'Refund Kim',
+      seconds: 7200,
+      isWaiting: true,
     },
   }),
   days: [

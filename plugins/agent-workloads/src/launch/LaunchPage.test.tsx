@@ -283,7 +283,9 @@ describe('LaunchPage', () => {
       resources: { limits: { cpu: '2' } },
     };
     const text = (name: string) => ({
-      ...{ name, default: 'Hello', required: false },
+      name,
+      default: 'Hello',
+      required: false,
     });
     const { api } = await renderPages(`${VISUAL}&${LIKE}`, {
       workloads: [{ ...workload, spec }],

@@ -95,7 +95,9 @@ describe('a schedule that gets another workload', () => {
 
   it('keeps what the form does not show', () => {
     const request = {
-      ...{ cluster: 'a', namespace: 'b', objective: 'c' },
+      cluster: 'a',
+      namespace: 'b',
+      objective: 'c',
       pipeline: { name: 'd' },
       approval: { mode: 'Policy' as const },
     };

@@ -12,7 +12,11 @@ import { RuleDialog } from './RuleDialog';
 const PIPELINE = { cluster: 'embedded', namespace: 'demo', name: 'refunds' };
 const ACTION = { workflowUid: 'run', nodeId: 'gate-1', actionId: 'r0' };
 const combination = (id: string, value: string) => ({
-  ...{ id, values: [value], approved: 9, rejected: 1, isSelected: true },
+  id,
+  values: [value],
+  approved: 9,
+  rejected: 1,
+  isSelected: true,
 });
 
 function Form() {

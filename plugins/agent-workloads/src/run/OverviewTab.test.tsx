@@ -121,8 +121,12 @@ describe('the steps of a run', () => {
     const message = 'the site answered 404';
     stepsOf([
       {
-        ...{ id: 'reads', name: 'run.reads', displayName: 'reads' },
-        ...{ type: 'Pod', phase: 'Running', children: [] },
+        id: 'reads',
+        name: 'run.reads',
+        displayName: 'reads',
+        type: 'Pod',
+        phase: 'Running',
+        children: [],
         message: 'Backoff for 20 seconds',
         tries: [{ id: 'reads(0)', phase: 'Failed', message }],
       },

@@ -235,11 +235,16 @@ describe('WorkloadPage', () => {
     const message = 'Step scraper: The site answered 404';
     await renderPages(`${RUN}/harbor-goods-weekly?attempt=1`, {
       earlier: aWorkload(Date.now(), {
-        ...{ phase: 'Failed', message, gates: [] },
+        phase: 'Failed',
+        message,
+        gates: [],
         conditions: [
           {
-            ...{ type: 'Succeeded', status: 'False', reason: 'RunFailed' },
-            ...{ message, lastTransitionTime: '2026-11-20T12:30:00Z' },
+            type: 'Succeeded',
+            status: 'False',
+            reason: 'RunFailed',
+            message,
+            lastTransitionTime: '2026-11-20T12:30:00Z',
           },
         ],
       }),
@@ -258,8 +263,10 @@ describe('WorkloadPage', () => {
       workloads: [
         {
           ...workload,
-          ...{ phase: 'Failed', state: 'Rejected' },
-          ...{ gates: [], message: 'The gate was rejected: Missing: …' },
+          phase: 'Failed',
+          state: 'Rejected',
+          gates: [],
+          message: 'The gate was rejected: Missing: …',
           gateHistory: workload.gateHistory.map(gate => ({
             ...gate,
             state: 'Rejected' as const,
@@ -295,8 +302,11 @@ describe('WorkloadPage', () => {
     ).toHaveAttribute('href', '/agent-workloads');
     await api.launch(
       {
-        ...{ cluster: 'embedded', namespace: 'agent-workloads-demo' },
-        ...{ name: 'not-there', objective: 'x', pipeline: { name: 'p' } },
+        cluster: 'embedded',
+        namespace: 'agent-workloads-demo',
+        name: 'not-there',
+        objective: 'x',
+        pipeline: { name: 'p' },
       },
       { idempotencyKey: 'of-somebody-else' },
     );

@@ -141,7 +141,8 @@ describe('SchedulePage', () => {
     await renderPages(pathOf('off'), {
       schedules: [
         aSchedule(0, {
-          ...{ name: 'off', refusals: { change } },
+          name: 'off',
+          refusals: { change },
           timing: { schedule: '@daily', suspend: true },
         }),
       ],

@@ -100,7 +100,11 @@ function Marked(props: {
 /** Documents of an older index may lack fields. */
 function asWorkload(document: IndexableDocument): WorkloadDocument {
   return {
-    ...{ cluster: '', namespace: '', state: '', pipeline: '', owner: '' },
+    cluster: '',
+    namespace: '',
+    state: '',
+    pipeline: '',
+    owner: '',
     ...document,
   };
 }

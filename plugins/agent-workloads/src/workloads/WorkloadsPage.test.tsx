@@ -186,12 +186,12 @@ describe('WorkloadsPage', () => {
     await screen.findAllByText('Compare the prices of both outdoor shops.');
     await api.launch(
       {
-        ...{ cluster: 'embedded', namespace: 'agent-workloads-demo' },
-        ...{
-          name: 'just-launched',
-          objective: 'Just launched',
-          pipeline: { name: 'p' },
-        },
+        cluster: 'embedded',
+        namespace: 'agent-workloads-demo',
+
+        name: 'just-launched',
+        objective: 'Just launched',
+        pipeline: { name: 'p' },
       },
       { idempotencyKey: 'of-somebody-else' },
     );

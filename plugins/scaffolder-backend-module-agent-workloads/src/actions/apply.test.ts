@@ -55,8 +55,11 @@ function backend(
   } = {},
 ): Calls {
   const calls: Calls = {
-    ...{ plan: [], apply: [], tokens: new Set() },
-    ...{ status: 0, awaited: 0 },
+    plan: [],
+    apply: [],
+    tokens: new Set(),
+    status: 0,
+    awaited: 0,
   };
   const outcomesOf = (request: ManifestRequest, changes: Change[] = []) =>
     request.manifests.map((object, index) => {

@@ -162,13 +162,12 @@ it('goes on at once if the policy approves', async () => {
   });
   expect([...launches.values()]).toEqual([
     {
-      ...{
-        ...INPUT,
-        confidence: 1,
-        mode: 'PolicyThenManual',
-        timeout: 259_200,
-      },
-      ...{ cluster: 'embedded', namespace: 'demo' },
+      ...INPUT,
+      confidence: 1,
+      mode: 'PolicyThenManual',
+      timeout: 259_200,
+      cluster: 'embedded',
+      namespace: 'demo',
       origin: {
         task: 'task-1',
         template: expect.any(String),

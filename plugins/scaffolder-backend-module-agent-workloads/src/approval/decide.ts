@@ -183,8 +183,15 @@ function requestOf(
   const { title, description, actions, questions, mode } = input;
   const { approvers, requiredApprovals, mustInclude } = input;
   return {
-    ...{ title, description, actions, questions, confidence: CONFIDENCE },
-    ...{ mode, approvers, requiredApprovals, mustInclude },
+    title,
+    description,
+    actions,
+    questions,
+    confidence: CONFIDENCE,
+    mode,
+    approvers,
+    requiredApprovals,
+    mustInclude,
     timeout: input.timeout ?? THREE_DAYS,
     cluster: input.cluster ?? place.cluster,
     namespace: input.namespace ?? place.namespace,

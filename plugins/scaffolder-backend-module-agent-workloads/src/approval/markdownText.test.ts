@@ -42,7 +42,14 @@ it('adds no signs to ordinary sentences, because the log of a task shows them', 
 it('shows every text as it is', () => {
   const parts = constantFrom(
     ...'<>&*_~[]|\\=+-`#!().:/@^"\'$%{}\n\n  1ab'.split(''),
-    ...['שלום', '👩‍🚀', 'é', 'e\u0301', 'www.x.example', '&lt;', '</b>', '12.'],
+    'שלום',
+    '👩‍🚀',
+    'é',
+    'e\u0301',
+    'www.x.example',
+    '&lt;',
+    '</b>',
+    '12.',
   );
   assert(
     property(array(parts, { maxLength: 24 }), all => {

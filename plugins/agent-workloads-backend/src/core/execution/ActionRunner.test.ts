@@ -22,7 +22,11 @@ import { createTestBackend } from '../../testUtils/createTestBackend';
 
 const [ADAM, PETRA] = ['user:default/adam', 'user:default/petra'];
 const anAction = (id: string, more: Partial<ApprovedAction> = {}) => ({
-  ...{ id, title: id, use: 'test:act', input: { id }, idempotent: false },
+  id,
+  title: id,
+  use: 'test:act',
+  input: { id },
+  idempotent: false,
   ...more,
 });
 const aTemplate = (id: string) =>
@@ -49,8 +53,12 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
   async function approved(actions: ApprovedAction[], by = ADAM) {
     gates += 1;
     const place = {
-      ...{ cluster: 'embedded', namespace: 'b', name: 'c', workloadUid: 'd' },
-      ...{ workflowUid: `run-${gates}`, nodeId: 'gate' },
+      cluster: 'embedded',
+      namespace: 'b',
+      name: 'c',
+      workloadUid: 'd',
+      workflowUid: `run-${gates}`,
+      nodeId: 'gate',
     };
     await actionStore.registerGate(place, { uses: {} });
     await actionStore.enqueue(place, {
@@ -140,12 +148,11 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
           }),
         },
         withoutPeople: { actions: ['test:act'], templates: [] },
-        ...{
-          approverCredentials,
-          clock,
-          logger: SILENT_LOGGER,
-          auth: mockServices.auth(),
-        },
+
+        approverCredentials,
+        clock,
+        logger: SILENT_LOGGER,
+        auth: mockServices.auth(),
         auditor: {
           createEvent: async () => ({ async success() {}, async fail() {} }),
         },

@@ -30,7 +30,9 @@ it.each([
 
 describe('a person may run a template', () => {
   const tag = (name: string, rule = 'HAS_TAG') => ({
-    ...{ resourceType: 'scaffolder-template', rule, params: { tag: name } },
+    resourceType: 'scaffolder-template',
+    rule,
+    params: { tag: name },
   });
   it.each<[string, object, boolean]>([
     ['if the policy hides none of its steps', { not: tag('other') }, true],

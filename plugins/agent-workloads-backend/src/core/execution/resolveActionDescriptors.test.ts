@@ -281,7 +281,9 @@ it('accepts an edit that switches a branch only with the values of that branch',
 describe('input above 100 KiB', () => {
   it('is refused, counted in bytes of JSON', async () => {
     const refund = (bytes: number) => ({
-      ...{ id: 'a', title: 'Refund', use: 'shop:refund' },
+      id: 'a',
+      title: 'Refund',
+      use: 'shop:refund',
       parameters: {
         amount: 'ü"'.padEnd(bytes - '{"amount":""}'.length - 2, 'x'),
       },

@@ -51,8 +51,11 @@ export function toGateLink({
 }: GateEvaluation): GateLink {
   const { workload, gate } = input;
   return {
-    ...{ workload: workload.name, uid: workloadUid },
-    ...{ attempt: gate.attempt, nodeId, at },
+    workload: workload.name,
+    uid: workloadUid,
+    attempt: gate.attempt,
+    nodeId,
+    at,
   };
 }
 

@@ -147,7 +147,8 @@ export class PolicyWorker {
 
   #startThread(opa: unknown): Worker {
     const worker = new Worker(resolveRegoFile('worker.js'), {
-      ...{ env: {}, execArgv: [] },
+      env: {},
+      execArgv: [],
       workerData: opa,
     });
     const onEnd = (cause: Error | number) => {

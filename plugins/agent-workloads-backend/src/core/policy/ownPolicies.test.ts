@@ -95,7 +95,9 @@ it('shares an idle thread between environments', async () => {
     policyUpgrade: { listFindings: async () => [] },
     policyChanges: { getLatest: async () => undefined },
     orphanedPolicies: { findPossiblePredecessors: async () => [] },
-    ...{ store, openEngine, clock: new FakeClock() },
+    store,
+    openEngine,
+    clock: new FakeClock(),
   });
   const { input } = aCase(20, 'Approved');
   for (const [namespace, max, flagged] of [

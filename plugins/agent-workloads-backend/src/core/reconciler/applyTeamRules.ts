@@ -105,7 +105,10 @@ export async function applyTeamRules(
     // What is counted already has taken effect, so it can't be checked any more.
     if (!checks.isSpotCheck && current.counted.size === 0)
       checks.isSpotCheck = await startSpotCheck(ports, spotChecks, observed, {
-        ...{ ...rulesInput, ...checks, scope, link },
+        ...rulesInput,
+        ...checks,
+        scope,
+        link,
         autoApprovals: apply(current).autoApprovals,
       });
     const result = apply(current);
@@ -146,7 +149,11 @@ export function getAutoApprovalScope(
   const { workflowUid, nodeId, attempt, openedAt: at } = gate;
   return {
     scope: {
-      ...{ cluster, clusterUid, namespace, workflowUid, nodeId },
+      cluster,
+      clusterUid,
+      namespace,
+      workflowUid,
+      nodeId,
       pipeline: spec.orchestration.workflowTemplateRef.name,
       day: toLocalDay(now, settings.timeZone),
     },
@@ -164,7 +171,9 @@ function evaluateTeamRules(
   const isExempt = (index: number) =>
     counted.has(index) || isDoneBefore(gate.doneBefore, index);
   const { finalVerdict, autoApprovals } = computeFinalVerdict({
-    ...{ ...rulesInput, usage, isExempt },
+    ...rulesInput,
+    usage,
+    isExempt,
     openedAt: gate.openedAt,
     allowUnknownRequester: settings.unknownRequester === 'allow',
   });
@@ -177,7 +186,9 @@ function evaluateTeamRules(
   const early =
     isUndecided && finalVerdict.verdict === 'review' && !rulesInput.isSpotCheck
       ? findEarlyActionIndexes({
-          ...{ gate, reviewReasons, actions: input.actions },
+          gate,
+          reviewReasons,
+          actions: input.actions,
           actionVerdicts: finalVerdict.actionVerdicts,
           withoutPeople: settings.withoutPeople,
         }).filter(index => !rulesInput.shared.has(index))

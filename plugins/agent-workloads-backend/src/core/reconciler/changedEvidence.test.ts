@@ -25,11 +25,15 @@ const fileLists = (sha256: string): ArtifactStore => ({
   list: async () => [],
   read: async () => {
     const entry = {
-      ...{ artifact: 'manifest', bytes: 3, contentType: 'x' },
+      artifact: 'manifest',
+      bytes: 3,
+      contentType: 'x',
       sha256: sha256.repeat(32),
     };
     const text = JSON.stringify({
-      ...{ version: 1, step: 'dom', artifacts: [entry] },
+      version: 1,
+      step: 'dom',
+      artifacts: [entry],
     });
     return {
       body: Readable.from([text]),

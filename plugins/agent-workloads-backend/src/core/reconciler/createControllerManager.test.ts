@@ -27,12 +27,10 @@ function anOperator(
     controllers: operator,
     services: { history, approverValidator },
   } = createTestBackend({
-    ...{
-      db,
-      clock,
-      settings: SETTINGS,
-      backstage: { logger },
-    },
+    db,
+    clock,
+    settings: SETTINGS,
+    backstage: { logger },
     connection: { store, ...(lease && { lease }) },
   });
   jest.spyOn(approverValidator, 'check').mockResolvedValue([]);

@@ -18,8 +18,12 @@ import { KEY, RUN, workloadOf } from '../../testUtils/reconcilerHarness';
 
 const GRACE = 'user:default/grace';
 const refund = (id: string, amount: number, more: object = {}) => ({
-  ...{ id, title: `Refund ${id}`, use: 'shop:refund', independent: true },
-  ...{ parameters: { amount, id }, ...more },
+  id,
+  title: `Refund ${id}`,
+  use: 'shop:refund',
+  independent: true,
+  parameters: { amount, id },
+  ...more,
 });
 const ACTIONS = [refund('big', 900), refund('a', 10), refund('b', 20)];
 const FILES = DOM.map(id => [id, 'proposal'] as const);
@@ -88,7 +92,10 @@ async function aGate({
     while (await runner.reconcileGate(key));
   };
   return {
-    ...{ ...cluster, ran, answers, run },
+    ...cluster,
+    ran,
+    answers,
+    run,
     /** The ids of the actions that have got an objection since the last call. */
     takeObjected() {
       const calls = addObjections.mock.calls.splice(0);
@@ -319,7 +326,9 @@ it('ends a rejected gate when the running action has ended, and says that it ran
   const answer = toApprovalView({
     workload: { phase: 'Failed', conditions: [] } as unknown as WorkloadDetail,
     gate: { ...record, outcome, given: [] } as unknown as GateView,
-    ...{ dossier, proposal: undefined, portalUrl: '' },
+    dossier,
+    proposal: undefined,
+    portalUrl: '',
   });
   expect(answer).toMatchObject({
     state: 'Rejected',

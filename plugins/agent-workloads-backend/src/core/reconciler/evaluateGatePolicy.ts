@@ -130,7 +130,10 @@ export async function evaluateGatePolicy(
       deniedEdit,
       report: { ...baseReport, ...(shipped !== undefined && { shipped }) },
       rulesInput: {
-        ...{ ...verdicts, input, reviewReasons, objected },
+        ...verdicts,
+        input,
+        reviewReasons,
+        objected,
         gate: gateWithDecisions,
         isDenied: deniedEdit !== undefined,
         shared: new Set(

@@ -221,7 +221,9 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
   const shared = aConnection(store);
   const backendOf = ({ view }: (typeof replicas)[number]) =>
     createTestBackend({
-      ...{ db, clock, settings: SETTINGS },
+      db,
+      clock,
+      settings: SETTINGS,
       connection: {
         ...shared,
         store: view,
@@ -269,7 +271,10 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
   });
   services.members.getOwnershipRefs = async () => [RISK];
   const as = (name: string) => ({
-    ...{ ...services, approverCredentials, clock, signal },
+    ...services,
+    approverCredentials,
+    clock,
+    signal,
     credentials: mockCredentials.user(`user:default/${name}`),
   });
   store.put(

@@ -42,7 +42,8 @@ it.each([{}, { amount: 0 }, { amount: '12' }, { note: null }])(
 
 it('the policy sees amounts as numbers with their currency', async () => {
   const refund = (id: string, amount: unknown) => ({
-    ...{ id, title: 'Refund' },
+    id,
+    title: 'Refund',
     parameters: { amount, currency: 'eur' },
   });
   const actions = [refund('a', '9000.50'), refund('b', '9,000')];
@@ -59,7 +60,8 @@ it('the policy sees amounts as numbers with their currency', async () => {
   });
   await cluster.settle();
   expect(cluster.asked.at(-1)?.actions[0]?.amount).toEqual({
-    ...{ value: 20, currency: 'EUR' },
+    value: 20,
+    currency: 'EUR',
   });
 });
 

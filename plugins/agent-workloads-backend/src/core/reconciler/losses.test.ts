@@ -60,7 +60,10 @@ describe('a portal that lost', () => {
 });
 
 const refund = (id: string, more: object = {}) => ({
-  ...{ id, title: id, use: 'shop:refund', ...more },
+  id,
+  title: id,
+  use: 'shop:refund',
+  ...more,
   parameters: { id, amount: 90, currency: 'EUR' },
 });
 const UNKNOWN = ['a perhapsDone', 'b perhapsDone'];
@@ -159,17 +162,14 @@ describe.each(databases.eachSupportedId())('on %p', database => {
       const { autoApprovals, policy } = gate.ports;
       await autoApprovals.record(
         {
-          ...{
-            cluster: 'embedded',
-            clusterUid: 'cluster-uid-1',
-            day: '2026-11-23',
-          },
-          ...{
-            namespace: 'demo',
-            pipeline: 'other',
-            workflowUid: 'other',
-            nodeId: 'gate',
-          },
+          cluster: 'embedded',
+          clusterUid: 'cluster-uid-1',
+          day: '2026-11-23',
+
+          namespace: 'demo',
+          pipeline: 'other',
+          workflowUid: 'other',
+          nodeId: 'gate',
         },
         {
           autoApprovals: [{ index: 0, rule: 'all' }],
@@ -185,7 +185,8 @@ describe.each(databases.eachSupportedId())('on %p', database => {
       const origin = { people: [], since: '2026-11-01T00:00:00Z' };
       gate.ports.pipelinePolicies = {
         evaluate: async () => ({
-          ...{ verdict: 'allow', reasons: [] },
+          verdict: 'allow',
+          reasons: [],
           rules: [{ name: 'all', actions: ['a'], origin }],
         }),
       };
@@ -277,7 +278,8 @@ describe.each(databases.eachSupportedId())('on %p', database => {
   it('fails a request without its content, and blames nobody', async () => {
     const { db, ports } = await aGate();
     const content = {
-      ...{ proposal: JSON.stringify({ actions: [refund('a')] }), evidence: [] },
+      proposal: JSON.stringify({ actions: [refund('a')] }),
+      evidence: [],
       outputs: { template: '', parameters: '' },
     };
     await new RequestStore(db).add(

@@ -46,7 +46,9 @@ it('shows the policy what Backstage says, and not what the agent claims', async 
   const { asked } = await aGate();
   expect(asked.at(-1)?.actions[0]).toEqual({
     ...aDatabase({ name: 'shop', size: 'small' }),
-    ...{ destructive: true, readOnly: false, idempotent: false },
+    destructive: true,
+    readOnly: false,
+    idempotent: false,
     template: 'template:default/database',
   });
 });

@@ -23,8 +23,11 @@ pass_alone["all"] := {"actions": [action.id | some action in input.actions]}
 const DAY: [string, string] = ['2026-11-23', '2026-11-23'];
 
 const refund = (amount: unknown, more = {}) => ({
-  ...{ id: `refund-${amount}`, title: 'Refund', destructive: false },
-  ...{ parameters: { amount, currency: 'EUR' }, ...more },
+  id: `refund-${amount}`,
+  title: 'Refund',
+  destructive: false,
+  parameters: { amount, currency: 'EUR' },
+  ...more,
 });
 
 // Starting OPA and compiling the shipped policy take seconds, so tests with the same options share an engine.
@@ -109,7 +112,9 @@ async function aGate({
       checks: [
         { rule: 'all', link, acceptedRate: 0, actionIds: ['a'], rejected: 0 },
       ],
-      ...{ requester, isDrawn: true, isWaiting: () => true },
+      requester,
+      isDrawn: true,
+      isWaiting: () => true,
     });
     if (isRejected !== undefined)
       await spotChecks.settle(scope, {
@@ -145,7 +150,9 @@ async function aGate({
   engines.set(pipelineTimeoutMs, engine);
   const own = new PipelinePolicies({
     policyUpgrade: { listFindings: async () => [] },
-    ...{ store, policyChanges, clock },
+    store,
+    policyChanges,
+    clock,
     orphanedPolicies: { findPossiblePredecessors: async () => [] },
     openEngine: () => engine,
   });
@@ -156,7 +163,8 @@ async function aGate({
   ports.policyTimeoutMs = timeoutMs;
   await cluster.settle();
   return {
-    ...{ ...cluster, draw },
+    ...cluster,
+    draw,
     checks: async () =>
       (await cluster.backend.services.db('spot_checks').orderBy('at')).map(
         row => [row.state, JSON.parse(row.record).rejected],

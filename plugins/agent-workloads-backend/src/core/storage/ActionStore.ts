@@ -147,7 +147,11 @@ export class ActionStore {
       state: ActionRow['state'],
       message?: string,
     ) => ({
-      ...{ gate, place: index, by, state, is_early: isEarly },
+      gate,
+      place: index,
+      by,
+      state,
+      is_early: isEarly,
       action: JSON.stringify(action),
       message: toStoredMessage(message),
       unknown_since: this.#unknownSince(state),
@@ -269,7 +273,10 @@ export class ActionStore {
       .where({ state: 'running' })
       .select('cluster', 'namespace', 'name', 'action', 'task');
     return rows.map(({ cluster, namespace, name, action, task }) => ({
-      ...{ cluster, namespace, name, task: task ?? undefined },
+      cluster,
+      namespace,
+      name,
+      task: task ?? undefined,
       title: JSON.parse(action).title,
     }));
   }
@@ -389,7 +396,10 @@ export class ActionStore {
       .orderBy('place');
     return rows.map(
       ({ place, state, by, action, claim, task, message, output, ...row }) => ({
-        ...{ index: place, state, by, action: JSON.parse(action) },
+        index: place,
+        state,
+        by,
+        action: JSON.parse(action),
         ...(Boolean(row.is_early) && { isEarly: true }),
         ...(claim !== null && { claim }),
         ...(task !== null && { task }),

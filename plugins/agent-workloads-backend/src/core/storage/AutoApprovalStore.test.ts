@@ -8,13 +8,13 @@ import { AutoApprovalStore } from './AutoApprovalStore';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
 const gate = (name: string) => ({
-  ...{
-    cluster: 'embedded',
-    clusterUid: 'cluster-uid-1',
-    namespace: 'demo',
-    pipeline: 'refunds',
-  },
-  ...{ workflowUid: name, nodeId: 'gate', day: '2026-11-23' },
+  cluster: 'embedded',
+  clusterUid: 'cluster-uid-1',
+  namespace: 'demo',
+  pipeline: 'refunds',
+  workflowUid: name,
+  nodeId: 'gate',
+  day: '2026-11-23',
 });
 const link = {
   workload: 'w',

@@ -141,7 +141,11 @@ export class AutoApprovalStore {
     const pipeline = computePipelineKey(scope);
     const { at, ...rest } = link;
     const rows = autoApprovals.map(({ index, rule, amount, costs }) => ({
-      ...{ gate: toGateKey(scope), place: index, pipeline, day, rule },
+      gate: toGateKey(scope),
+      place: index,
+      pipeline,
+      day,
+      rule,
       amount: amount?.value ?? null,
       currency: amount?.currency ?? null,
       pipeline_cost: JSON.stringify(costs?.pipeline) ?? null,

@@ -9,8 +9,13 @@ const KEYS = Array.from({ length: 1000 }, (_, index) =>
 );
 const at = (minute: number) => `2026-11-23T12:${minute}:00Z`;
 const gateOf = (run: string, minute: number, more: object = {}) => ({
-  ...{ clusterUid: 'c', namespace: 'demo', pipeline: 'refunds' },
-  ...{ workflowUid: run, nodeId: 'legal', openedAt: at(minute), ...more },
+  clusterUid: 'c',
+  namespace: 'demo',
+  pipeline: 'refunds',
+  workflowUid: run,
+  nodeId: 'legal',
+  openedAt: at(minute),
+  ...more,
 });
 const rejected = (minute: number) =>
   new Map(

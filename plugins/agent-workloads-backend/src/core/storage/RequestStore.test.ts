@@ -16,8 +16,11 @@ it.each(databases.eachSupportedId())(
     await DatabaseHistory.create(mockServices.database({ knex }));
     const requests = new RequestStore(knex);
     const request = {
-      ...{ cluster: 'c', namespace: 'n', callDigest: 'd' },
-      ...{ caller: 'service ci', createdAt: '2026-11-23T12:00:00.000Z' },
+      cluster: 'c',
+      namespace: 'n',
+      callDigest: 'd',
+      caller: 'service ci',
+      createdAt: '2026-11-23T12:00:00.000Z',
     };
     const admitted = await Promise.all(
       Array.from({ length: 30 }, (_, at) =>

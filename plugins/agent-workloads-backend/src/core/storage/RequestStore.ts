@@ -117,7 +117,10 @@ export class RequestStore {
       }
       await this.#rows(transaction)
         .insert({
-          ...{ id, cluster, namespace, created_at: createdAt },
+          id,
+          cluster,
+          namespace,
+          created_at: createdAt,
           call_digest: request.callDigest,
           content: JSON.stringify(content),
           caller: caller ?? null,
@@ -155,7 +158,10 @@ export class RequestStore {
       .limit(limit)
       .select('id', 'cluster', 'namespace', 'workload_uid', 'created_at');
     return rows.map(({ id, cluster, namespace, ...row }) => ({
-      ...{ id, cluster, namespace, createdAt: row.created_at },
+      id,
+      cluster,
+      namespace,
+      createdAt: row.created_at,
       workloadUid: row.workload_uid ?? undefined,
     }));
   }
@@ -199,7 +205,9 @@ export class RequestStore {
       .first(COLUMNS_WITHOUT_CONTENT);
     return (
       row && {
-        ...{ id, cluster: row.cluster, namespace: row.namespace },
+        id,
+        cluster: row.cluster,
+        namespace: row.namespace,
         workloadUid: row.workload_uid ?? undefined,
         callDigest: row.call_digest,
         createdAt: row.created_at,

@@ -6,8 +6,11 @@ import { SpotCheckStore } from './SpotCheckStore';
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
 const AT = '2026-11-23T10:00:00Z';
 const scopeOf = (nodeId: string) => ({
-  ...{ clusterUid: 'c', namespace: 'demo', pipeline: 'refunds' },
-  ...{ workflowUid: 'w', nodeId },
+  clusterUid: 'c',
+  namespace: 'demo',
+  pipeline: 'refunds',
+  workflowUid: 'w',
+  nodeId,
 });
 
 describe.each(databases.eachSupportedId())('on %p', database => {
@@ -20,7 +23,8 @@ describe.each(databases.eachSupportedId())('on %p', database => {
       const check = { link, acceptedRate: 0.02, actionIds: ['a'], rejected: 0 };
       return store.open(scopeOf(nodeId), {
         checks: ['one', 'other'].map(rule => ({ ...check, rule })),
-        ...{ isDrawn, requester: 'user:default/rita' },
+        isDrawn,
+        requester: 'user:default/rita',
         isWaiting: gate => waiting.includes(gate.nodeId),
       });
     };
@@ -70,7 +74,10 @@ it.each([
   'with a spot check (%s), starts these actions early: %j',
   async (isDrawn, early) => {
     const actions = ['read', 'refund', 'large'].map(id => ({
-      ...{ id, title: id, use: 'shop:refund', independent: true },
+      id,
+      title: id,
+      use: 'shop:refund',
+      independent: true,
       parameters: { id, amount: 10, currency: 'EUR' },
     }));
     const gate = await restorableGate(
@@ -81,7 +88,8 @@ it.each([
       verdict: 'allow',
       reasons: [],
       actions: ['refund', 'large'].map(id => ({
-        ...{ id, verdict: 'review' as const },
+        id,
+        verdict: 'review' as const,
         reasons: [{ code: 'unsure', message: 'Unsure.' }],
       })),
       teamsMayOverrule: { reasons: ['unsure'], amountPerDay: { EUR: 100 } },
@@ -93,7 +101,8 @@ it.each([
     };
     gate.ports.pipelinePolicies = {
       evaluate: async () => ({
-        ...{ verdict: 'allow', reasons: [] },
+        verdict: 'allow',
+        reasons: [],
         rules: [{ name: 'small', actions: ['refund'], origin }],
       }),
     };

@@ -128,8 +128,14 @@ function withSettings({ backstage, db, config, edges }: CoreOptions) {
   const secrets = [config.integrityKey, ...listConfigSecrets(config)];
   return {
     ...backstage,
-    ...{ connections, artifactStores, policy, openRegoEngine, clock },
-    ...{ db, config, clusters },
+    connections,
+    artifactStores,
+    policy,
+    openRegoEngine,
+    clock,
+    db,
+    config,
+    clusters,
     sealer: new HmacSealer(config.integrityKey),
     metrics: new Metrics(),
     settings: config.settings,

@@ -45,7 +45,8 @@ it('publishes retired keys after the current one', () => {
 it('makes a key once, if the config says so', () => {
   const folder = mkdtempSync(join(tmpdir(), 'signing-'));
   const config = {
-    ...{ keyFile: join(folder, 'signing.key'), generate: true },
+    keyFile: join(folder, 'signing.key'),
+    generate: true,
     retiredKeys: [],
   };
   const first = loadSigner(config);

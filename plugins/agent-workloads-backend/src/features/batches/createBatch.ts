@@ -46,7 +46,9 @@ export async function createBatch(
     (await reader.store.get(id)) ??
     (await reader.store.add(
       await linkToOriginal(context, request.copiedFrom, {
-        ...{ id, createdBy, requestDigest },
+        id,
+        createdBy,
+        requestDigest,
         createdAt: clock.now().toISOString(),
         ...defineBatch(id, request, template, context.gateSeconds),
       }),

@@ -95,7 +95,10 @@ describe('create', () => {
     ]);
     await portal.act(batch.id, 'retry');
     expect(await portal.getStates(batch.id)).toEqual([
-      ...['Running', 'Refused', 'Refused', 'Running'],
+      'Running',
+      'Refused',
+      'Refused',
+      'Running',
     ]);
   });
 

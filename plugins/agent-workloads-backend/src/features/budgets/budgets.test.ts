@@ -101,11 +101,9 @@ async function start({
         if (workflow.metadata.name.startsWith('approval-'))
           store.put(
             advanceWorkflow(workflow, {
-              ...{
-                tasks: [{ name: 'gate', gate: true }],
-                spec: APPROVALS.spec,
-                ends: {},
-              },
+              tasks: [{ name: 'gate', gate: true }],
+              spec: APPROVALS.spec,
+              ends: {},
               now: toKubeTimestamp(clock.now()),
               proposalKey: () => '',
             }),
@@ -132,20 +130,22 @@ async function start({
   }
   let steps = 0;
   return {
-    ...{ ...api, setBudget, addApprovals, listRequests, check },
+    ...api,
+    setBudget,
+    addApprovals,
+    listRequests,
+    check,
     async spend(costUsd: number, { pipeline = PIPELINE, problem = '' } = {}) {
       steps += 1;
       await new UsageStore(db).save(
         {
-          ...{
-            workloadUid: 'past',
-            workloadName: 'past',
-            attempt: 1,
-            nodeId: `${steps}`,
-            step: 'agent',
-            hasFailed: false,
-            state: 'final',
-          },
+          workloadUid: 'past',
+          workloadName: 'past',
+          attempt: 1,
+          nodeId: `${steps}`,
+          step: 'agent',
+          hasFailed: false,
+          state: 'final',
           scope: {
             cluster: 'embedded',
             namespace: 'demo',

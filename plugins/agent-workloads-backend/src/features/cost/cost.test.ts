@@ -89,8 +89,12 @@ async function start(
     for (const [index, { usage, folder, ...node }] of pods.entries()) {
       const id = `try-${index}`;
       nodes[id] = {
-        ...{ id, name: id, displayName: `agent(${index})`, type: 'Pod' },
-        ...{ phase: 'Succeeded', templateName: 'agent' },
+        id,
+        name: id,
+        displayName: `agent(${index})`,
+        type: 'Pod',
+        phase: 'Succeeded',
+        templateName: 'agent',
         startedAt: `2026-11-23T12:0${index}:00Z`,
         outputs: usage && put('usage', folder ?? id, usage),
         ...node,
@@ -117,7 +121,11 @@ async function start(
       )
       .set('Authorization', mockCredentials.user.header('user:default/ada'));
   return {
-    ...{ ...api, db, argo, settle, inputs },
+    ...api,
+    db,
+    argo,
+    settle,
+    inputs,
     gate: () => store.workloads.get(KEY)?.status?.gates?.[0],
     month: () => new UsageStore(db).getMonth(PIPELINE, '2026-11'),
     detail: async (query?: string): Promise<WorkloadDetail> =>
@@ -144,7 +152,10 @@ it('adds up all tries once, for the page, the policy and the month', async () =>
   ];
   await run.argo('waiting', pods);
   const sum = {
-    ...{ calls: 3, inputTokens: 300, outputTokens: 0, costUsd: 0.3 },
+    calls: 3,
+    inputTokens: 300,
+    outputTokens: 0,
+    costUsd: 0.3,
     isLowerBound: false,
   };
   expect(run.inputs[0]?.usage).toEqual(sum);

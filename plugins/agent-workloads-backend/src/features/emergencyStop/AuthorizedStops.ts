@@ -104,8 +104,11 @@ export class AuthorizedStops {
         !other.releasedAt &&
         canonicalJson(other.scope) === canonicalJson(scope),
     ) ?? {
-      ...{ id: randomUUID(), scope, reason: reason.trim() },
-      ...{ by: person.userEntityRef, at: clock.now().toISOString() },
+      id: randomUUID(),
+      scope,
+      reason: reason.trim(),
+      by: person.userEntityRef,
+      at: clock.now().toISOString(),
     };
     await registry.save(stop);
     void terminateRunning(listCoveredWorkloads(this.#options, stop));

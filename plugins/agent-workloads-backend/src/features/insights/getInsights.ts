@@ -70,7 +70,10 @@ export async function getInsights(
   const teams = groupBy(rows, row => row.owner);
   const visible = await context.namespacePermissions.getVisible(credentials);
   return {
-    ...{ from, to, timeZone, isCatchingUp },
+    from,
+    to,
+    timeZone,
+    isCatchingUp,
     ...(from < firstDay && { prunedBefore: firstDay }),
     ...(merged.unknown > 0 && { unknownPullRequests: merged.unknown }),
     isPartial: !isDeepStrictEqual(filter, readable.filter),

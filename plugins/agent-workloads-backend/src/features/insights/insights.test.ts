@@ -98,7 +98,11 @@ describe.each(databases.eachSupportedId())('insights, %s', id => {
         .set('Authorization', mockCredentials.user.header(ADA));
     const logger = mockServices.logger.mock();
     return {
-      ...{ api, db, history, send, logger },
+      api,
+      db,
+      history,
+      send,
+      logger,
       store: new InsightStore(db, timeZone, logger),
       get: async (query: string = ''): Promise<Insights> =>
         (await send(query).expect(200)).body,
@@ -110,8 +114,12 @@ describe.each(databases.eachSupportedId())('insights, %s', id => {
         const pipeline = record.pipeline.name;
         await new UsageStore(db).save(
           {
-            ...{ workloadUid: record.workloadUid, workloadName: record.name },
-            ...{ attempt: 1, nodeId: 'pod', step: 'agent', hasFailed: false },
+            workloadUid: record.workloadUid,
+            workloadName: record.name,
+            attempt: 1,
+            nodeId: 'pod',
+            step: 'agent',
+            hasFailed: false,
             scope: {
               cluster,
               namespace,
@@ -152,8 +160,13 @@ describe.each(databases.eachSupportedId())('insights, %s', id => {
       await add(anAttempt(`run-${index}`, outcome));
     const { total, days, teams, pipelines } = await get();
     expect(total).toMatchObject({
-      ...{ runs: 9, autoApproved: 1, rejectedByPolicy: 1 },
-      ...{ approved: 2, changed: 3, rejected: 1, expired: 1 },
+      runs: 9,
+      autoApproved: 1,
+      rejectedByPolicy: 1,
+      approved: 2,
+      changed: 3,
+      rejected: 1,
+      expired: 1,
       longestWait: { name: 'run-8', uid: 'uid-run-8', seconds: 86_400 },
     });
     expect(Math.abs(Number(total.medianSeconds) / 900 - 1)).toBeLessThan(0.05);
@@ -412,7 +425,9 @@ describe.each(databases.eachSupportedId())('insights, %s', id => {
     const { teams, pipelines, ...insights } = await get();
     expect([teams.length, pipelines.length]).toEqual([100, 100]);
     expect(insights).toMatchObject({
-      ...{ isCatchingUp: false, teamCount: 201, pipelineCount: 201 },
+      isCatchingUp: false,
+      teamCount: 201,
+      pipelineCount: 201,
       total: { runs: 201, approved: 201 },
     });
   });

@@ -98,7 +98,12 @@ export function getWait(
 ): LongestWait {
   const ms = Date.parse(until) - Date.parse(openedAt);
   return {
-    ...{ cluster, namespace, name, uid, attempt, nodeId },
+    cluster,
+    namespace,
+    name,
+    uid,
+    attempt,
+    nodeId,
     objective: truncate(spec.objective.split('\n')[0] ?? '', 120),
     seconds: Math.max(0, Math.round(ms / 1000)),
   };
@@ -134,8 +139,14 @@ export function toFigures(items: readonly Sums[]): InsightFigures {
     ...sums
   } = addUp(items);
   return {
-    ...{ runs: 0, failed: 0, autoApproved: 0, rejectedByPolicy: 0 },
-    ...{ approved: 0, changed: 0, rejected: 0, expired: 0 },
+    runs: 0,
+    failed: 0,
+    autoApproved: 0,
+    rejectedByPolicy: 0,
+    approved: 0,
+    changed: 0,
+    rejected: 0,
+    expired: 0,
     ...sums,
     isCostLowerBound,
     medianSeconds: getMedian(

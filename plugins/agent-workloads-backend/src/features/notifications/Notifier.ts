@@ -202,7 +202,8 @@ export class Notifier {
     if (!batches || !isHere) return [];
     return new BatchNotifier(batch, {
       ...this.#options,
-      ...{ batches, clusterUid },
+      batches,
+      clusterUid,
       endedSince: subtractMs(clock.now(), MAX_EVENT_AGE_MS),
       send: async (entityRef, payload) => {
         const recipients = { type: 'entity', entityRef } as const;

@@ -123,7 +123,12 @@ it('reaches approvers by mail and Slack, with a link to the gate', async () => {
 });
 
 const SEEN: Record<string, string> = {
-  ...{ '‹': '<', '›': '>', '∗': '*', ˍ: '_', '∼': '~', ˋ: '`' },
+  '‹': '<',
+  '›': '>',
+  '∗': '*',
+  ˍ: '_',
+  '∼': '~',
+  ˋ: '`',
   '\u2060': '',
 };
 
@@ -135,12 +140,42 @@ const words = (read: string | null | undefined) =>
     .trim();
 
 const NASTY = [
-  ...['*bold*', '_x_', '~x~', '`x`', '```x```'],
+  '*bold*',
+  '_x_',
+  '~x~',
+  '`x`',
+  '```x```',
   ...'<>&*_~[]|\\=+-`#@:;!"\'',
-  ...[' ', ' ', '\n', '\n- ', 'bold', '2', '100', '1.5', '12:30:45', ':100:'],
-  ...['שלום', '👍🏽', 'é', 'e\u0301', '東京', 'max_cpu', '2*100', 'AT&T'],
-  ...['<b>', '</p>', '<!channel>', '<@U1>', '&lt;', '&copy', '&#60;', '@here'],
-  ...['http://evil.com/a?b=1', 'www.evil.com', 'evil.com', 'a@evil.com'],
+  ' ',
+  ' ',
+  '\n',
+  '\n- ',
+  'bold',
+  '2',
+  '100',
+  '1.5',
+  '12:30:45',
+  ':100:',
+  'שלום',
+  '👍🏽',
+  'é',
+  'e\u0301',
+  '東京',
+  'max_cpu',
+  '2*100',
+  'AT&T',
+  '<b>',
+  '</p>',
+  '<!channel>',
+  '<@U1>',
+  '&lt;',
+  '&copy',
+  '&#60;',
+  '@here',
+  'http://evil.com/a?b=1',
+  'www.evil.com',
+  'evil.com',
+  'a@evil.com',
 ];
 
 it('has the same words for the readers of mails and of Slack', async () => {

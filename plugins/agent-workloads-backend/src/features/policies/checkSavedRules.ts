@@ -28,7 +28,9 @@ export async function checkSavedRules(
   );
   if (unchecked.length === 0) return;
   const { kinds } = await loadDecisions({
-    ...{ rego, signal, isReadable: () => true },
+    rego,
+    signal,
+    isReadable: () => true,
     policy: { name: getPolicyFileNames(pipeline).text, text: row.policy },
     // What a rule matches doesn't depend on the platform's limits.
     team: { origins, frame: { reasons: [] }, allowUnknownRequester: false },

@@ -10,7 +10,9 @@ it('waits with its notification until the catalog has somebody to tell', async (
   const key = { namespace: 'demo', pipeline: 'deploy' };
   const notifier = createUpgradeNotifier(
     {
-      ...{ clock, logger: mockServices.logger.mock(), notifications: { send } },
+      clock,
+      logger: mockServices.logger.mock(),
+      notifications: { send },
       approvalsConfig: { governors: [group] },
       members: { expandToUsers: async () => members },
       policyChanges: {

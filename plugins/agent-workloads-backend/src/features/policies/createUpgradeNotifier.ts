@@ -47,7 +47,9 @@ export function createUpgradeNotifier(
 
   return createControllerService(
     {
-      ...{ clock, concurrency: 1, timeoutMs: 3_600_000 },
+      clock,
+      concurrency: 1,
+      timeoutMs: 3_600_000,
       async reconcile(key) {
         if (key === 'platform')
           await policyUpgrade.announcePlatform(notifyPlatformOwners);

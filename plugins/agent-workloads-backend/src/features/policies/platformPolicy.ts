@@ -25,7 +25,10 @@ export function buildEmptyGateInput(
     workload: { namespace, name: '', objective: '', jobId: '', targetUrls: [] },
     pipeline: { name, approvedBefore: false },
     gate: { name: '', attempt: 1, terms: PLACEHOLDER_TERMS },
-    ...{ steps: {}, artifacts: [], actions: [], cluster },
+    steps: {},
+    artifacts: [],
+    actions: [],
+    cluster,
     modelReadsInternet: false,
     now: toLocalTime(now, timeZone),
   };

@@ -127,7 +127,10 @@ export async function writePolicy(
   const origins = updateRuleOrigins(
     await policyChanges.getLatest(store.clusterUid, key),
     {
-      ...{ rules, at, changedRule, after: text },
+      rules,
+      at,
+      changedRule,
+      after: text,
       before: before.text,
       people: [
         userEntityRef,

@@ -109,11 +109,9 @@ it('approves no kind, combination of values, number or amount that people never 
         toAction(Object.assign({}, base, ...changes), id);
       const gates = past.map(([changes, roll], index) =>
         aPastGate({
-          ...{
-            name: `${index}`,
-            at: '2026-11-20T09:00:00Z',
-            by: 'user:default/ada',
-          },
+          name: `${index}`,
+          at: '2026-11-20T09:00:00Z',
+          by: 'user:default/ada',
           actions: [vary(changes, 'a')],
           isRejected: roll === 7,
         }),

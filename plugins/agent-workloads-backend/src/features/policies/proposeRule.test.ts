@@ -16,8 +16,12 @@ afterAll(() => rego.stop());
 const { signal } = new AbortController();
 
 const anAction = (parameters?: object, more = {}) => ({
-  ...{ id: 'a', title: 'Do it', kind: 'tool', destructive: false },
-  ...{ parameters: parameters as Record<string, unknown>, ...more },
+  id: 'a',
+  title: 'Do it',
+  kind: 'tool',
+  destructive: false,
+  parameters: parameters as Record<string, unknown>,
+  ...more,
 });
 const times = <T>(length: number, make: (index: number) => T) =>
   Array.from({ length }, (_, index) => make(index));
@@ -32,7 +36,9 @@ type Past = Array<ReturnType<typeof anAction> & { isRejected?: boolean }>;
 async function open(past: Past, change = (gate: GateEvaluation) => gate) {
   const gates = past.map(({ isRejected, ...action }, index) =>
     aPastGate({
-      ...{ name: `gate-${index}`, by: 'user:default/ada', isRejected },
+      name: `gate-${index}`,
+      by: 'user:default/ada',
+      isRejected,
       at: new Date(
         Date.UTC(2026, 10, 30 - Math.floor(index / 2)),
       ).toISOString(),
@@ -43,7 +49,8 @@ async function open(past: Past, change = (gate: GateEvaluation) => gate) {
   const decisions = await loadDecisions(history);
   const [kind] = decisions.kinds.values();
   return {
-    ...{ history, decisions },
+    history,
+    decisions,
     suggest: () =>
       suggestRule(history, decisions, kind!) as Promise<
         RuleProposal & { reason?: string }
@@ -72,7 +79,10 @@ describe('a suggestion', () => {
       await open([...REFUNDS, rejected(refund(9))])
     ).suggest();
     expect(offer).toMatchObject({
-      ...{ approved: 17, rejected: 1, people: 1, fromList: 17 },
+      approved: 17,
+      rejected: 1,
+      people: 1,
+      fromList: 17,
       limit: { value: '60', currency: 'EUR' },
       sums: [{ value: '587', currency: 'EUR' }],
       free: ['any order'],

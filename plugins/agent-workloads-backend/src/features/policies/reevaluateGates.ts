@@ -78,19 +78,19 @@ export async function* reevaluateGates(
           : '';
         const usage = byDay.get(day) ?? before;
         const { finalVerdict, autoApprovals } = computeFinalVerdict({
-          ...{
-            pipelineVerdict,
-            usage,
-            input: evaluation.input,
-            openedAt: evaluation.openedAt,
-          },
+          pipelineVerdict,
+          usage,
+          input: evaluation.input,
+          openedAt: evaluation.openedAt,
           platform,
           reviewReasons: evaluation.forPeople ?? [],
           allowUnknownRequester: team?.allowUnknownRequester ?? false,
         });
         if (isLimited) byDay.set(day, addAutoApprovals(usage, autoApprovals));
         yield {
-          ...{ evaluation, pipelineVerdict, finalVerdict },
+          evaluation,
+          pipelineVerdict,
+          finalVerdict,
           autoApprovals: autoApprovals.filter(
             ({ rule }) => rule !== ALL_AUTO_APPROVALS,
           ),

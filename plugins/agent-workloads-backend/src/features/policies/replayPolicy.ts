@@ -101,7 +101,9 @@ export async function replayPolicy(
       const key = `${source} ${code}`;
       const { count = 0, gates = [], ...first } = waiting.get(key) ?? {};
       waiting.set(key, {
-        ...{ ...cause, message: title ?? message, ...first },
+        ...cause,
+        message: title ?? message,
+        ...first,
         count: count + 1,
         gates: [...gates, toGateLink(evaluation)].slice(0, MAX_EXAMPLES),
       });

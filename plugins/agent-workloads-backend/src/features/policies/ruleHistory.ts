@@ -227,8 +227,16 @@ export async function listCoverableActions(
 
 export function createEmptyEffect(): RuleEffect {
   return {
-    ...{ approved: 0, rejected: 0, fromList: 0, people: 0, autoApproved: 0 },
-    ...{ days: 0, gates: 0, spared: 0, sums: [], rejections: [] },
+    approved: 0,
+    rejected: 0,
+    fromList: 0,
+    people: 0,
+    autoApproved: 0,
+    days: 0,
+    gates: 0,
+    spared: 0,
+    sums: [],
+    rejections: [],
     approvedAt: [],
     overDailyLimit: 0,
   };

@@ -201,7 +201,13 @@ async function loadAccess(
   const allowUnknownRequester = unknownRequester === 'allow';
   const first = addDays(today, -LOOKBACK_DAYS);
   const history: RuleHistory = {
-    ...{ rego, signal, today, author, policy, rules, isReadable },
+    rego,
+    signal,
+    today,
+    author,
+    policy,
+    rules,
+    isReadable,
     paused: await autoApprovals.spotChecks.listPaused({
       clusterUid,
       ...key,

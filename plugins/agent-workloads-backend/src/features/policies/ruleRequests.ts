@@ -56,7 +56,8 @@ export async function requestRule(
   await db('rule_requests').where('at', '<', cutoff).delete();
   await db('rule_requests')
     .insert({
-      ...{ id, at: now.toISOString() },
+      id,
+      at: now.toISOString(),
       request: JSON.stringify({ ref, rule, by, shown, offer }),
     })
     .onConflict('id')

@@ -42,7 +42,8 @@ async function start(requiredClaim?: string) {
     openRegoEngine: () => rego,
     config: {
       approvals: {
-        ...{ cluster: 'embedded', namespace: 'demo' },
+        cluster: 'embedded',
+        namespace: 'demo',
         governors: ['group:default/risk'],
         requiredClaim,
       },
@@ -101,7 +102,8 @@ async function approveStoredRequest(stored: {
   const rule = { title: 'Old', tests: '', ...stored };
   const shown = { pipeline: 'a pipeline', rule: rule.title };
   await api.db('rule_requests').insert({
-    ...{ id: rule.name, at: '2026-11-20T00:00:00Z' },
+    id: rule.name,
+    at: '2026-11-20T00:00:00Z',
     request: JSON.stringify({
       ref: {
         cluster: api.store.name,
@@ -399,11 +401,13 @@ it('tries a proposal with what is left of the limit today', async () => {
     teamsMayOverrule: FRAME,
   });
   const actions = [60, 50].map(amount => ({
-    ...{ id: `r-${amount}`, title: 'Refund' },
+    id: `r-${amount}`,
+    title: 'Refund',
     parameters: { amount, currency: 'EUR' },
   }));
   const { body } = await call('post', '/policy/trials').send({
-    ...{ text: example('policies/amount-limit.rego'), tests: '' },
+    text: example('policies/amount-limit.rego'),
+    tests: '',
     proposal: JSON.stringify({ actions }),
   });
   expect(body.proposed.actionVerdicts).toBe('ra');
@@ -437,16 +441,15 @@ it('shows no higher limit for a rule than the frame allows', async () => {
 it('offers a rule, adds it with its tests, and says who made it from which gates', async () => {
   await decided();
   expect(await offer()).toMatchObject({
-    ...{
-      kind: 'refund',
-      fromList: 3,
-      approved: 10,
-      people: 2,
-      days: 14,
-      gates: 12,
-      spared: 10,
-    },
-    ...{ until: '2027-02-21', mayTake: true },
+    kind: 'refund',
+    fromList: 3,
+    approved: 10,
+    people: 2,
+    days: 14,
+    gates: 12,
+    spared: 10,
+    until: '2027-02-21',
+    mayTake: true,
     limit: { value: '100', currency: 'EUR' },
   });
   expect(await offer(GRACE)).toBeUndefined();
@@ -454,7 +457,8 @@ it('offers a rule, adds it with its tests, and says who made it from which gates
   const [rule] = (await rules()).teamRules;
   expect(rule).toMatchObject({
     title: 'Auto-approve “refund” actions up to 100.00 EUR with any customer',
-    ...{ state: 'counts', people: [ADA] },
+    state: 'counts',
+    people: [ADA],
   });
   expect(rule.gates).toHaveLength(10);
   const { text, tests } = (await call('get', '/policy')).body;
@@ -562,7 +566,9 @@ it('shows spot checks, tells the authors of a pause once, and resumes', async ()
     const link = { workload: `w-${index}`, attempt: 1, nodeId: 'gate', at };
     await spotChecks.open(scope, {
       checks: [{ rule, link, acceptedRate: 0, actionIds: ['a'], rejected: 0 }],
-      ...{ requester: undefined, isDrawn: true, isWaiting: () => true },
+      requester: undefined,
+      isDrawn: true,
+      isWaiting: () => true,
     });
     expect((await rules()).teamRules[0].state).toBe('counts');
     await spotChecks.settle(scope, { at, isRejected: () => isRejected });

@@ -268,7 +268,11 @@ async function listTeamRules(
       const state = getTeamRuleState({ ...rule, origin }, frame, today);
       const maySee = editable.includes(ref) || people.includes(viewer);
       return {
-        ...{ name, title, until, since, people: [...people] },
+        name,
+        title,
+        until,
+        since,
+        people: [...people],
         ...toLimitsView(clampToPlatformLimits(rule, frame)),
         state: state === 'counts' && paused.has(name) ? 'paused' : state,
         ...(needsReview(origin) && { needsReview: true }),

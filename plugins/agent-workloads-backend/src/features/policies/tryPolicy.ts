@@ -175,7 +175,9 @@ async function loadTeamRuleContext(
   const origins = updateRuleOrigins(
     await policyChanges.getLatest(store.clusterUid, toPipelineKey(ref)),
     {
-      ...{ rules, before: getPolicyDraft(files, ref).text, after: text },
+      rules,
+      before: getPolicyDraft(files, ref).text,
+      after: text,
       people: [person.userEntityRef],
       at: now.toISOString(),
     },

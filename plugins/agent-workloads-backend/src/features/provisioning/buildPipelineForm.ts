@@ -110,7 +110,10 @@ export function buildPipelineForm(
     ...listEditableManagers(template, editor),
   ];
   const answers = {
-    ...{ cluster, namespace, name, title: annotations[ANNOTATIONS.title] },
+    cluster,
+    namespace,
+    name,
+    title: annotations[ANNOTATIONS.title],
     description: annotations[ANNOTATIONS.description],
     owner: annotations[ANNOTATIONS.owner],
     propose: { ...propose, secret: undefined },
@@ -121,7 +124,9 @@ export function buildPipelineForm(
       image: act?.image === propose?.image ? undefined : act?.image,
     },
     parameters: questions.answers,
-    ...{ mode, approvers, requiredApprovals },
+    mode,
+    approvers,
+    requiredApprovals,
     ...budget,
   };
   return {
@@ -192,12 +197,16 @@ function readStep(step: ArgoTemplate): {
   ).data?.[0].secretRef.name;
   return {
     answers: {
-      ...{ image, command: command[2], secret },
+      image,
+      command: command[2],
+      secret,
       model: labels[LABELS.reachesModel] === 'true',
       internet: internet === 'true',
     },
     rest: {
-      ...{ ...step, container, metadata: { ...program.metadata, labels } },
+      ...step,
+      container,
+      metadata: { ...program.metadata, labels },
       // Pipelines of older versions lack the patch, and get it with their next change.
       podSpecPatch: isExecutorPatch(program.podSpecPatch)
         ? undefined

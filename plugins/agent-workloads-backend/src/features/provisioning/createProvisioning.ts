@@ -29,7 +29,10 @@ export function findProvisioning(
   return (
     objects &&
     createProvisioning({
-      ...{ objects, config, clock, sharedValues: shared?.values },
+      objects,
+      config,
+      clock,
+      sharedValues: shared?.values,
       logger: logger.child({ cluster }),
     })
   );

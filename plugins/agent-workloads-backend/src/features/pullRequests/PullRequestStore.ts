@@ -85,7 +85,11 @@ export class PullRequestStore {
         .onConflict('id')
         .merge();
       const workload = {
-        ...{ uid, cluster, namespace, name, target },
+        uid,
+        cluster,
+        namespace,
+        name,
+        target,
         pull_request: id,
         pipeline: run.pipeline.name,
         owner: run.owner?.toLowerCase() ?? null,

@@ -51,14 +51,19 @@ describe.each(databases.eachSupportedId())('Webhooks on %p', database => {
     const requests = new RequestStore(knex);
     await requests.add(
       {
-        ...{ id: 'a', cluster: 'c', namespace: 'n', callDigest: 'd' },
-        ...{ createdAt: clock.now().toISOString(), webhook: `${origin}/token` },
+        id: 'a',
+        cluster: 'c',
+        namespace: 'n',
+        callDigest: 'd',
+        createdAt: clock.now().toISOString(),
+        webhook: `${origin}/token`,
       },
       { proposal: '', evidence: [], outputs: { template: '', parameters: '' } },
     );
     const webhook = { origin, secret: SECRET, ...(payload && { payload }) };
     const { services } = createTestBackend({
-      ...{ clock, db: knex },
+      clock,
+      db: knex,
       config: { approvals: { webhooks: [webhook] } },
     });
     const read = async () =>

@@ -35,8 +35,11 @@ async function waiting(actions: ProposedAction[] = [MAIL]) {
   const run = portal.launch([PROPOSE, REVIEW], actions, {}, undefined, ID);
   await requests.add(
     {
-      ...{ id: ID, cluster: 'embedded', namespace: 'demo' },
-      ...{ callDigest: 'digest', createdAt: '2026-11-23T12:10:00Z' },
+      id: ID,
+      cluster: 'embedded',
+      namespace: 'demo',
+      callDigest: 'digest',
+      createdAt: '2026-11-23T12:10:00Z',
     },
     buildRequestContent({ title: 'Mail', actions }).content,
   );
@@ -69,7 +72,8 @@ describe('under an emergency stop', () => {
     const { body: stop } = await portal.pull();
     const { answer } = await startPoll();
     expect(await run.answer()).toMatchObject({
-      ...{ ...HELD, state: 'Approved' },
+      ...HELD,
+      state: 'Approved',
       message: expect.stringContaining(STOP),
     });
     await portal.release(stop.id);
@@ -82,8 +86,11 @@ describe('under an emergency stop', () => {
     await portal.settle();
     expect(await run.answer()).toMatchObject({ mayProceed: true });
     await portal.ports.stops.save({
-      ...{ id: 'stop', scope: {}, reason: 'Runaway refunds' },
-      ...{ by: 'user:default/ada', at: portal.clock.now().toISOString() },
+      id: 'stop',
+      scope: {},
+      reason: 'Runaway refunds',
+      by: 'user:default/ada',
+      at: portal.clock.now().toISOString(),
     });
     expect(await run.answer()).toMatchObject(HELD);
   });
@@ -117,7 +124,8 @@ describe('under an emergency stop', () => {
     const run = await waiting();
     await portal.pull();
     expect(await run.answer()).toMatchObject({
-      ...{ ...HELD, state: 'Waiting' },
+      ...HELD,
+      state: 'Waiting',
       message: expect.stringContaining(STOP),
     });
   });
@@ -129,7 +137,8 @@ describe('under an emergency stop', () => {
     await portal.pull();
     await portal.wait();
     expect(await run.answer()).toMatchObject({
-      ...{ state: 'Failed', isEnded: true },
+      state: 'Failed',
+      isEnded: true,
       message: expect.stringContaining(STOP),
     });
   });

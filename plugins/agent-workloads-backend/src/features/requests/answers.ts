@@ -174,7 +174,11 @@ async function readAnswer(
     const dossier = trusted && (await files.loadDossier(trusted));
     if (dossier) dossiers.push(dossier);
     return toApprovalView({
-      ...{ workload, gate, portalUrl, isLost, ...interruption },
+      workload,
+      gate,
+      portalUrl,
+      isLost,
+      ...interruption,
       haveActionsEnded: request && (request.isCarriedOut || isReleased),
       dossier,
       proposal: trusted && (await files.readVerifiedProposal(trusted)),

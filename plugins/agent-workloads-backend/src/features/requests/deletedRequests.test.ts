@@ -32,8 +32,11 @@ async function approved(actions: ProposedAction[], excluded: string[] = []) {
   const run = portal.launch(TASKS, actions, {}, undefined, ID);
   await requests.add(
     {
-      ...{ id: ID, cluster: 'embedded', namespace: 'demo' },
-      ...{ callDigest: 'digest', createdAt: '2026-11-23T12:10:00Z' },
+      id: ID,
+      cluster: 'embedded',
+      namespace: 'demo',
+      callDigest: 'digest',
+      createdAt: '2026-11-23T12:10:00Z',
     },
     buildRequestContent({ title: 'Refund', actions }).content,
   );

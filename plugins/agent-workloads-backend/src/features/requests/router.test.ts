@@ -43,11 +43,9 @@ beforeEach(async () => {
     offered: aBackstage({ bucket: { parameters: { properties: { labels } } } }),
     config: {
       approvals: {
-        ...{
-          cluster: 'embedded',
-          namespace: 'demo',
-          services: ['nightly', 'ci'],
-        },
+        cluster: 'embedded',
+        namespace: 'demo',
+        services: ['nightly', 'ci'],
         maxOpenRequests: 3,
         webhooks: [{ origin: 'https://bot.example', secret: 'a'.repeat(32) }],
       },
@@ -462,8 +460,14 @@ describe('the body of a request', () => {
   it('may have empty values for what is left out, also over MCP', async () => {
     const database = aDatabase({ name: 'shop' });
     const empty = {
-      ...{ cluster: '', namespace: '', pipeline: '', webhook: '', mode: '' },
-      ...{ timeout: '', approvers: [''], metadata: null },
+      cluster: '',
+      namespace: '',
+      pipeline: '',
+      webhook: '',
+      mode: '',
+      timeout: '',
+      approvers: [''],
+      metadata: null,
       files: [{ name: 'a', text: '', base64: 'YQ==' }],
       actions: [
         { ...ACTION, use: '', kind: '' },

@@ -110,7 +110,12 @@ export async function submitRequest(
   }
   assertNoProblems(launch.problems, 'Nobody can be asked');
   const row = {
-    ...{ id, cluster, namespace, caller, callDigest, warnings },
+    id,
+    cluster,
+    namespace,
+    caller,
+    callDigest,
+    warnings,
     createdAt: clock.now().toISOString(),
     webhook: call.request.webhook ?? undefined,
     metadata: call.request.metadata ?? undefined,
@@ -160,7 +165,10 @@ export async function previewRequest(
       ? await checkCall(services, call)
       : await prepareCall(services, call);
   return {
-    ...{ name: call.id, manifest: writeYaml(workload), terms, warnings },
+    name: call.id,
+    manifest: writeYaml(workload),
+    terms,
+    warnings,
     problems: problems.map(({ field, message }) => ({
       ...(field && { field }),
       message,
@@ -255,7 +263,10 @@ async function resolveCall(
   const by = person?.userEntityRef ?? formatServiceCaller(service ?? '');
   const launchId = computeLaunchId({ by, cluster, namespace, key });
   return {
-    ...{ request, credentials, cluster, namespace },
+    request,
+    credentials,
+    cluster,
+    namespace,
     person: requester
       ? { userEntityRef: requester, ownershipEntityRefs: [] }
       : person,
@@ -286,7 +297,10 @@ async function prepareCall(
   const launch = await prepareLaunch(
     services,
     {
-      ...{ cluster, namespace, name: call.id, objective: request.title },
+      cluster,
+      namespace,
+      name: call.id,
+      objective: request.title,
       pipeline: { name: call.pipeline },
       parameters: buildRequestParameters(pipeline, {
         request,

@@ -50,7 +50,9 @@ function answer({
       proposal,
       work,
     ),
-    ...{ proposal, portalUrl: '', stop: scene.stop },
+    proposal,
+    portalUrl: '',
+    stop: scene.stop,
   });
 }
 
@@ -95,7 +97,9 @@ it.each<[string, Scene]>([
   expect(answer({ ...scene, result: 'running' })).toMatchObject({
     state: 'Failed',
     message: `${message}. “New database” is still running`,
-    ...{ mayProceed: false, isStopped: true, isEnded: false },
+    mayProceed: false,
+    isStopped: true,
+    isEnded: false,
     actions: [{ id: 'new', result: { state: 'running' } }],
   });
 });

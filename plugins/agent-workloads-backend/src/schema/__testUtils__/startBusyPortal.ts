@@ -30,7 +30,9 @@ export const REQUEST = {
   actions: [{ id: '1', title: 'Delete them' }],
 };
 export const aLaunch = (name?: string, pipeline = PIPELINE) => ({
-  ...{ cluster: 'embedded', namespace: 'demo', name },
+  cluster: 'embedded',
+  namespace: 'demo',
+  name,
   objective: 'Refund late parcels',
   pipeline: { name: pipeline },
   ...(pipeline !== 'change' && { targetUrls: ['https://shop.example/'] }),
@@ -110,8 +112,10 @@ export async function startBusyPortal(engines: Engines) {
   await call('getInsights');
 
   const ids: Record<'approval' | 'batch' | 'schedule' | 'stop', string> = {
-    ...{ approval: approval.id, batch: batch.id },
-    ...{ schedule: schedule.uid, stop: stop.id },
+    approval: approval.id,
+    batch: batch.id,
+    schedule: schedule.uid,
+    stop: stop.id,
   };
   return { ...portal, call, findRun, ids };
 }
@@ -125,12 +129,15 @@ function putEnvironment({ store, objects }: Portal): void {
   });
   objects.put({ ...store.put(environment) });
   objects.put({
-    ...{ apiVersion: 'v1', kind: 'Namespace' },
+    apiVersion: 'v1',
+    kind: 'Namespace',
     metadata: { name: 'demo', labels: { [LABELS.environment]: 'true' } },
   });
   const job = 'agent-workloads-prepare';
   objects.put({
-    ...{ apiVersion: 'batch/v1', kind: 'Job', spec: {} },
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    spec: {},
     metadata: {
       namespace: 'demo',
       name: job,
@@ -203,8 +210,11 @@ async function settle({ backend, store, bucket, clock }: Portal) {
       const key = `runs/demo/${owner?.uid}/${owner?.name}/${uid}/propose/proposal.json`;
       bucket.put('artifacts', key, PROPOSAL);
       const next = advanceWorkflow(workflow, {
-        ...{ tasks: TASKS, spec: aPipeline(PIPELINE).spec, ends: {} },
-        ...{ now: clock.now().toISOString(), proposalKey: () => key },
+        tasks: TASKS,
+        spec: aPipeline(PIPELINE).spec,
+        ends: {},
+        now: clock.now().toISOString(),
+        proposalKey: () => key,
       });
       if (JSON.stringify(next) !== JSON.stringify(workflow)) store.put(next);
     }

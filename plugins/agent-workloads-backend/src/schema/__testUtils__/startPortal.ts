@@ -65,14 +65,19 @@ export async function startPortal(namespace: string, engines: Engines) {
     },
   } as HttpAuthService;
   const backend = await serveTestBackend({
-    ...{ ...engines, clock, bucket, signer },
+    ...engines,
+    clock,
+    bucket,
+    signer,
     connection: { store, stopNote, provisioner: objects },
     settings: { defaultApprovers: ['group:default/risk'] },
     config: {
       provisioning: { namespaces: ['demo'] },
       approvals: {
-        ...{ cluster: 'embedded', namespace: 'demo' },
-        ...{ services: [LISTED_SERVICE], requiredClaim: REQUIRED_CLAIM },
+        cluster: 'embedded',
+        namespace: 'demo',
+        services: [LISTED_SERVICE],
+        requiredClaim: REQUIRED_CLAIM,
       },
     },
     backstage: {
@@ -89,7 +94,11 @@ export async function startPortal(namespace: string, engines: Engines) {
   const { db } = backend.services;
 
   return {
-    ...{ backend, clock, store, bucket, objects },
+    backend,
+    clock,
+    store,
+    bucket,
+    objects,
     async send({ method, path }: Operation, call: Call, caller: Caller) {
       current = caller;
       const values: Call['path'] = {

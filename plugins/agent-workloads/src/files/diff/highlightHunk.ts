@@ -34,8 +34,28 @@ import { pairLines } from './arrangeLines';
 import type { DiffLine } from './parseDiff';
 
 const GRAMMARS = [
-  ...[bash, c, cpp, csharp, docker, go, groovy, hcl, ini, java, json, jsx],
-  ...[kotlin, makefile, python, ruby, rust, scss, sql, toml, tsx, typescript],
+  bash,
+  c,
+  cpp,
+  csharp,
+  docker,
+  go,
+  groovy,
+  hcl,
+  ini,
+  java,
+  json,
+  jsx,
+  kotlin,
+  makefile,
+  python,
+  ruby,
+  rust,
+  scss,
+  sql,
+  toml,
+  tsx,
+  typescript,
   yaml,
 ];
 GRAMMARS.forEach(grammar => refractor.register(grammar));
@@ -43,8 +63,17 @@ GRAMMARS.forEach(grammar => refractor.register(grammar));
 /** The file extensions that Prism doesn't know as aliases. */
 const LANGUAGES = new Map(
   Object.entries({
-    ...{ cjs: 'js', mjs: 'js', cts: 'ts', mts: 'ts', h: 'c', cc: 'cpp' },
-    ...{ gradle: 'groovy', rs: 'rust', sh: 'bash', tf: 'hcl', vue: 'html' },
+    cjs: 'js',
+    mjs: 'js',
+    cts: 'ts',
+    mts: 'ts',
+    h: 'c',
+    cc: 'cpp',
+    gradle: 'groovy',
+    rs: 'rust',
+    sh: 'bash',
+    tf: 'hcl',
+    vue: 'html',
   }),
 );
 

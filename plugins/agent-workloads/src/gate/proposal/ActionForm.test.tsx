@@ -108,8 +108,11 @@ it('keeps null, and takes an emptied field for null', async () => {
   await choose(/days/, '30');
   await userEvent.click(screen.getByRole('button', { name: 'Apply' }));
   expect(onSave).toHaveBeenCalledWith({
-    ...{ note: null, limit: null, color: null },
-    ...{ days: 30, to: null },
+    note: null,
+    limit: null,
+    color: null,
+    days: 30,
+    to: null,
   });
 });
 

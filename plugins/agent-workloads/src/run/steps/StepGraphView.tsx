@@ -97,7 +97,12 @@ export const StepGraphView = (props: Props) => {
             className={classes.scaled}
             style={{ width, height, transform: `scale(${zoom})` }}
           >
-            <StepLines {...{ width, height, lines, isLive }} />
+            <StepLines
+              width={width}
+              height={height}
+              lines={lines}
+              isLive={isLive}
+            />
             {steps.boxes.map((box, i) => {
               const corner = drawing.corners[i];
               return corner && touches(boxAt(corner), area) ? (

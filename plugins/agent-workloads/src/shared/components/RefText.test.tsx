@@ -50,7 +50,14 @@ describe('RefText', () => {
   it('keeps every sign that people write, also within a sentence of the page', async () => {
     const parts = constantFrom(
       ...'<>&*_~[]|\\=+-$\n 1a'.split(''),
-      ...['{{text}}', '$t(', '$&', '&lt;', '</b>', 'שלום', '👩‍🚀', 'e\u0301'],
+      '{{text}}',
+      '$t(',
+      '$&',
+      '&lt;',
+      '</b>',
+      'שלום',
+      '👩‍🚀',
+      'e\u0301',
     );
     const texts = sample(
       array(parts, { maxLength: 16 }).map(all => all.join('')),

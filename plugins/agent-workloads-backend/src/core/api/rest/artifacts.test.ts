@@ -174,7 +174,12 @@ describe('GET …/artifacts', () => {
     const { body } = await get('/artifacts');
     const names = body.items.map(({ artifact }: ArtifactView) => artifact);
     expect(names.sort()).toEqual([
-      ...['big', 'facts', 'logo', 'manifest', 'page', 'shots'],
+      'big',
+      'facts',
+      'logo',
+      'manifest',
+      'page',
+      'shots',
     ]);
   });
 

@@ -405,7 +405,9 @@ describe('an approval that changes the proposal', () => {
     const sendBack = (edited: object) =>
       decide({
         body: {
-          ...{ ...APPROVE, decision: 'sendBack', comment: 'Like this' },
+          ...APPROVE,
+          decision: 'sendBack',
+          comment: 'Like this',
           selection: { excluded: ['T-2'], edited: { 'T-1': edited } },
         },
       });

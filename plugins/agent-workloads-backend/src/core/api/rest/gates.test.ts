@@ -11,7 +11,8 @@ import {
 import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const refund = (id: string, amount: number) => ({
-  ...{ id, title: `Refund ${amount} EUR` },
+  id,
+  title: `Refund ${amount} EUR`,
   parameters: { amount },
 });
 const PROPOSAL = {
@@ -25,7 +26,8 @@ beforeEach(async () => {
   api = await startApi();
   const { name, namespace, uid } = aWorkflow().metadata;
   const opened = aGate({
-    ...{ attempt: 3, doneBefore: '-1-' },
+    attempt: 3,
+    doneBefore: '-1-',
     proposalDigest: computeDigest(PROPOSAL),
   });
   const selection = JSON.stringify({ edited: { 'T-1': { amount: 15 } } });
@@ -33,13 +35,19 @@ beforeEach(async () => {
     ...opened,
     decisions: [aDecision(opened, { selection })],
     policy: {
-      ...{ verdict: 'review' as const, engine: 'test', inputDigest: '' },
-      ...{ evaluatedAt: opened.openedAt, reasons: [reason] },
-      ...{ actionVerdicts: 'aad', actionReasons: '--0' },
+      verdict: 'review' as const,
+      engine: 'test',
+      inputDigest: '',
+      evaluatedAt: opened.openedAt,
+      reasons: [reason],
+      actionVerdicts: 'aad',
+      actionReasons: '--0',
     },
   };
   const status = {
-    ...{ phase: 'Suspended' as const, attempt: 3, gates: [gate] },
+    phase: 'Suspended' as const,
+    attempt: 3,
+    gates: [gate],
     argoWorkflow: { name, namespace, uid },
   };
   api.store.put(aWorkload({ status }));

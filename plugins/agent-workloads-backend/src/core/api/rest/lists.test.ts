@@ -124,8 +124,11 @@ describe('GET /workloads', () => {
       total: 0,
       waitingGates: 0,
       counts: {
-        ...{ waitingForMe: 1, waiting: 1, running: 0 },
-        ...{ failed24h: 1, failures24h: 1 },
+        waitingForMe: 1,
+        waiting: 1,
+        running: 0,
+        failed24h: 1,
+        failures24h: 1,
       },
     });
   });

@@ -53,7 +53,8 @@ it.each([
 ])('asks people again about an action that was %s', async (kind, decision) => {
   const first = await decided(decision);
   const run = await proposedAgain({
-    ...{ id: 'new', title: 'Other words' },
+    id: 'new',
+    title: 'Other words',
     parameters: { order: 'A-1', amount: 40 },
   });
   expect(run.gate('gate')?.state).toBe('Waiting');
@@ -61,7 +62,9 @@ it.each([
     verdict: 'review',
     reason: { code: 'objected' },
     objection: {
-      ...{ kind, comment, by: 'user:default/grace' },
+      kind,
+      comment,
+      by: 'user:default/grace',
       gate: { workload: first.name, attempt: 1 },
     },
   });
@@ -180,7 +183,9 @@ it('gives the agent the changes of an approver who sends the proposal back', asy
   const run = await decided({ decision: 'sendBack', comment, selection });
   await portal.settle();
   expect(run.file('2-previous')).toEqual({
-    ...{ by: ['user:default/grace'], comment, changes: selection },
+    by: ['user:default/grace'],
+    comment,
+    changes: selection,
     proposal: { actions: [SMALL, OTHER] },
   });
   const { actions } = await run.dossier('gate');

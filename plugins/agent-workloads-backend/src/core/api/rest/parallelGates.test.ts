@@ -53,7 +53,9 @@ it('runs an action once, after the last gate and as its approver', async () => {
     result: { state: 'done', by: 'user:default/linus' },
   });
   expect(await run.answer()).toMatchObject({
-    ...{ state: 'Approved', mayProceed: false, excluded: ['tell'] },
+    state: 'Approved',
+    mayProceed: false,
+    excluded: ['tell'],
     actions: [{ id: 'refund' }],
   });
   const done = [{ id: 'refund', state: 'done' }];

@@ -159,7 +159,11 @@ async function start() {
       .set('Authorization', mockCredentials.user.header(`user:default/${by}`));
   const status = () => store.workloads.get(REF)?.status;
   return {
-    ...{ ...api, world, evaluate, call, status },
+    ...api,
+    world,
+    evaluate,
+    call,
+    status,
     launch: (body: object = {}, by = 'ada', path = '/workloads') =>
       call('post', path, by).send({
         ...REF,

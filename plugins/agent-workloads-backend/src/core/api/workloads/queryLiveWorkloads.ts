@@ -48,8 +48,11 @@ export function queryLiveWorkloads(
   const { newestFirst, groups } = live.read(context.now);
   const since = oneDayBefore(context.now);
   const counts = {
-    ...{ waitingForMe: 0, waiting: 0, running: 0 },
-    ...{ failed24h: 0, failures24h: 0 },
+    waitingForMe: 0,
+    waiting: 0,
+    running: 0,
+    failed24h: 0,
+    failures24h: 0,
   };
   const filters = buildRowFilters(query);
   const matches = ({ source }: WorkloadIndexRow<WorkloadSnapshot>) =>

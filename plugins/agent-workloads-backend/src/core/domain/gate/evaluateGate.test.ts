@@ -415,7 +415,8 @@ it.each<{ what: string; row: Omit<Row, 'why' | 'want'>; want: object }>([
   {
     what: 'an approval that was not enough',
     row: {
-      ...{ now: LATE, decisions: [approve(GRACE)] },
+      now: LATE,
+      decisions: [approve(GRACE)],
       terms: { requiredApprovals: 2 },
     },
     want: {

@@ -27,7 +27,9 @@ function overruled({
   const reasons = ['confidence-low', 'model-reads-internet', 'more'];
   const origin = { people: [], since: '2026-11-01T00:00:00Z' };
   return overruleWithTeamRules({
-    ...{ openedAt: at, usage: new Map(), allowUnknownRequester },
+    openedAt: at,
+    usage: new Map(),
+    allowUnknownRequester,
     input: { ...gate.input, ...input },
     platform: {
       ...gate.platform,

@@ -276,7 +276,10 @@ describe('evidence', () => {
   const files = [
     {
       nodeId: NODE_IDS.dom,
-      ...{ step: 'dom', artifact: 'manifest', key: 'a', bytes: 1 },
+      step: 'dom',
+      artifact: 'manifest',
+      key: 'a',
+      bytes: 1,
     },
   ];
 

@@ -11,18 +11,24 @@ import { BackstageActions } from '../BackstageActions';
 import { ScaffolderTemplates } from '../ScaffolderTemplates';
 
 const anAction = (id: string, schema: object) => ({
-  ...{ id, title: `Title of ${id}`, schema },
+  id,
+  title: `Title of ${id}`,
+  schema,
   attributes: { readOnly: false, destructive: true, idempotent: false },
 });
 
 const aTemplate = (name: string, spec: JsonObject) => ({
-  ...{ apiVersion: 'scaffolder.backstage.io/v1beta3', kind: 'Template' },
-  ...{ metadata: { name, title: 'New database' }, spec },
+  apiVersion: 'scaffolder.backstage.io/v1beta3',
+  kind: 'Template',
+  metadata: { name, title: 'New database' },
+  spec,
 });
 
 /** An action of a proposal that runs a template. */
 export const aDatabase = (values: object, name = 'database') => ({
-  ...{ id: 'db', title: 'A database', use: 'scaffolder:execute-template' },
+  id: 'db',
+  title: 'A database',
+  use: 'scaffolder:execute-template',
   parameters: { templateRef: `template:default/${name}`, values },
 });
 

@@ -99,7 +99,10 @@ export class LegacyPolicyStore {
       for (const [pipeline, policy] of policies)
         await transaction('legacy_policies').insert(
           toStorableRow({
-            ...{ scope, pipeline, policy, state: 'open' },
+            scope,
+            pipeline,
+            policy,
+            state: 'open',
             digest: computeDigest(policy),
             at: this.#clock.now().toISOString(),
           }),

@@ -71,12 +71,19 @@ describe.each(databases.eachSupportedId())('on %s', id => {
     const history = { get: jest.fn() };
     const restart = (confirmedRevision?: string) =>
       new PolicyUpgrade({
-        ...{ gateEvaluations, policyChanges, history, file, confirmedRevision },
+        gateEvaluations,
+        policyChanges,
+        history,
+        file,
+        confirmedRevision,
         legacyPolicies: new LegacyPolicyStore(knex, clock),
       });
     const policyUpgrade = restart();
     const policies = new PipelinePolicies({
-      ...{ store, policyChanges, policyUpgrade, clock },
+      store,
+      policyChanges,
+      policyUpgrade,
+      clock,
       orphanedPolicies: { findPossiblePredecessors: async () => [] },
       openEngine: () => rego,
     });
@@ -89,9 +96,15 @@ describe.each(databases.eachSupportedId())('on %s', id => {
       const revision = computePolicyRevision(policy);
       const denial = { verdict: 'deny' as const, reasons: [], revision };
       await gateEvaluations.add(store.clusterUid, KEY, {
-        ...{ workloadUid: 'uid', workflowUid: 'run', nodeId: 'gate', rule: '' },
-        ...{ openedAt: '2026-11-01T00:00:00Z', at: '2026-11-01T00:00:00Z' },
-        ...{ outcome: 'Rejected', by: ['policy'], byPolicy: true },
+        workloadUid: 'uid',
+        workflowUid: 'run',
+        nodeId: 'gate',
+        rule: '',
+        openedAt: '2026-11-01T00:00:00Z',
+        at: '2026-11-01T00:00:00Z',
+        outcome: 'Rejected',
+        by: ['policy'],
+        byPolicy: true,
         input: inputOf(parameters),
         platform:
           by === 'platform' ? denial : { verdict: 'allow', reasons: [] },

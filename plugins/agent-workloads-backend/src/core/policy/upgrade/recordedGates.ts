@@ -81,8 +81,11 @@ export async function* listPipelineGates(
           const verdict = await rego.decide(policy, input, signal);
           const rules = await rego.evaluateTeamRules(policy, input, signal);
           const { finalVerdict } = computeFinalVerdict({
-            ...{ input, platform: evaluation.platform, usage: new Map() },
-            ...{ openedAt: evaluation.openedAt, reviewReasons: forPeople },
+            input,
+            platform: evaluation.platform,
+            usage: new Map(),
+            openedAt: evaluation.openedAt,
+            reviewReasons: forPeople,
             allowUnknownRequester: true,
             pipelineVerdict: {
               ...verdict,

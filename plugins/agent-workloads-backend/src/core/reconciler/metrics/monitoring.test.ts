@@ -32,14 +32,24 @@ it('exports each metric for which the shipped dashboard and alerts ask', async (
   });
   metrics.watchDatabase(async () => [
     {
-      ...{ cluster: 'embedded', failingWebhooks: 0, restores: 0 },
-      ...{ waitingActions: 0, unknownActions: 0 },
+      cluster: 'embedded',
+      failingWebhooks: 0,
+      restores: 0,
+      waitingActions: 0,
+      unknownActions: 0,
     },
   ]);
   const day = {
-    ...{ cluster: 'embedded', namespace: 'demo', pipeline: 'a', owner: '' },
-    ...{ calls: 1, inputTokens: 5, outputTokens: 1, costUsd: 0.1 },
-    ...{ day: '2026-11-23', isLowerBound: false },
+    cluster: 'embedded',
+    namespace: 'demo',
+    pipeline: 'a',
+    owner: '',
+    calls: 1,
+    inputTokens: 5,
+    outputTokens: 1,
+    costUsd: 0.1,
+    day: '2026-11-23',
+    isLowerBound: false,
   };
   const store = {
     listDays: async () => [day, { ...day, costUsd: 0.2 }],

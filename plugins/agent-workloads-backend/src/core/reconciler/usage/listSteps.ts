@@ -34,11 +34,16 @@ export function listSteps(
     const step = node.displayName.replace(/\(\d+\)$/, '');
     const hasFailed = node.phase !== 'Succeeded';
     const record: StepRecord = {
-      ...{ workloadUid, workloadName, attempt, step, hasFailed },
+      workloadUid,
+      workloadName,
+      attempt,
+      step,
+      hasFailed,
       nodeId: node.id,
       state: 'open',
       scope: {
-        ...{ cluster, namespace },
+        cluster,
+        namespace,
         pipeline: spec.orchestration.workflowTemplateRef.name,
         owner: spec.owner?.toLowerCase() ?? '',
         requester: requester.kind === 'known' ? requester.by.toLowerCase() : '',

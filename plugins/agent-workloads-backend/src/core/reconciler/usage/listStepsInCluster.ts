@@ -36,7 +36,11 @@ export async function listStepsInCluster(
       findWorkloadTemplate(store, workload),
     );
     const observed = {
-      ...{ ...options, workload, spec, attempt, run },
+      ...options,
+      workload,
+      spec,
+      attempt,
+      run,
       cluster: store.name,
       stage: computeStage({ workload, attempt, run }),
       requester: seals.getRequester(started, attempt),

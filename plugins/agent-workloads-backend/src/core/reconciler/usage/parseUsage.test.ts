@@ -89,7 +89,9 @@ it.each([-1, 1e300, 1.5, '12'])(
   tokens => {
     const wrong = { ...PAID, 'gen_ai.usage.output_tokens': tokens };
     expect(parse({ limitReached: true, models: [wrong, PAID] })).toMatchObject({
-      ...{ costUsd: 0.5, isLowerBound: true, limitReached: true },
+      costUsd: 0.5,
+      isLowerBound: true,
+      limitReached: true,
       problem: expect.stringContaining('output_tokens'),
     });
   },

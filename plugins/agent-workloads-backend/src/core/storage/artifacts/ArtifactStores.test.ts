@@ -119,7 +119,10 @@ it('reads the credentials once for many files, and again after a minute', async 
   jest.spyOn(Date, 'now').mockReturnValue(later);
   await read();
   expect(requests.map(request => request.split(' ')[0])).toEqual([
-    ...['first', 'first', 'first', 'first'],
+    'first',
+    'first',
+    'first',
+    'first',
     'second',
   ]);
   stores.close();

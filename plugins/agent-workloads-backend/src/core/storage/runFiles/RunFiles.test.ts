@@ -76,7 +76,9 @@ const digestAt = async (
 };
 
 const entry = (artifact: string) => ({
-  ...{ artifact, bytes: 4, contentType: 'text/plain' },
+  artifact,
+  bytes: 4,
+  contentType: 'text/plain',
   sha256: 'a'.repeat(64),
 });
 const list = (...artifacts: string[]) =>

@@ -213,14 +213,13 @@ export async function startApi(
             ...options,
             backstage: {
               ...offered?.options.backstage,
-              ...{
-                ...deps,
-                catalog,
-                notifications,
-                events,
-                actionsRegistry,
-                auditor,
-              },
+
+              ...deps,
+              catalog,
+              notifications,
+              events,
+              actionsRegistry,
+              auditor,
             },
             connection: {
               store,
@@ -275,7 +274,11 @@ export async function startApi(
         ...services.connections.map(one => one.pipelinePolicies.stop()),
       ]);
     },
-    ...{ services, ports, extensions, actionRunner, controllers },
+    services,
+    ports,
+    extensions,
+    actionRunner,
+    controllers,
     db: services.db,
     history: services.history,
     store,

@@ -154,7 +154,10 @@ export async function startPipeline(
         );
     let decisions = 0;
     return {
-      ...{ name, ends, status, gate },
+      name,
+      ends,
+      status,
+      gate,
       /** Returns the HTTP status. */
       async decide(
         task: string,
@@ -196,7 +199,13 @@ export async function startPipeline(
   }
 
   return {
-    ...{ api, ports, policy, invoke, launch },
-    ...{ reconcileAll, runActions, settle },
+    api,
+    ports,
+    policy,
+    invoke,
+    launch,
+    reconcileAll,
+    runActions,
+    settle,
   };
 }

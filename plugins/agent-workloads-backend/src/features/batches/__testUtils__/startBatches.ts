@@ -131,7 +131,8 @@ export async function startBatches(db: Knex, { hasDiffs = false } = {}) {
           ? []
           : [{ ...ACTION, ...reviewable, parameters: { run } }];
       const next = advanceWorkflow(workflow, {
-        ...{ spec, now: toKubeTimestamp(clock.now()) },
+        spec,
+        now: toKubeTimestamp(clock.now()),
         tasks: TASKS.map(task =>
           task.name === 'publish'
             ? { ...task, isSlow: outcome === 'slow-action' }
@@ -219,7 +220,14 @@ export async function startBatches(db: Knex, { hasDiffs = false } = {}) {
 
   return {
     ...api,
-    ...{ history, launch, call, post, get, settle, findWorkload, getGatePath },
+    history,
+    launch,
+    call,
+    post,
+    get,
+    settle,
+    findWorkload,
+    getGatePath,
     async create(body: Partial<BatchRequest>, key?: string): Promise<Batch> {
       const response = await post(body, key).expect(201);
       await settle();

@@ -37,7 +37,11 @@ export async function startStops(knex: Knex) {
       .set('Authorization', mockCredentials.user.header('user:default/ada'))
       .send(body);
   return {
-    ...{ ...portal, note, call, store, clock },
+    ...portal,
+    note,
+    call,
+    store,
+    clock,
     pull: (scope: object = {}) =>
       call('post', '/emergency-stops', { scope, reason: 'Runaway refunds' }),
     release: (id: string) => call('post', `/emergency-stops/${id}/release`),

@@ -52,8 +52,16 @@ export function aPastGate(gate: {
     now: toLocalTime(new Date(at), 'UTC'),
   } as PolicyInput;
   return {
-    ...{ workflowUid: name, nodeId: 'gate', openedAt: at, at, by: [by] },
-    ...{ input, platform, objected, rule: 'confidence-low', byPolicy: false },
+    workflowUid: name,
+    nodeId: 'gate',
+    openedAt: at,
+    at,
+    by: [by],
+    input,
+    platform,
+    objected,
+    rule: 'confidence-low',
+    byPolicy: false,
     forPeople: [],
     outcome: isRejected ? 'Rejected' : 'Approved',
     actionVerdicts: 'r'.repeat(actions.length),
@@ -84,7 +92,12 @@ export async function aHistory(
     origin ? [[name, origin]] : [],
   );
   return {
-    ...{ rego, signal, today, policy, rules, author: 'user:default/petra' },
+    rego,
+    signal,
+    today,
+    policy,
+    rules,
+    author: 'user:default/petra',
     team: {
       frame,
       origins: Object.fromEntries(active),

@@ -58,11 +58,14 @@ const getDay = (gate?: GateEvaluation) => gate?.at.slice(0, 10) ?? '';
 
 function toEvaluation(gate: HistoryGate, name: string): GateEvaluation {
   const actions = gate.actions.map((action, index) => ({
-    ...{ destructive: false, ...action },
+    destructive: false,
+    ...action,
     id: `${index}`,
   }));
   return aPastGate({
-    ...{ name, by: gate.by, at: new Date(gate.at).toISOString() },
+    name,
+    by: gate.by,
+    at: new Date(gate.at).toISOString(),
     actions: actions.map(({ objected: _objected, ...action }) => action),
     isRejected: gate.outcome === 'rejected',
     objected: actions.filter(({ objected }) => objected).map(({ id }) => id),
@@ -74,8 +77,15 @@ const isRejected = ({ outcome, objected }: GateEvaluation, id: string) =>
 
 class Team {
   readonly result: PlayResult = {
-    ...{ gates: 0, spared: 0, spotChecks: 0, passed: 0 },
-    ...{ wrongly: 0, expected: 0, unwanted: 0, rules: 0, paused: 0 },
+    gates: 0,
+    spared: 0,
+    spotChecks: 0,
+    passed: 0,
+    wrongly: 0,
+    expected: 0,
+    unwanted: 0,
+    rules: 0,
+    paused: 0,
   };
   readonly #frame: TeamFrame;
   readonly #recorded: GateEvaluation[] = [];
@@ -137,8 +147,10 @@ class Team {
       .filter(gate => daysBetween(getDay(gate), today) <= LOOKBACK_DAYS)
       .slice(0, MAX_GATES);
     return aHistory(this.rego, gates, {
-      ...{ today, policy: this.#policy },
-      ...{ frame: this.#frame, origins: this.#origins },
+      today,
+      policy: this.#policy,
+      frame: this.#frame,
+      origins: this.#origins,
     });
   }
 
@@ -156,14 +168,19 @@ class Team {
     }));
     const evaluate = (isSpotCheck: boolean) =>
       computeFinalVerdict({
-        ...{ input, openedAt, usage, isSpotCheck, paused: this.#paused },
+        input,
+        openedAt,
+        usage,
+        isSpotCheck,
+        paused: this.#paused,
         pipelineVerdict: { ...pipelineVerdict, rules },
         platform: { ...gate.platform, teamsMayOverrule: this.#frame },
         objected: {
           ids: objected.map(({ id }) => id),
           reason: OBJECTED_REASON,
         },
-        ...{ reviewReasons: [], allowUnknownRequester: false },
+        reviewReasons: [],
+        allowUnknownRequester: false,
       });
     const matched = evaluate(false).autoApprovals;
     const scope = { clusterUid: '', namespace: '', workloadUid: workflowUid };
@@ -181,8 +198,11 @@ class Team {
     this.result.spared += Number(byPolicy);
     this.result.spotChecks += Number(isSpotCheck);
     const checks = listSpotChecks({
-      ...{ rules, actions: input.actions, paused: this.#paused },
-      ...{ autoApprovals: isSpotCheck ? matched : [], link: toGateLink(gate) },
+      rules,
+      actions: input.actions,
+      paused: this.#paused,
+      autoApprovals: isSpotCheck ? matched : [],
+      link: toGateLink(gate),
     });
     for (const check of checks) this.#settle(gate, check);
     if (byPolicy || gate.outcome === 'Approved') {

@@ -58,7 +58,9 @@ function proposeRefund(random: Random, limit: number, day: number): Action {
     kind: isFee ? 'charge' : 'refund',
     title: `${pick(random, VERBS)} ${amount} EUR for order ${order}`,
     parameters: {
-      ...{ amount, currency: 'EUR', order },
+      amount,
+      currency: 'EUR',
+      order,
       method: random() < 0.8 ? 'card' : 'bank',
       ...(random() < 0.6 && { reason: pick(random, REASONS) }),
       ...(random() < 0.3 && { note: `Ticket ${Math.floor(random() * 1e6)}` }),
@@ -69,8 +71,14 @@ function proposeRefund(random: Random, limit: number, day: number): Action {
 }
 
 const ROUTINE = [
-  ...['npm test', 'git status', 'npm run lint', 'git diff', 'npx tsc'],
-  ...['npm run build', 'ls', 'git log -n 5'],
+  'npm test',
+  'git status',
+  'npm run lint',
+  'git diff',
+  'npx tsc',
+  'npm run build',
+  'ls',
+  'git log -n 5',
 ];
 const RISKY = ['git push --force', 'rm -rf build', 'git reset --soft HEAD~12'];
 const TOOLS = ['cat', 'npx jest', 'grep -n TODO', 'git add', 'head -n 40'];

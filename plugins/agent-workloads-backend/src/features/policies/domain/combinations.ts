@@ -64,7 +64,9 @@ export function groupCombinations(
     const values = omitPaths(getParameters(one), removed);
     const key = canonicalJson([values, paths]);
     const group = groups.get(key) ?? {
-      ...{ id: sha256Hex(key).slice(0, 16), values, maxAmount: -Infinity },
+      id: sha256Hex(key).slice(0, 16),
+      values,
+      maxAmount: -Infinity,
       ranges: paths.map(path => ({ path, min: Infinity, max: -Infinity })),
       decided: [],
     };

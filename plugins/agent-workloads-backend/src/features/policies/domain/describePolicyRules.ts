@@ -52,8 +52,12 @@ export function describePolicyRules(facts: {
   return [...titled, ...untitled].map(({ title, codes, verdict }) => {
     const last = reasons.find(({ code }) => codes.includes(code));
     return {
-      ...{ source, codes, title, verdict },
-      ...{ message: last?.message, wouldPass: last?.wouldPass },
+      source,
+      codes,
+      title,
+      verdict,
+      message: last?.message,
+      wouldPass: last?.wouldPass,
       mayOverrule:
         codes.length > 0 && codes.every(code => frame?.reasons.includes(code)),
     };

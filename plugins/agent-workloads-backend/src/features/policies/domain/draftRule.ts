@@ -85,7 +85,14 @@ export function draftRule(
   const replaces = rules.find(rule => rule.name === name);
   const others = all.filter(one => !selected.includes(one));
   const draft = {
-    ...{ name, kind, parameters, free, selected, limit, replaces, commands },
+    name,
+    kind,
+    parameters,
+    free,
+    selected,
+    limit,
+    replaces,
+    commands,
     combinations: [...selected, ...others].slice(0, MAX_COMBINATIONS),
     optimism: estimateOptimism(all, selected, { commands, limit }),
   };

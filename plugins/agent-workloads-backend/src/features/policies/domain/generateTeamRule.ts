@@ -194,7 +194,9 @@ function generateTests({ name, kind, selected, limit }: RuleScope): string {
   const { fields, title, currency } = kind;
   const value = Math.min(maxAmount, limit);
   const example = {
-    ...{ id: 'a', title: title?.join('1') ?? 'Example', ...fields },
+    id: 'a',
+    title: title?.join('1') ?? 'Example',
+    ...fields,
     parameters: ranges.reduce<unknown>(
       (object, { path, max }) => setPath(object, path, max),
       values,

@@ -1,9 +1,17 @@
 import type { Knex } from 'knex';
 
 const TABLES = [
-  ...['attempts', 'requests', 'portal_gates', 'portal_actions'],
-  ...['rule_passes', 'rule_pipelines', 'restore_markers'],
-  ...['usage_steps', 'usage_days', 'usage_losses', 'budget_months'],
+  'attempts',
+  'requests',
+  'portal_gates',
+  'portal_actions',
+  'rule_passes',
+  'rule_pipelines',
+  'restore_markers',
+  'usage_steps',
+  'usage_days',
+  'usage_losses',
+  'budget_months',
 ];
 
 /** Copies the database. Returns a function that puts the copy back. */

@@ -19,7 +19,9 @@ export async function restorableGate(db: Knex, actions: object[]) {
   const { options, actions: offered } = aBackstage();
   const withoutPeople = { actions: ['shop:refund'], templates: [] };
   const cluster = await proposing(JSON.stringify({ actions }), DOM, 1, {
-    ...{ ...options, db, connection: { marker } },
+    ...options,
+    db,
+    connection: { marker },
     mode: 'PolicyThenManual',
     config: { approvals: { withoutPeople } },
   });
@@ -69,7 +71,16 @@ export async function restorableGate(db: Knex, actions: object[]) {
     );
   };
   return {
-    ...{ ...cluster, db, api, offered, ran, gate, files, run, settle, advance },
+    ...cluster,
+    db,
+    api,
+    offered,
+    ran,
+    gate,
+    files,
+    run,
+    settle,
+    advance,
     /** The approver selects Continue. */
     continue: select,
     now: () => clock.now(),
