@@ -1,4 +1,7 @@
+const restrictedSyntax = require('../.eslint-syntax');
+
 module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
+  restrictedSyntax,
   overrides: [
     {
       // These files use the project's scripts, which are not a package.

@@ -1,1 +1,5 @@
-module.exports = require('@backstage/cli/config/eslint-factory')(__dirname);
+const restrictedSyntax = require('../../.eslint-syntax');
+
+module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
+  restrictedSyntax,
+});

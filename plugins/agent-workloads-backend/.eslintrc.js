@@ -1,6 +1,14 @@
+const restrictedSyntax = require('../../.eslint-syntax');
+
 const WRITES = [
-  ...['createWorkload', 'createWorkflow', 'appendDecision', 'sealRunRequest'],
-  ...['sealResolution', 'resolveGate', 'claim', 'invoke'],
+  'createWorkload',
+  'createWorkflow',
+  'appendDecision',
+  'sealRunRequest',
+  'sealResolution',
+  'resolveGate',
+  'claim',
+  'invoke',
 ];
 /** They call the admission check first, or only pass such a write on. */
 const WRITERS = [
@@ -13,17 +21,26 @@ const WRITERS = [
 ];
 
 module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
+  restrictedSyntax,
   overrides: [
+    {
+      // A released migration is never edited.
+      files: ['migrations/20270105_insight_counts.js'],
+      rules: { 'no-restricted-syntax': 'off' },
+    },
     {
       files: ['src/**/*.ts'],
       excludedFiles: [
-        ...['*.test.ts', '**/testUtils/**', '**/__testUtils__/**'],
+        '*.test.ts',
+        '**/testUtils/**',
+        '**/__testUtils__/**',
         ...WRITERS.map(file => `src/core/${file}`),
         'src/features/network/startTrial.ts',
       ],
       rules: {
         'no-restricted-syntax': [
           'error',
+          ...restrictedSyntax,
           {
             selector: `CallExpression[callee.property.name=/^(${WRITES.join(
               '|',

@@ -337,7 +337,7 @@ async function isSampleNamespaceTaken(server) {
 /**
  * Call {@link claimPlace} first.
  *
- * @param {{ tools: object, settings: object, model?: object, example?: boolean, timeoutMs?: number, onDeath: (failure: Error) => void, signal: AbortSignal }} options
+ * @param {{ tools: object, settings: object, model?: object, example?: boolean, configs?: string[], timeoutMs?: number, onDeath: (failure: Error) => void, signal: AbortSignal }} options
  */
 const startProduct = ({
   tools,
