@@ -12,6 +12,7 @@ const os = require('node:os');
 const path = require('node:path');
 const { addPublicAddress } = require('./lib/publicAddress');
 const { inRoot, root } = require('./lib/settings');
+const { writeTar } = require('./lib/writeTar');
 
 const folder = path.resolve(process.argv[2] ?? inRoot('tarballs'));
 const packages = fs.readdirSync(inRoot('plugins')).map(plugin => {
@@ -31,10 +32,7 @@ const backstage = (...args) =>
  */
 function packOne({ name, version }, parent) {
   const draft = path.join(folder, 'draft.tar');
-  run('tar', [
-    ...['--sort=name', '--mtime=@0', '--owner=0', '--group=0'],
-    ...['--numeric-owner', '-cf', draft, '-C', parent, 'package'],
-  ]);
+  writeTar(draft, parent, 'package');
   const digest = createHash('sha256').update(fs.readFileSync(draft));
   const words = [name.replace('@', '').replace('/', '-'), version];
   const file = `${words.join('-')}-${digest.digest('hex').slice(0, 8)}.tgz`;

@@ -29,10 +29,8 @@ export function pack(dataDir: string, file: string): void {
   const tar = execFileSync(
     'tar',
     [
-      '-c',
-      '--sort=name',
-      '--owner=0',
-      '--group=0',
+      '-cf',
+      '-',
       '--numeric-owner',
       ...REWRITTEN.map(name => `--exclude=${name}`),
       '-C',

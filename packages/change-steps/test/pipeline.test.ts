@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { request as forward } from 'node:http';
 import { join } from 'node:path';
@@ -8,6 +9,10 @@ import { Scenario } from './support/Scenario';
 import { listen } from './support/stubProvider';
 
 // All steps in the order of the pipeline, against a real Gitea.
+
+/** GNU's and BSD's sed agree on `-i` only if it has a suffix. */
+const editWithSed = (script: string): string =>
+  `sed -i.bak '${script}' a.txt && rm a.txt.bak`;
 
 let gitea: Gitea;
 beforeAll(async () => {
@@ -180,7 +185,7 @@ it.each(['merge', 'rebase'])(
   async style => {
     const { propose, change, api, git, commit, show, pulls } =
       await createRepository(style);
-    await change('sed -i s/nine/9/ a.txt');
+    await change(editWithSed('s/nine/9/'));
     for (const first of ['zero\none', 'less\nzero\none']) {
       await commit('api/a.txt', LINES.replace('one', first));
       await expect
@@ -190,7 +195,7 @@ it.each(['merge', 'rebase'])(
         )
         .toBe(true);
     }
-    const { action, approve } = await propose('sed -i s/nine/IX/ a.txt');
+    const { action, approve } = await propose(editWithSed('s/nine/IX/'));
     expect(action.title).toBe('Replace the commit of #1');
 
     // A merge can carry changes of its own.
@@ -213,7 +218,7 @@ it.each(['amended', 'rebased'])(
   async name => {
     const { propose, change, git, commit, pulls, show } =
       await createRepository(name);
-    await change("sed -i '1a new' a.txt");
+    await change(editWithSed('1a\\\nnew\n'));
     const branch = (await pulls())[0]?.head.ref ?? '';
     const ours = await show(1, '--no-patch', '--format=%H', 'FETCH_HEAD');
     if (name === 'rebased') await commit('web/b.txt', 'later\n');
@@ -221,7 +226,7 @@ it.each(['amended', 'rebased'])(
     await commit('api/a.txt', LINES.replace('5\n', '5\nnew\n'), 'draft');
     await git('commit', '--amend', `--reuse-message=${ours}`);
     await git('push', '--force', 'origin', `HEAD:refs/heads/${branch}`);
-    await expect(propose("sed -i '1a new' a.txt")).rejects.toThrow(
+    await expect(propose(editWithSed('1a\\\nnew\n'))).rejects.toThrow(
       /Somebody else has committed/,
     );
   },
@@ -307,9 +312,7 @@ it('applies only the diff that the gate showed, and only in the folder', async (
   s.write({ 'propose/out/evidence/change.diff': outside });
   action.evidence = evidence;
   await expect(approve()).rejects.toThrow(/SHA-256 differs/);
-  evidence.sha256 = execFileSync('sha256sum', { input: outside })
-    .toString()
-    .slice(0, 64);
+  evidence.sha256 = createHash('sha256').update(outside).digest('hex');
   action.parameters.patchSha256 = evidence.sha256;
   await expect(approve()).rejects.toThrow(/outside the component's folder/);
   expect(await pulls()).toEqual([]);
@@ -392,7 +395,10 @@ it('takes over a pull request of a released version, for one requester', async (
     '\n',
   );
   const input = JSON.stringify([tree, [parent]]);
-  const checksum = execFileSync('sha256sum', { input }).toString().slice(0, 12);
+  const checksum = createHash('sha256')
+    .update(input)
+    .digest('hex')
+    .slice(0, 12);
   await git(
     'commit',
     '--allow-empty',
