@@ -1,102 +1,151 @@
-# Tests a tag such as v0.3.0, and publishes it. CONTRIBUTING.md lists the settings that it needs.
+# Pushing a version tag publishes a release. Starting the workflow by hand is a dry run, which runs every job except
+# `publish`. CONTRIBUTING.md lists the settings that it needs. npm's trusted publishers refer to this file by name.
 name: Release
+run-name: ${{ github.event_name == 'push' && 'Release' || 'Dry run of' }} ${{ github.ref_name }}
 on:
   push:
     tags: ['v[0-9]+.[0-9]+.[0-9]+']
+  workflow_dispatch:
 permissions:
   contents: read
-concurrency: release
+concurrency: release-${{ github.event_name }}
+defaults:
+  run: { shell: bash }
+env:
+  IMAGE_REGISTRY: ${{ vars.IMAGE_REGISTRY }}
+  # Pinned, because the check of trusted publishing reads npm's log.
+  NPM_VERSION: 12.2.3
 
 jobs:
   test:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 240
-    steps:
-      - if: vars.IMAGE_REGISTRY == ''
-        run: echo '::error::Set the variable IMAGE_REGISTRY, such as ghcr.io/acme.' && exit 1
-      # The compatibility check reads earlier releases from the history.
-      - uses: actions/checkout@v5
-        with: { fetch-depth: 0, persist-credentials: false }
-      - uses: actions/setup-node@v5
-        with: { node-version: 24, package-manager-cache: false }
-      - run: node scripts/install.js
-      - run: npx tsx scripts/release/main.ts check "$GITHUB_REF_NAME"
-      - run: .ci/run --all
+    uses: ./.github/workflows/test.yaml
+    with: { all: true }
 
-  images:
-    needs: test
+  packages:
     runs-on: ubuntu-24.04
-    permissions: { contents: read, packages: write, id-token: write }
-    strategy:
-      matrix:
-        include:
-          - { name: agent-steps, folder: agent-steps }
-          - { name: change-steps, folder: change-steps }
-          - { name: portal, folder: backend }
-    env:
-      IMAGE: ${{ vars.IMAGE_REGISTRY }}/${{ matrix.name }}
+    timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { persist-credentials: false }
-      - uses: actions/setup-node@v5
-        with: { node-version: 24, package-manager-cache: false }
-      - id: names
-        run: printf 'version=%s\nhost=%s\n' "${GITHUB_REF_NAME#v}" "${IMAGE%%/*}" >>"$GITHUB_OUTPUT"
-      - run: npm run images -- --prepare --tag "${GITHUB_REF_NAME#v}"
-      - uses: docker/setup-qemu-action@v3
-      - uses: docker/setup-buildx-action@v3
-      - uses: docker/login-action@v3
-        with:
-          registry: ${{ steps.names.outputs.host }}
-          username: ${{ secrets.REGISTRY_USERNAME || github.actor }}
-          password: ${{ steps.names.outputs.host == 'ghcr.io' && github.token || secrets.REGISTRY_PASSWORD }}
-      - id: push
-        uses: docker/build-push-action@v6
-        with:
-          context: packages/${{ matrix.folder }}
-          platforms: linux/amd64,linux/arm64
-          tags: ${{ env.IMAGE }}:${{ steps.names.outputs.version }}
-          labels: org.opencontainers.image.source=${{ github.server_url }}/${{ github.repository }}
-          provenance: mode=max
-          sbom: true
-          push: true
-      - uses: sigstore/cosign-installer@v3
-      - run: cosign sign --yes "$IMAGE@$DIGEST"
+      - uses: ./.github/actions/setup
+      - name: Check the version
         env:
-          DIGEST: ${{ steps.push.outputs.digest }}
-      # The steps are bundled, so a scanner of the image can't see their npm packages.
-      - uses: actions/upload-artifact@v4
-        with:
-          name: sbom-${{ matrix.name }}
-          path: dist/${{ matrix.name }}-*.cdx.json
-
-  publish:
-    needs: images
-    runs-on: ubuntu-24.04
-    permissions: { contents: write, id-token: write }
-    steps:
-      - uses: actions/checkout@v5
-        with: { persist-credentials: false }
-      - uses: actions/setup-node@v5
-        with: { node-version: 24, package-manager-cache: false }
+          TAG: ${{ github.ref_type == 'tag' && github.ref_name || '' }}
+        run: npx tsx scripts/release/main.ts check "${TAG:-v$(jq -r .version package.json)}"
       # npm's provenance needs it, and so do the links in the packages' READMEs.
       - run: npm pkg set "repository=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - run: npm run pack
       - run: npx tsx scripts/release/main.ts files
-      - uses: actions/download-artifact@v5
-        with: { pattern: sbom-*, path: dist/release, merge-multiple: true }
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: packages
+          path: |
+            tarballs
+            dist/release
+          if-no-files-found: error
+          overwrite: true
+
+  preconditions:
+    needs: packages
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    environment: release
+    permissions: { contents: read, packages: read, id-token: write }
+    steps:
+      - if: github.event.repository.private
+        run: echo '::error::npm accepts provenance only from a public repository.' && exit 1
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/setup
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with: { name: packages }
+      - name: Set up npm
+        run: |
+          npm install --global "npm@$NPM_VERSION"
+          echo "//registry.npmjs.org/:_authToken=\${NPM_TOKEN?}" >>~/.npmrc
+      - name: Check npm
+        env:
+          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
+        run: npx tsx scripts/release/main.ts check-npm
+      - name: Check the image registry
+        env:
+          REGISTRY_USERNAME: ${{ secrets.REGISTRY_USERNAME || github.actor }}
+          REGISTRY_PASSWORD: ${{ startsWith(vars.IMAGE_REGISTRY, 'ghcr.io/') && github.token || secrets.REGISTRY_PASSWORD }}
+        run: scripts/release/images.sh login check
+
+  build-images:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/setup
+      - run: npm run images -- --prepare --tag "$(jq -r .version package.json)"
+      - run: sudo apt-get update && sudo apt-get install --yes qemu-user-static
+      - run: docker buildx create --use
+      - run: scripts/release/images.sh build
+      # The steps are bundled, so an image scanner can't see their npm packages. The SBOMs list them.
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: images
+          path: |
+            dist/images
+            dist/*.cdx.json
+          compression-level: 0
+          if-no-files-found: error
+          overwrite: true
+
+  start-images:
+    needs: build-images
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { persist-credentials: false }
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with: { name: images, path: dist }
+      - run: sudo apt-get update && sudo apt-get install --yes skopeo
+      - run: scripts/release/start-images.sh
+
+  publish:
+    if: github.event_name == 'push'
+    needs: [test, preconditions, start-images]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    environment: release
+    permissions: { contents: write, packages: write, id-token: write }
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/setup
+      - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with: { name: packages }
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with: { name: images, path: dist }
+      # The checks run again, because this job may be repeated days later.
+      - name: Set up npm
+        run: |
+          npm install --global "npm@$NPM_VERSION"
+          echo "//registry.npmjs.org/:_authToken=\${NPM_TOKEN?}" >>~/.npmrc
+      - name: Check npm
+        env:
+          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
+        run: npx tsx scripts/release/main.ts check-npm
+      - name: Push and sign the images
+        env:
+          REGISTRY_USERNAME: ${{ secrets.REGISTRY_USERNAME || github.actor }}
+          REGISTRY_PASSWORD: ${{ startsWith(vars.IMAGE_REGISTRY, 'ghcr.io/') && github.token || secrets.REGISTRY_PASSWORD }}
+        run: scripts/release/images.sh login check push
       - name: Publish the packages
         env:
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
-        run: |
-          registry=$(npm config get registry)
-          npm config set "${registry#https:}:_authToken" "$NPM_TOKEN"
-          npx tsx scripts/release/main.ts publish --provenance
-      - name: Create the release
+        run: npx tsx scripts/release/main.ts publish --stage-new --provenance
+      - name: Create the GitHub release
         env:
           GH_TOKEN: ${{ github.token }}
-          REGISTRY: ${{ vars.IMAGE_REGISTRY }}
-        run: |
-          notes="$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/docs/reference/release-notes.md"
-          gh release create "$GITHUB_REF_NAME" dist/release/* --verify-tag \
-            --notes "Read the [release notes]($notes) before you upgrade. The images are in $REGISTRY."
+        run: scripts/release/create-release.sh "$GITHUB_REF_NAME" dist/release/* dist/*.cdx.json

@@ -1,3 +1,4 @@
+import { findNpmProblems } from './findNpmProblems';
 import { publishPackages } from './publishPackages';
 import { findVersionProblems } from './version';
 import { writeFiles } from './writeFiles';
@@ -5,20 +6,25 @@ import { writeFiles } from './writeFiles';
 const USAGE = `Usage, from the repository's root: npx tsx scripts/release/main.ts COMMAND
 
   check TAG            checks that everything has the tag's version
+  check-npm [OPTION…]  checks that the release workflow can publish the packages
   files                writes the manifests and archives to dist/release
-  publish [OPTION…]    publishes the packages, with these options for npm`;
+  publish [OPTION…]    publishes the packages; with --stage-new, it stages those that were never published
+
+Other options are passed to npm.`;
 
 const [command, ...args] = process.argv.slice(2);
+const stageNew = args.includes('--stage-new');
+const npmOptions = args.filter(arg => arg !== '--stage-new');
 
-function check(tag: string): void {
-  const problems = findVersionProblems(tag);
+function failOn(problems: string[]): void {
   if (problems.length > 0) throw new Error(problems.join('\n'));
 }
 
 try {
-  if (command === 'check' && args[0]) check(args[0]);
+  if (command === 'check' && args[0]) failOn(findVersionProblems(args[0]));
+  else if (command === 'check-npm') failOn(findNpmProblems(npmOptions));
   else if (command === 'files') writeFiles();
-  else if (command === 'publish') publishPackages(args);
+  else if (command === 'publish') publishPackages(npmOptions, { stageNew });
   else throw new Error(USAGE);
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);

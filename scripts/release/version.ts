@@ -12,9 +12,9 @@ export function findVersionProblems(tag: string): string[] {
   ]);
   const versions = [
     ...files.map(file => [file, JSON.parse(read(file)).version]),
-    ...['install/portal/values.yaml', 'docs/how-to/add-agents.md'].flatMap(
+    ...['install/portal/values.yaml', ...globSync('docs/**/*.md')].flatMap(
       file =>
-        [...read(file).matchAll(/(?:tag: |-steps:)(\S+)/g)].map(
+        [...read(file).matchAll(/(?:tag: |-steps:)(\d+\.\d+\.\d+)/g)].map(
           ([, version]) => [file, version],
         ),
     ),
