@@ -2,85 +2,96 @@
 site_name: Agent Workloads
 docs_dir: docs
 plugins: [techdocs-core]
-# Links to files outside `docs` lead to the repository. TechDocs needs a setting for this: docs/how-to/show-documents.md.
+# Links to files outside `docs` lead to the repository. TechDocs needs a setting for this: docs/reference/installation.md#publish-these-docs-in-techdocs.
 hooks: [scripts/docs_links.py]
 nav:
   - README.md
   - Get started:
+      - concepts.md
       - tutorial/first-run.md
       - tutorial/new-environment.md
       - tutorial/your-agent.md
       - tutorial/watch-prices.md
-      - how-to/add-approvals.md
-      - how-to/add-agents.md
-      - how-to/connect-a-namespace.md
-      - how-to/quick-start.md
-  - Request approvals:
+      - how-to/install.md
+  - Launch and approve:
+      - how-to/control-runs.md
+      - how-to/approve.md
+      - how-to/schedules.md
+      - how-to/change-components.md
+      - how-to/team-rules.md
+      - how-to/review-the-week.md
+  - Build agents:
+      - how-to/write-a-pipeline.md
+      - how-to/agent-recipes.md
+      - how-to/use-a-coding-agent.md
+      - how-to/use-your-own-model.md
+      - how-to/write-a-policy.md
+      - how-to/limit-cost.md
+  - Request approvals from your code:
       - how-to/ask-for-approval.md
       - how-to/ask-from-ci-and-agents.md
       - how-to/connect-an-ai-tool.md
       - how-to/template-approval.md
       - how-to/portal-actions.md
-  - Run agents:
-      - how-to/change-components.md
-      - how-to/use-a-coding-agent.md
-      - how-to/test-your-git-server.md
-      - how-to/agent-recipes.md
-      - how-to/write-a-pipeline.md
-      - how-to/use-your-own-model.md
-      - how-to/schedules.md
-      - how-to/control-runs.md
-  - Govern:
-      - how-to/write-a-policy.md
-      - how-to/team-rules.md
-      - how-to/limit-cost.md
-      - how-to/emergency-stop.md
-      - how-to/notifications.md
-      - how-to/audit-decisions.md
-      - how-to/review-the-week.md
-  - Install and operate:
-      - how-to/own-cluster.md
-      - how-to/managed-clusters.md
-      - how-to/add-to-backstage.md
-      - how-to/red-hat-developer-hub.md
-      - how-to/run-in-production.md
+  - Set up:
+      - how-to/add-approvals.md
+      - how-to/connect-a-namespace.md
+      - how-to/add-agents.md
       - how-to/rbac-plugin.md
-      - how-to/provisioning.md
+      - how-to/notifications.md
+      - how-to/test-your-git-server.md
+  - Adapt to your platform:
+      - how-to/managed-clusters.md
       - how-to/corporate-proxy.md
+      - how-to/own-cluster.md
+      - how-to/run-in-production.md
+      - how-to/red-hat-developer-hub.md
+  - Operate:
+      - how-to/provisioning.md
+      - how-to/emergency-stop.md
+      - how-to/audit-decisions.md
       - how-to/back-up-and-restore.md
       - how-to/upgrade.md
-      - how-to/update-litellm.md
       - how-to/move-from-minio.md
-      - how-to/show-documents.md
-  - Reference:
-      - reference/gates.md
+      - reference/troubleshooting.md
+  - Reference for workloads and gates:
+      - reference/agent-workload.md
+      - reference/agent-workload-schedule.md
       - reference/life-of-a-workload.md
+      - reference/gates.md
+      - reference/policies.md
       - reference/connected-namespaces.md
-      - reference/pull-requests.md
+      - reference/notifications.md
+      - reference/signed-records.md
+      - reference/glossary.md
+  - Reference for agents and clients:
       - reference/agent-contract.md
       - reference/approvals-api.md
       - reference/approval-clients.md
       - reference/approval-step.md
       - reference/backstage-actions.md
       - reference/mcp-server.md
-      - reference/policies.md
-      - reference/notifications.md
-      - reference/signed-records.md
-      - reference/visual-analysis.md
       - reference/models.md
       - reference/model-usage.md
-      - reference/local-environment.md
+      - reference/visual-analysis.md
+      - reference/changes.md
+      - reference/pull-requests.md
+  - Reference for operators:
+      - reference/configuration.md
       - reference/installation.md
+      - how-to/add-to-backstage.md
+      - reference/local-environment.md
       - reference/provisioning.md
       - reference/network.md
       - reference/monitoring.md
-      - reference/troubleshooting.md
+      - reference/recovery.md
+      - reference/upgrade-notes.md
       - reference/security.md
+  - About the project:
+      - reference/release-notes.md
+      - reference/compatibility.md
       - reference/performance.md
       - reference/what-was-tested.md
-      - reference/compatibility.md
-      - reference/release-notes.md
-      - reference/glossary.md
   - Contribute:
       - how-to/add-a-field.md
       - decisions/README.md

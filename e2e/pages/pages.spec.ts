@@ -2,11 +2,14 @@ import { join } from 'node:path';
 import { expect, test, type Page, type Route } from '@playwright/test';
 import { findViolations, settle } from '../browser/accessibility';
 import { USERS, open, windowOf } from '../browser/portal';
-import { PAGES, type Shown } from './pages';
+import { DOCS_PAGES, PAGES, type Shown } from './pages';
 
 const PICTURES = '.agent-workloads/screenshots';
-/** `npm run screenshots` sets this. Without it, only failed tests take screenshots. */
-const { DOCS_IMAGES } = process.env;
+/**
+ * `npm run screenshots` sets DOCS_IMAGES, and takes only the guides' screenshots. SCREENSHOTS=1 saves every checked
+ * page. Without either, only failed tests take screenshots.
+ */
+const { DOCS_IMAGES, SCREENSHOTS } = process.env;
 const THEMES = ['light', 'dark'] as const;
 type Theme = (typeof THEMES)[number];
 const SCREENS = {
@@ -70,7 +73,7 @@ async function check(page: Page, shown: Shown, theme: Theme): Promise<void> {
   for (const [screen, size] of Object.entries(SCREENS_BY_THEME[theme])) {
     await page.setViewportSize(size);
     await settle(page);
-    if (DOCS_IMAGES)
+    if (SCREENSHOTS)
       await page.screenshot({
         path: join(PICTURES, `${shown.name}-${screen}-${theme}.png`),
         fullPage: !shown.part,
@@ -82,25 +85,24 @@ async function check(page: Page, shown: Shown, theme: Theme): Promise<void> {
     );
     expect.soft(problems, `${theme}, ${screen}`).toEqual([]);
   }
-  if (DOCS_IMAGES && shown.inDocs && theme === 'light') {
-    // Readers would take a warning in a screenshot for a fault of the product.
-    await expect(page.locator(WARNINGS)).toHaveCount(0);
-    await page.setViewportSize({ width: 1440, height: 960 });
-    await page.evaluate(() => window.scrollTo(0, 0));
-    await settle(page);
-    await page.screenshot({
-      path: join(DOCS_IMAGES, shown.inDocs),
-      animations: 'disabled',
-    });
-  }
 }
 
+async function saveForDocs(page: Page, path: string): Promise<void> {
+  await page.setViewportSize({ width: 1280, height: 900 });
+  await page.evaluate(() => window.scrollTo(0, 0));
+  await settle(page);
+  await page.screenshot({ path, animations: 'disabled' });
+}
+
+const themes: readonly Theme[] = DOCS_IMAGES ? ['light'] : THEMES;
+const pages = DOCS_IMAGES ? DOCS_PAGES : PAGES;
+
 // One worker takes all pages of a user in a theme. So it signs in once, and does not change the theme.
-for (const theme of THEMES) {
+for (const theme of themes) {
   for (const user of Object.values(USERS)) {
     test.describe(`${user}, ${theme}`, () => {
       test.describe.configure({ mode: 'default' });
-      for (const shown of PAGES.filter(each => each.user === user)) {
+      for (const shown of pages.filter(each => each.user === user)) {
         test(shown.name, async ({ browser }) => {
           const page = await windowOf(browser, user);
           await page.setViewportSize(SCREENS.desktop);
@@ -113,7 +115,12 @@ for (const theme of THEMES) {
             );
           await open(page, shown.path);
           await untilShown(page, shown);
-          await check(page, shown, theme);
+          if (DOCS_IMAGES && shown.inDocs) {
+            await saveForDocs(page, join(DOCS_IMAGES, shown.inDocs));
+            // Readers would take an unexpected warning for a fault of the product.
+            if (!shown.warns)
+              await expect(page.locator(WARNINGS)).toHaveCount(0);
+          } else await check(page, shown, theme);
           await page.unrouteAll();
         });
       }

@@ -19,8 +19,10 @@ export interface Shown {
   part?: 'main' | 'dialog';
   /** The page shows this text when it has loaded. */
   says: string | RegExp;
-  /** The file of its picture in the docs. */
+  /** The file name of its screenshot in docs/images. */
   inDocs?: string;
+  /** Its screenshot is meant to show a warning or an error. */
+  warns?: true;
   /** The lists have no entries, as before the first launch. */
   empty?: true;
   /** Replaces the backend's answer for a path of its API. */
@@ -113,6 +115,7 @@ export const PAGES: Shown[] = [
     ...asAdam,
     path: own('/approvals'),
     says: /^Open to /,
+    inDocs: 'approvals.png',
   },
   {
     name: 'approvals-decided',
@@ -132,6 +135,7 @@ export const PAGES: Shown[] = [
     path: own('/insights'),
     answer: { path: '/insights?*', json: INSIGHTS },
     says: 'By pipeline',
+    inDocs: 'insights.png',
   },
   {
     name: 'insights-empty',
@@ -178,18 +182,21 @@ export const PAGES: Shown[] = [
     user: USERS.platform,
     path: own(`/pipelines${pathOf('price-watch')}/budget`),
     says: 'No limit',
+    inDocs: 'budget.png',
   },
   {
     name: 'setup',
     user: USERS.platform,
     path: own('/setup'),
     says: 'The cluster answers',
+    inDocs: 'setup.png',
   },
   {
     name: 'schedule',
     ...asRita,
     path: scheduleOf(SCHEDULES.active),
     says: 'Next runs',
+    inDocs: 'schedule.png',
   },
   {
     name: 'schedule-suspended',
@@ -242,6 +249,7 @@ export const PAGES: Shown[] = [
     ...asAdam,
     path: own(`${pathOf(RUNS.waiting)}/overview`),
     says: 'Read the sites',
+    inDocs: 'run.png',
   },
   {
     name: 'run-completed',
@@ -260,6 +268,8 @@ export const PAGES: Shown[] = [
     ...asRita,
     path: own(pathOf(RUNS.failed)),
     says: /read-prices/,
+    inDocs: 'failed-run.png',
+    warns: true,
   },
   {
     name: 'run-blocked',
@@ -405,6 +415,7 @@ export const PAGES: Shown[] = [
     path: own('/launch'),
     act: choosePipeline,
     says: /^Needs \d approval/,
+    inDocs: 'launch.png',
   },
   {
     name: 'launch-components',
@@ -419,6 +430,7 @@ export const PAGES: Shown[] = [
     path: own(`/batches/${BATCH.id}`),
     answer: { path: `/batches/${BATCH.id}`, json: BATCH },
     says: '2 of 10 merged',
+    inDocs: 'batch.png',
   },
   {
     name: 'batches',
@@ -458,5 +470,17 @@ export const PAGES: Shown[] = [
     act: tryExample,
     says: 'All 5 tests passed.',
     inDocs: 'policy.png',
+  },
+];
+
+/** The pages that the guides show. The scaffolder's form is Backstage's own, so it isn't among the checked pages. */
+export const DOCS_PAGES: Shown[] = [
+  ...PAGES.filter(page => page.inDocs),
+  {
+    name: 'new-environment',
+    user: USERS.platform,
+    path: '/create/templates/default/pipeline-environment',
+    says: /^Owner/,
+    inDocs: 'new-environment.png',
   },
 ];

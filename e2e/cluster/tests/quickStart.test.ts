@@ -13,8 +13,11 @@ const PORT_BASE = 25_100;
 const PORT = 25_108;
 const NAMESPACE = 'agent-workloads-approvals';
 
-const guide = readFileSync(join(ROOT, 'docs/how-to/quick-start.md'), 'utf8');
-const [steps = ''] = guide.split('## Next steps');
+const guide = readFileSync(
+  join(ROOT, 'docs/reference/local-environment.md'),
+  'utf8',
+);
+const [, steps = ''] = guide.split(/## Use a real cluster|### Clean up/);
 const commands = [...steps.matchAll(/```sh\n([^]*?)```/g)].map(
   ([, command = '']) => command.replaceAll(':7007', `:${PORT}`),
 );
