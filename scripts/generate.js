@@ -1,13 +1,22 @@
 'use strict';
 /**
- * Generates TypeScript types from the CRDs and from openapi.yaml, the schemas of the files that agents exchange with the
- * portal, the policy manifest for an environment's OPA, the examples in the policy editor, the known config keys, and the rights of the portal.
+ * Generates the TypeScript types of the CRDs and openapi.yaml, the reference pages of the CRDs and the config, the
+ * schemas of the agent contract's files, the policy manifest for an environment's OPA, the examples in the policy
+ * editor, the known config keys, and the backend's RBAC permissions.
  * With `--check` it writes nothing, and fails if the committed files differ.
  */
 const { createHash } = require('node:crypto');
 const fs = require('node:fs');
 const { join } = require('node:path');
+const {
+  loadConfigSchema,
+  mergeConfigSchemas,
+} = require('@backstage/config-loader');
 const { parse, parseAllDocuments } = require('yaml');
+const {
+  renderConfigPage,
+  renderResourcePage,
+} = require('./lib/referencePages');
 const { inRoot } = require('./lib/settings');
 
 const COMMON = 'plugins/agent-workloads-common';
@@ -79,6 +88,8 @@ async function crdTypes() {
   }
   return `${HEADER('crds/')}${parts
     .map(part => part.replace(/^export /gm, '/** @public */\nexport '))
+    // Editors show only the last comment, so the tag joins the description.
+    .map(part => part.replaceAll(' */\n/** @public */', ' * @public\n */'))
     .join('\n')}`;
 }
 
@@ -98,7 +109,7 @@ function environmentPolicy() {
   if (/[{][{%#]/.test(rego))
     throw new Error(`${source} holds "{{", "{%" or "{#"`);
   const indented = rego.trimEnd().replace(/^(?=.)/gm, '    ');
-  return `# The policy at the gates. Generated from ${source} by \`npm run generate\`.
+  return `# The platform policy, for the environment's OPA server. Generated from ${source} by \`npm run generate\`.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -121,7 +132,9 @@ function templateVersion(generated) {
     .sort();
   for (const file of files)
     hash.update(`${file}\0${generated[file] ?? read(file)}\0`);
-  return `${HEADER(SKELETON)}/** @public */
+  return `${HEADER(
+    SKELETON,
+  )}/** The version of the environment skeleton: a digest of its files. @public */
 export const TEMPLATE_VERSION = '${hash.digest('hex').slice(0, 8)}';
 `;
 }
@@ -169,17 +182,45 @@ async function fileSchemas() {
   );
 }
 
-/** The keys under `agentWorkloads` as nested objects. An empty object stands for any value. */
-async function configKeys() {
-  const { loadConfigSchema } = require('@backstage/config-loader');
+/** The JSON Schemas of the plugins' config.d.ts files. */
+async function loadConfigSchemas() {
   const schema = await loadConfigSchema({
     dependencies: [],
-    packagePaths: [
-      'agent-workloads-backend',
-      'scaffolder-backend-module-agent-workloads',
-    ].map(plugin => inRoot('plugins', plugin, 'package.json')),
+    packagePaths: fs
+      .readdirSync(inRoot('plugins'))
+      .filter(plugin => fs.existsSync(inRoot('plugins', plugin, 'config.d.ts')))
+      .map(plugin => inRoot('plugins', plugin, 'package.json')),
   });
   const { schemas } = schema.serialize();
+  return (
+    schemas
+      .filter(({ packageName }) => packageName.includes('agent-workloads'))
+      // The packages are read at the same time, so they come in any order.
+      .sort((one, other) => (one.path < other.path ? -1 : 1))
+      .map(({ value }) => value)
+  );
+}
+
+/** The reference pages, by path. Throws if a field has no description. */
+function referencePages(configSchemas) {
+  const pages = {
+    'docs/reference/configuration.md': renderConfigPage(
+      mergeConfigSchemas(configSchemas),
+    ),
+  };
+  for (const [kind, name] of CRDS) {
+    const file = `${COMMON}/crds/${name}`;
+    const page = kind.replace(/\B[A-Z]/g, '-$&').toLowerCase();
+    pages[`docs/reference/${page}.md`] = renderResourcePage(
+      parse(read(file)),
+      file,
+    );
+  }
+  return pages;
+}
+
+/** The keys under `agentWorkloads` as nested objects. An empty object stands for any value. */
+function configKeys(configSchemas) {
   const keysOf = ({ properties, items, additionalProperties }) =>
     items
       ? keysOf(items)
@@ -188,6 +229,7 @@ async function configKeys() {
             ([key, value]) => [key, keysOf(value)],
           ),
         );
+  // mergeConfigSchemas would lose which objects accept any key.
   const merge = (some, others) => {
     const merged = { ...some };
     for (const [key, value] of Object.entries(others)) {
@@ -195,10 +237,8 @@ async function configKeys() {
     }
     return merged;
   };
-  const keys = schemas
-    // The packages are read at the same time, so they come in any order.
-    .sort((one, other) => (one.path < other.path ? -1 : 1))
-    .flatMap(({ value }) => value.properties?.agentWorkloads ?? [])
+  const keys = configSchemas
+    .flatMap(({ properties }) => properties.agentWorkloads ?? [])
     .map(keysOf)
     .reduce(merge, {});
   return constant('config.d.ts', 'CONFIG_KEYS', keys);
@@ -217,7 +257,10 @@ function portalRights() {
             const [resource, subresource = ''] = of.split('/');
             return resourceNames.flatMap(named =>
               verbs.map(verb => ({
-                ...{ verb, group, resource, subresource },
+                verb,
+                group,
+                resource,
+                subresource,
                 name: named,
               })),
             );
@@ -248,6 +291,7 @@ async function main() {
     [`${SKELETON}/services/{% if values.installOpa %}opa{% endif %}/policy.yaml`]:
       environmentPolicy(),
   };
+  const configSchemas = await loadConfigSchemas();
   const outputs = {
     ...policy,
     [`${COMMON}/src/environment/templateVersion.generated.ts`]:
@@ -262,7 +306,9 @@ async function main() {
     ),
     'plugins/agent-workloads/src/policies/policyExamples.generated.ts':
       policyExamples(),
-    [`${BACKEND}/src/core/config/configKeys.generated.ts`]: await configKeys(),
+    [`${BACKEND}/src/core/config/configKeys.generated.ts`]:
+      configKeys(configSchemas),
+    ...referencePages(configSchemas),
     [`${BACKEND}/src/features/setup/rights.generated.ts`]: portalRights(),
     ...(await fileSchemas()),
   };

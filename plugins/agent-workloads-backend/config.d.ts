@@ -1,360 +1,725 @@
 export interface Config {
+  /** The settings of the Agent Workloads backend plugin and its scaffolder module. */
   agentWorkloads?: {
-    /** Kubernetes clusters where workloads are watched. Each has exactly one of `kubeconfig`, `inCluster` and `url`. */
+    /**
+     * The Kubernetes clusters in which the backend runs workloads. List at least one, and give each
+     * exactly one of `kubeconfig`, `inCluster` and `url`.
+     */
     clusters: Array<{
-      /** Names the cluster in the portal; a DNS label. */
+      /**
+       * The name under which the cluster appears in the UI, in URLs and in other settings. It must
+       * be a unique DNS label, such as `production`.
+       */
       name: string;
-      /** Path of a kubeconfig, absolute or relative to the working directory of the backend. */
+      /**
+       * The path of a kubeconfig file with the cluster's address and the backend's credentials. A
+       * relative path starts at the backend's working directory.
+       */
       kubeconfig?: string;
-      /** Context in the kubeconfig; default is its current one. */
+      /** The context to use from the `kubeconfig` file. Default: the file's current context. */
       context?: string;
-      /** The cluster that the backend runs in, with its service account. */
+      /**
+       * Set it to `true` to connect to the cluster in which the backend runs, with the service
+       * account of its pod. Otherwise omit it, because `false` isn't accepted.
+       */
       inCluster?: boolean;
-      /** URL of the API server, with `serviceAccountToken`. */
+      /** The URL of the cluster's Kubernetes API server. It requires `serviceAccountToken`. */
       url?: string;
-      /** @visibility secret */
+      /**
+       * The bearer token with which the backend authenticates to the API server at `url`.
+       * @visibility secret
+       */
       serviceAccountToken?: string;
-      /** Base64 of the API server's CA. */
+      /**
+       * The Base64-encoded PEM certificate of the CA that signed the certificate of the API server
+       * at `url`. Default: the CAs that Node.js trusts.
+       */
       caData?: string;
-      /** For tests only. */
+      /**
+       * Whether to skip verifying the TLS certificate of the API server at `url`. This is insecure,
+       * so use it only for tests. Default: `false`.
+       */
       skipTLSVerify?: boolean;
       /**
-       * Argo's own server. Needed where Argo keeps the nodes of large runs in its database (`nodeStatusOffLoad`); their
-       * steps are read and their gates are ended through it.
+       * The connection to the cluster's Argo Server. Set it if Argo offloads the status of large
+       * Workflows to its database (`nodeStatusOffLoad`). Without it, the backend can't show the
+       * steps of those runs or resume them.
        */
       argoServer?: {
-        /** E.g. `https://argo-server.argo:2746`, with its base path where it has one. http only with `insecureSkipVerify`. */
+        /**
+         * The URL of Argo Server, including any base path, such as `https://argo-server.argo:2746`.
+         * An `http` URL requires `insecureSkipVerify`.
+         */
         url: string;
         /**
-         * Bearer token. Default is that of the account with which the cluster is read.
+         * The bearer token with which the backend authenticates to Argo Server. It can't be
+         * combined with `tokenFile`. Default: the backend's token for the cluster.
          * @visibility secret
          */
         token?: string;
-        /** File with the token, read again every minute; relative to the working directory of the backend. */
+        /**
+         * The path of a file with the bearer token for Argo Server, instead of `token`. It is
+         * reread every minute, so the token can be rotated. A relative path starts at the backend's
+         * working directory.
+         */
         tokenFile?: string;
-        /** Base64 of the CA that signed its certificate. */
+        /**
+         * The Base64-encoded PEM certificate of the CA that signed Argo Server's certificate.
+         * Default: the CAs that Node.js trusts.
+         */
         caData?: string;
-        /** For tests only. */
+        /**
+         * Whether to skip verifying Argo Server's TLS certificate, and to allow an `http` URL. This
+         * is insecure, so use it only for tests. Default: `false`.
+         */
         insecureSkipVerify?: boolean;
         /**
-         * Which gates are ended through it: those of runs whose nodes are in Argo's database, or all. Default: offloaded,
-         * since a write to the Workflow itself compares more (see the guide).
+         * Which runs the backend resumes or rejects through Argo Server: only those whose status is
+         * `offloaded` to Argo's database, or `all`. For the others it updates the Workflow
+         * directly, which is safer because it checks the Workflow's UID in the same write. Default:
+         * `offloaded`.
          */
         resolveGates?: 'offloaded' | 'all';
       };
       /**
-       * The account that makes and removes environments for people who may do that, at the same API server. Exactly one of
-       * `kubeconfig`, `serviceAccountToken` and `tokenFile`. Without it nothing is provisioned in this cluster.
+       * The credentials of a second service account, with which the backend creates, changes and
+       * deletes environments in this cluster on behalf of users. Set exactly one of `kubeconfig`,
+       * `serviceAccountToken` and `tokenFile`. Without this section, provisioning is off for the
+       * cluster.
        */
       provisioner?: {
-        /** Path of a kubeconfig, absolute or relative to the working directory of the backend. */
+        /**
+         * The path of a kubeconfig file with the provisioner's credentials for the same cluster. A
+         * relative path starts at the backend's working directory.
+         */
         kubeconfig?: string;
-        /** Context in the kubeconfig; default is its current one. */
+        /**
+         * The context to use from the provisioner's `kubeconfig` file. Default: the file's current
+         * context.
+         */
         context?: string;
-        /** @visibility secret */
+        /**
+         * The bearer token of the provisioner's service account, for the cluster's API server.
+         * @visibility secret
+         */
         serviceAccountToken?: string;
-        /** File with the token, read again every minute; relative to the working directory of the backend. */
+        /**
+         * The path of a file with the provisioner's bearer token. It is reread every minute, so the
+         * token can be rotated. A relative path starts at the backend's working directory.
+         */
         tokenFile?: string;
       };
     }>;
-    /** What people may have provisioned in clusters with a `provisioner`. */
+    /**
+     * What software templates may create in the clusters that have a `provisioner`, and which
+     * Secrets and services new environments can use.
+     */
     provisioning?: {
-      /** Namespaces that templates may touch, e.g. `team-*`, where * stands for any characters. Default: none. */
+      /**
+       * The namespaces that software templates may create or change. `*` matches any characters, as
+       * in `team-*`. Default: none, so nothing can be provisioned.
+       */
       namespaces?: string[];
-      /** Kinds beside those that an environment is made of, e.g. `apps/v1/DaemonSet`. The provisioner needs rights for them. */
+      /**
+       * The Kubernetes kinds that software templates may apply in addition to those of a standard
+       * environment, such as `apps/v1/DaemonSet`. The provisioner also needs RBAC permissions for
+       * them. Default: none.
+       */
       kinds?: string[];
       /**
-       * Values that Secrets with the annotation `agent-workloads.io/secret-source: config:<name>` are filled with.
+       * Named sets of keys and values for the Secrets of environments, so that credentials stay out
+       * of templates. When the backend applies a Secret with the annotation
+       * `agent-workloads.io/secret-source: config:<name>`, it fills it from the set with that name.
+       * Default: none.
        * @deepVisibility secret
        */
       secrets?: { [name: string]: { [key: string]: string } };
       /**
-       * Namespaces that may have such a value, by the name in `secrets`, e.g. `team-a`; * stands for any characters. A
-       * value that is not named here may be had in every one of `namespaces`, by whoever may apply manifests there.
+       * Limits which namespaces can receive each entry of `secrets`. It maps the entry's name to a
+       * list of namespaces, in which `*` matches any characters. An entry that isn't listed is
+       * available to everybody who can apply manifests in any of `provisioning.namespaces`.
        */
       secretNamespaces?: { [name: string]: string[] };
     };
-    /** Namespaces to watch; default is all that the account may list. */
+    /**
+     * The namespaces in which the backend watches and runs workloads. It can't be combined with
+     * `namespaceSelector`. Default: all namespaces, which requires cluster-wide permissions.
+     */
     namespaces?: string[];
     /**
-     * Instead of `namespaces`: a label selector, e.g. `agent-workloads.io/environment=true`. Namespaces that match are
-     * found and left while the portal runs; its account needs the right to list and watch Namespaces.
+     * A label selector for the namespaces to watch, such as `agent-workloads.io/environment=true`.
+     * Namespaces are picked up and dropped as their labels change, without a restart. The backend
+     * needs permission to list and watch Namespaces. It can't be combined with `namespaces`.
+     * Default: none.
      */
     namespaceSelector?: string;
     /**
-     * Namespaces with a team's own Argo workflows. Their suspended runs appear in the inbox, whoever started them. They
-     * are watched in addition to `namespaces` or `namespaceSelector`.
+     * Namespaces with a team's existing Argo workflows, whose suspend steps become approval gates
+     * in Backstage, whoever started the run. They are watched in addition to `namespaces` or
+     * `namespaceSelector`. Default: none.
      */
     connectedNamespaces?: Array<{
-      /** The name of the namespace. It must not be an environment. */
+      /**
+       * The name of the Kubernetes namespace to connect. It must not be an Agent Workloads
+       * environment.
+       */
       namespace: string;
-      /** A name in `clusters`. Required if there are several. */
+      /**
+       * The cluster that has the namespace. Must match a name in `agentWorkloads.clusters`. It can
+       * be omitted if there is only one cluster.
+       */
       cluster?: string;
-      /** The group or user that owns its runs, such as `group:default/platform`. */
+      /**
+       * The entity ref of the group or user that owns the namespace's runs in Backstage, such as
+       * `group:default/platform`.
+       */
       owner: string;
-      /** The users and groups who decide at its gates. If `approvalFloor` names approvers, it limits them. */
+      /**
+       * The entity refs of up to 16 users and groups who can approve or reject the namespace's
+       * runs. If `agentWorkloads.approvalFloor` names approvers, this list can only select some of
+       * them.
+       */
       approvers: string[];
-      /** How many approvers must agree. Default: 1. */
+      /**
+       * How many different people must approve at each gate in this namespace, from 1 to 10.
+       * Default: `1`.
+       */
       requiredApprovals?: number;
-      /** Replaces `agentWorkloads.unknownRequester` here. It applies to every run that starts outside Backstage. */
+      /**
+       * How to treat runs that were started outside Backstage, for which self-approval can't be
+       * prevented. `allow` treats them like any other, `twoApprovers` requires at least two
+       * approvals, and `refuse` lets nobody approve them in Backstage. Default: the value of
+       * `agentWorkloads.unknownRequester`.
+       */
       unknownRequester?: 'allow' | 'twoApprovers' | 'refuse';
-      /** The WorkflowTemplates that can be launched from Backstage. Default: none. */
+      /**
+       * The namespace's WorkflowTemplates that users can launch from Backstage. Each entry is a
+       * name, or an object that also lists the parameters that users can set. Default: none.
+       */
       templates?: Array<
         | string
         | {
-            /** The name of the WorkflowTemplate. */
+            /** The name of a WorkflowTemplate that users can launch from Backstage. */
             name: string;
-            /** The parameters that launchers may set, or `*` for all. Default: none. */
+            /**
+             * The names of the template's parameters that users can set at launch, or `*` for all.
+             * Default: none.
+             */
             parameters?: string[] | '*';
           }
       >;
       /**
-       * Suspend steps that are gates although they have a `duration`. Each is the name of a step or of its template,
-       * optionally after its WorkflowTemplate's name, such as `deploy/approve`.
+       * Suspend steps with a `duration` that should be approval gates instead of plain pauses. Argo
+       * still resumes them when the duration ends. Each entry names a step or its template,
+       * optionally after the WorkflowTemplate's name, as in `deploy/approve`. Default: none.
        */
       timedGates?: string[];
-      /** Suspend steps that are never gates, because they wait for a machine. Named as in `timedGates`. */
+      /**
+       * Suspend steps that should not become approval gates, for example because another system
+       * resumes them. Each entry names a step or its template, optionally after the
+       * WorkflowTemplate's name, as in `deploy/wait`. Default: none.
+       */
       excludedSteps?: string[];
-      /** Where the backend may read artifacts and archived logs. By default, gates only name the files. */
+      /**
+       * The S3 location from which the backend may read the namespace's artifacts and archived
+       * logs. Without it, approvers see the names of files, but not their contents.
+       */
       artifacts?: {
-        /** The bucket of the namespace's artifact repository. */
+        /** The S3 bucket in which Argo stores the namespace's artifacts. */
         bucket: string;
-        /** The folder in the bucket. Default: the whole bucket. */
+        /**
+         * The folder in the bucket to which the backend's reads are limited. Default: the whole
+         * bucket.
+         */
         prefix?: string;
-        /** The URL at which pods reach a store in `agentWorkloads.artifacts.stores`. Default: the store in `agentWorkloads.artifacts.s3`. */
+        /**
+         * Selects the entry of `agentWorkloads.artifacts.stores` that has the bucket, by the URL at
+         * which pods reach it. Default: the store in `agentWorkloads.artifacts.s3`.
+         */
         endpoint?: string;
       };
-      /** The `instanceID` of the team's Argo controller, as in `argo submit --instanceid`. Default: the template's label. */
+      /**
+       * The `instanceID` of the Argo controller that should run Workflows launched from Backstage,
+       * as in `argo submit --instanceid`. Default: the template's label
+       * `workflows.argoproj.io/controller-instanceid`, if it has one.
+       */
       instanceID?: string;
-      /** The base URL of Argo's UI, for links to runs and to files that the backend can't read. */
+      /**
+       * The base URL of Argo's UI, for links to runs and to files that the backend can't read.
+       * Without it, there are no such links.
+       */
       argoUrl?: string;
     }>;
-    /** Names this portal where several with different keys share a cluster; each watches its own namespaces. Default: default. */
+    /**
+     * The name of this installation, as a DNS label. If several Backstage instances share a
+     * cluster, give each its own name and its own namespaces. Default: `default`.
+     */
     instance?: string;
-    /** Whether workloads may refer to ClusterWorkflowTemplates. Default: false. */
+    /**
+     * Whether workloads can use Argo ClusterWorkflowTemplates as pipelines, in addition to the
+     * WorkflowTemplates in their namespace. The backend then needs permission to read them.
+     * Default: `false`.
+     */
     clusterTemplates?: boolean;
+    /** The default approvers and time limits for workloads. */
     defaults?: {
-      /** Who may decide where neither a workload nor a floor names anybody; entity refs. Default: nobody. */
+      /**
+       * The entity refs of the users and groups who decide at a gate if neither the workload nor an
+       * approval floor names any approvers. Default: nobody.
+       */
       approvers?: string[];
       /**
-       * How long each gate waits for people, in seconds, if somebody launches on the launch page or with a template and names
-       * no other time. The annotation `agent-workloads.io/gate-seconds` of a pipeline comes first. Default: 259200, three
-       * days. Workloads from elsewhere get 30 minutes, the default of the resource.
+       * How long a gate waits for a decision, from 30 to 604800 seconds, for workloads from the
+       * launch form, software templates and batches. A timeout set at launch, or the pipeline's
+       * annotation `agent-workloads.io/gate-seconds`, takes precedence. Other workloads, such as
+       * those from kubectl, get 30 minutes. Default: `259200` (3 days), or
+       * `reconciler.longestHoldSeconds` if that is less.
        */
       gateSeconds?: number;
-      /** Overrides the templates' ttlStrategy.secondsAfterCompletion. */
+      /**
+       * How many seconds Argo keeps a finished Workflow before deleting it. It overrides the
+       * `ttlStrategy` of every pipeline, except in connected namespaces. The attempt remains in
+       * Backstage's archive. Default: the pipeline's own setting.
+       */
       ttlSecondsAfterCompletion?: number;
     };
-    /** Requests of programs and templates, and the actions that the portal runs. */
+    /**
+     * The settings for approval requests from scripts, agents and software templates, and for the
+     * Backstage actions that run after an approval.
+     */
     approvals?: {
-      /** Where people are asked, unless a request names another place. Name of the cluster in `agentWorkloads.clusters`. */
+      /**
+       * The cluster in which approval requests are created, unless a request names another. Must
+       * match a name in `agentWorkloads.clusters`. If unset, each request must name its cluster.
+       */
       cluster?: string;
-      /** An environment. */
+      /**
+       * The namespace in which approval requests are created, unless a request names another. It
+       * must be an environment that has the approval pipeline. If unset, each request must name its
+       * namespace.
+       */
       namespace?: string;
-      /** Its pipeline for approvals. Default: `approvals`. */
+      /**
+       * The name of the pipeline (an Argo WorkflowTemplate) that handles approval requests, unless
+       * a request names another. Default: `approvals`.
+       */
       pipeline?: string;
-      /** Subjects of services that may ask without a person, e.g. `nightly-job` or `plugin:catalog`. Their requester is unknown. */
+      /**
+       * The services that can create approval requests with their own token instead of a user's.
+       * Each entry is the token's subject, such as `nightly-job` or `plugin:catalog`.
+       * `agentWorkloads.unknownRequester` applies to their requests. Default: none.
+       */
       services?: string[];
-      /** Who is asked if an approver wants an offered rule, and may not govern the pipeline. Name those who may. Default: the approvers of other requests. */
+      /**
+       * The entity refs of the users and groups who are asked to approve a new auto-approval rule,
+       * when the person who wants it isn't allowed to add it. They need the permission
+       * `agentworkload.pipeline.govern`. Default: the same approvers as for other requests.
+       */
       governors?: string[];
-      /** How many undecided requests one caller may have. Further ones are answered with 429. Default: no limit. */
+      /**
+       * How many undecided approval requests one user or service can have at a time. Further
+       * requests are refused with HTTP 429. Default: no limit.
+       */
       maxOpenRequests?: number;
       /**
-       * A claim that your sign-in resolver adds to the tokens of browser sessions. If it is set, deciding at a gate, Continue
-       * and saving auto-approval rules need a token with this claim. Set it if MCP clients sign in with OAuth.
+       * The name of a claim that a user's token must have to decide at gates, continue paused
+       * actions and save auto-approval rules. Your sign-in resolver must add it to browser
+       * sessions. Set it if MCP clients sign in with OAuth, so that they can't approve in their
+       * user's name. Default: no claim is required.
        */
       requiredClaim?: string;
-      /** The only servers to which the portal sends answers. */
+      /**
+       * The servers that can receive a webhook when an approval request is decided. A request with
+       * a webhook URL on any other server is refused. Default: none.
+       */
       webhooks?: Array<{
-        /** Scheme, host and port, e.g. `https://bot.example.com`. */
+        /**
+         * The scheme, host and optional port of the server that receives webhooks, without a path,
+         * such as `https://bot.example.com`.
+         */
         origin: string;
         /**
-         * Signs the calls: `whsec_` and at least 24 bytes in Base64.
+         * The secret with which the backend signs webhooks to this server, following the Standard
+         * Webhooks specification. It is `whsec_` followed by at least 24 random bytes in Base64.
          * @visibility secret
          */
         secret: string;
-        /** `short` leaves out the proposal and the actions, for receivers with a small size limit. Default: `full`. */
+        /**
+         * How much a webhook's body contains. `short` leaves out the proposal and the actions, for
+         * receivers with a small size limit. Default: `full`.
+         */
         payload?: 'full' | 'short';
       }>;
-      /** What the portal runs with its own account if the policy approves it alone. Backstage allows this account everything. */
+      /**
+       * The Backstage actions and software templates that can run after an auto-approval. They run
+       * with the plugin's service credentials, which bypass permission checks, so list only
+       * low-risk ones. Everything else needs a person's approval, and runs with that person's
+       * permissions.
+       */
       withoutPeople?: {
-        /** Ids of actions, e.g. `scaffolder:execute-template`. */
+        /**
+         * The IDs of the Backstage actions that can run after an auto-approval, such as
+         * `scaffolder:execute-template`. Default: none.
+         */
         actions?: string[];
-        /** The templates that `scaffolder:execute-template` may run, e.g. `template:default/database`. */
+        /**
+         * The entity refs of the software templates that `scaffolder:execute-template` can run
+         * after an auto-approval, such as `template:default/database`. Default: none.
+         */
         templates?: string[];
       };
     };
-    /** What no workload may undercut. A pipeline can make it stricter in its annotation agent-workloads.io/approval-floor, never looser. */
+    /**
+     * The minimum approval requirements for all workloads. A workload that asks for less is
+     * tightened to these values. A pipeline can add stricter ones in its annotation
+     * `agent-workloads.io/approval-floor`.
+     */
     approvalFloor?: {
+      /**
+       * The least strict approval mode that workloads can use. From least to most strict: `Policy`
+       * (the policy decides alone), `PolicyThenManual` (people decide if the policy requires a
+       * review), and `Manual` (people always decide). Default: any mode.
+       */
       mode?: 'Policy' | 'PolicyThenManual' | 'Manual';
-      /** Nobody else approves. Pipelines and workloads may name fewer of these entity refs; a list that names none of them is ignored. */
+      /**
+       * The entity refs of the only users and groups who can be approvers. Pipelines and workloads
+       * can select some of them, and a list that names none of them is replaced by this one.
+       * Default: no restriction.
+       */
       approvers?: string[];
-      /** How many people must approve. Unless `mode` is `Manual`, the policy can still auto-approve without them. */
+      /**
+       * The minimum number of people who must approve at each gate. Unless the mode is `Manual`,
+       * the policy can still auto-approve without them. Default: `1`.
+       */
       requiredApprovals?: number;
-      /** Groups that must take part whenever people decide. */
+      /**
+       * The entity refs of groups that must all agree. Whenever people decide at a gate, at least
+       * one member of each group must approve. Default: none.
+       */
       mustInclude?: string[];
-      /** Who launches may approve only where this is true and the workload asks for it. Default: false. */
+      /**
+       * Whether users can approve workloads that they launched themselves. The workload must also
+       * set `spec.approval.allowSelfApproval`, and its pipeline must not forbid it. Default:
+       * `false`.
+       */
       allowSelfApproval?: boolean;
+      /**
+       * The least strict behavior that workloads can choose for a gate that is undecided at its
+       * deadline. From least to most strict: `Hold` (keep waiting), `Escalate` (add approvers and
+       * wait once more), and `Reject` (expire). Default: any behavior.
+       */
       onTimeout?: 'Reject' | 'Escalate' | 'Hold';
-      /** Who else can decide after the first deadline. If `approvers` is set, workloads can name only people of these two lists. */
+      /**
+       * The entity refs of the users and groups who become additional approvers when a gate
+       * escalates after its first deadline. If this list or `approvers` is set, workloads can only
+       * escalate to entries of the two lists. Default: none.
+       */
       escalateTo?: string[];
-      /** Smallest threshold of confidence, e.g. "0.80". */
+      /**
+       * The lowest confidence threshold for auto-approval that workloads can use, as a string with
+       * two decimals, such as `'0.80'`. A lower `spec.autoApproveThreshold` is raised to this
+       * value. Default: no minimum.
+       */
       threshold?: string;
+      /**
+       * Set it to `strict` to apply the policy's strict checks before every auto-approval, even if
+       * a workload asks for `permissive` in `spec.opaPolicy`. Default: each workload chooses.
+       */
       opaPolicy?: 'strict' | 'permissive';
     };
-    /** What a workload gets that nobody is known to have launched, e.g. applied with kubectl. Default: twoApprovers. */
+    /**
+     * How to treat a workload if the backend doesn't know who launched it, as with kubectl, and so
+     * can't prevent self-approval. `allow` treats it like any other, `twoApprovers` requires at
+     * least two approvals whenever people decide, and `refuse` doesn't run it. Default:
+     * `twoApprovers`.
+     */
     unknownRequester?: 'allow' | 'twoApprovers' | 'refuse';
-    /** Key that seals gates, decisions and requesters. Either `key`, or `keyFile`. */
+    /**
+     * The secret key with which the backend seals the gates, decisions and requesters that it
+     * stores in the cluster, so that it can detect forgeries. Set `key` or `keyFile`. All replicas
+     * need the same key, and changing it invalidates existing seals.
+     */
     integrity: {
       /**
-       * At least 32 characters.
+       * The key that seals gates and decisions, with at least 32 characters. Create one with
+       * `openssl rand -hex 32`. It takes precedence over `keyFile`.
        * @visibility secret
        */
       key?: string;
-      /** File with the key; relative to the working directory of the backend. */
+      /**
+       * The path of a file with the key that seals gates and decisions, instead of `key`. A
+       * relative path starts at the backend's working directory.
+       */
       keyFile?: string;
-      /** Makes the key on the first start. For development: replicas need the same key. */
+      /**
+       * Whether to create `keyFile` with a random key if it doesn't exist. Use it only for
+       * development, because all replicas need the same key. Default: `false`.
+       */
       generate?: boolean;
     };
-    /** Signs the records of decided gates for auditors. Without it, nobody can download them. Either `key`, or `keyFile`. */
+    /**
+     * The private key with which the backend signs the records of decided gates, so that auditors
+     * can verify them. Set `key` or `keyFile`. Without this section, signed records aren't
+     * available.
+     */
     signing?: {
       /**
-       * Private key for ECDSA with P-256, in PEM (PKCS#8).
+       * The private key that signs audit records: an ECDSA P-256 key in PEM format (PKCS#8). It
+       * takes precedence over `keyFile`.
        * @visibility secret
        */
       key?: string;
-      /** File with the key; relative to the working directory of the backend. */
+      /**
+       * The path of a PEM file with the private key that signs audit records, instead of `key`. A
+       * relative path starts at the backend's working directory.
+       */
       keyFile?: string;
-      /** Makes the key on the first start. For development: replicas need the same key. */
+      /**
+       * Whether to create `keyFile` with a new private key if it doesn't exist. Use it only for
+       * development, because all replicas need the same key. Default: `false`.
+       */
       generate?: boolean;
-      /** Public keys in PEM that signed earlier records. The portal still publishes them. */
+      /**
+       * The public keys of earlier signing keys, in PEM format. The backend keeps publishing them,
+       * so that records signed before a key rotation can still be verified. Default: none.
+       */
       retiredKeys?: string[];
     };
+    /**
+     * The platform policy, which decides at each gate whether a proposal is auto-approved, needs
+     * approval by people, or is denied.
+     */
     policy?: {
       /**
-       * `built-in`: the portal evaluates the policy itself. `opa`: it asks an OPA server. Backend modules can add other
-       * engines. Default: built-in.
+       * Where the platform policy is evaluated: `built-in` for inside the backend, `opa` for an
+       * external Open Policy Agent (OPA) server, or the name of an engine that a backend module
+       * adds. Default: `built-in`.
        */
       engine?: string;
-      /** Only with `engine: opa`. */
+      /**
+       * The connection to the OPA server that evaluates the policy. It is required with
+       * `engine: opa`, and not allowed otherwise.
+       */
       opa?: {
         /**
-         * Where the OPA server listens, e.g. `http://opa.policies:8181`. It has to define `agent_workloads.gate.decision`.
-         * A CA of your own: NODE_EXTRA_CA_CERTS.
+         * The base URL of the OPA server, such as `http://opa.policies:8181`. Its policy must
+         * define `agent_workloads.gate.decision`. To trust a private CA, set the environment
+         * variable `NODE_EXTRA_CA_CERTS`.
          */
         url: string;
         /**
-         * Bearer token.
+         * The bearer token with which the backend authenticates to the OPA server. Default: none.
          * @visibility secret
          */
         token?: string;
       };
-      /** IANA zone in which policies see the time. Default: UTC. */
+      /**
+       * The IANA time zone in which policies receive the current time, such as `Europe/Berlin`. It
+       * also determines when a day starts for daily limits and usage reports. Default: `UTC`.
+       */
       timeZone?: string;
-      /** Default: 5000. */
+      /**
+       * How long one policy evaluation may take, from 100 to 60000 milliseconds. An evaluation that
+       * times out never approves anything. Default: `5000`.
+       */
       timeoutMs?: number;
       /**
-       * Only with `engine: built-in`. A file with your own policy in Rego; relative to the working directory of the backend.
-       * Changes apply at once. Default is the policy that comes with the plugin.
+       * The path of a Rego file with your own platform policy, for `engine: built-in`. Changes to
+       * the file apply without a restart. A relative path starts at the backend's working
+       * directory. Default: the policy that comes with the plugin.
        */
       file?: string;
       /**
-       * Confirms that `file` may auto-approve again, although OPA may decide differently with it than the engine of
-       * earlier releases. The Setup page shows the findings and the value. It is needed for one start.
+       * Turns auto-approval back on for your own policy `file` after an upgrade. The backend pauses
+       * it if OPA may evaluate that file differently than the engine of earlier releases did.
+       * Review the findings on the Setup page, and set this to the revision shown there. You can
+       * remove it after one start.
        */
       confirmedRevision?: string;
-      /** Only with `engine: built-in`. What the policy reads as `data.agent_workloads.settings`. The keys are those of the policy that comes with the plugin. */
+      /**
+       * Values that the policy can read as `data.agent_workloads.settings`, for `engine: built-in`.
+       * The default policy reads `allowed_domains` and `teams_may_overrule`, and your own can use
+       * any other keys.
+       */
       settings?: {
-        /** Hosts that workloads may look at, e.g. `shop.example` or `*.shop.example`. Default: all. */
+        /**
+         * The hosts that a workload's target URLs may point to, such as `shop.example` or
+         * `*.shop.example`. The default policy denies other workloads at their gates. Default: all
+         * hosts.
+         */
         allowed_domains?: string[];
-        /** Lets the rules of teams overrule reasons of this policy, up to limits for each pipeline. Default: they can only be stricter. */
+        /**
+         * Lets teams write rules that auto-approve actions for which the default policy would ask
+         * people, within daily limits for each pipeline. Without it, teams can only make the policy
+         * stricter.
+         */
         teams_may_overrule?: {
-          /** Codes, e.g. `confidence-low`. */
+          /**
+           * The policy's reason codes that a team's rule can overrule, such as `confidence-low`. An
+           * action that is flagged for any other reason still needs approval.
+           */
           reasons: string[];
-          /** By currency, e.g. `EUR: 500`. */
+          /**
+           * The total amount of money that teams' rules can auto-approve per pipeline and day, by
+           * currency, such as `EUR: 500`. They can't approve amounts in a currency that isn't
+           * listed.
+           */
           amountPerDay?: { [currency: string]: number };
-          /** Needed for actions without an amount. At most 10000. */
+          /**
+           * How many actions teams' rules can auto-approve per pipeline and day, up to 10000. If
+           * unset, they can only approve actions that have an amount of money.
+           */
           actionsPerDay?: number;
         };
         [setting: string]: unknown;
       };
     };
+    /**
+     * How the backend reaches the S3 stores in which steps save their proposals, files and logs.
+     * Not needed if you only use approval requests.
+     */
     artifacts?: {
-      /** Default: 10000. */
+      /**
+       * How long the backend waits when it reads a proposal, a result or other evidence from S3,
+       * from 100 to 120000 milliseconds. Default: `10000`.
+       */
       timeoutMs?: number;
       /**
-       * How the portal reaches the object store that was installed with an environment: a URL with `{service}` and
-       * `{namespace}`, e.g. `http://{service}.{namespace}.svc:9000` for a portal in the cluster. Read with the environment's
-       * own Secret agent-workloads-s3. Without it, gates can't open in those environments.
+       * The URL pattern at which the backend reaches an S3 store that is installed inside an
+       * environment, such as `http://{service}.{namespace}.svc:9000`. The backend fills in both
+       * placeholders, and authenticates with the environment's Secret `agent-workloads-s3`. Without
+       * it, gates can't open in those environments.
        */
       environmentEndpoint?: string;
-      /** Further S3 stores. An environment's files are read from the first that has its S3 URL and allows its namespace. */
+      /**
+       * Additional S3 stores, each for certain namespaces. The backend reads an environment's files
+       * from the first store that matches the environment's S3 URL and allows its namespace.
+       * Default: none.
+       */
       stores?: Array<{
-        /** The URL at which the backend reaches the store, e.g. `https://s3.team-a.example.com`. */
+        /**
+         * The URL at which the backend reaches this S3 store, such as
+         * `https://s3.team-a.example.com`.
+         */
         endpoint: string;
-        /** The URL that environments use for this store, if it differs from `endpoint`. The backend never calls it. */
+        /**
+         * The URL at which pods reach this S3 store, if it differs from `endpoint`. The backend
+         * only uses it to match environments to the store, and never calls it.
+         */
         podEndpoint?: string;
         /**
-         * The namespaces that may use the store, e.g. `team-a-*`, where * stands for any characters. Their editors can have
-         * the backend read any bucket that these credentials reach.
+         * The namespaces that can use this S3 store. `*` matches any characters, as in `team-a-*`.
+         * Anybody who can edit one of them can make the backend read any bucket that the store's
+         * credentials can access.
          */
         namespaces: string[];
-        /** The names of the clusters in which those namespaces may use the store. Default: all. */
+        /**
+         * The clusters whose namespaces can use this S3 store, as names from
+         * `agentWorkloads.clusters`. Default: all clusters.
+         */
         clusters?: string[];
-        /** Default: us-east-1. */
+        /**
+         * The region of the S3 store, for which the backend signs its requests. Default:
+         * `us-east-1`.
+         */
         region?: string;
         /**
-         * Needs to read and list objects. Default: the AWS credential chain.
+         * The ID of an access key that can read and list objects in the S3 store. It requires
+         * `secretAccessKey`. Default: the AWS SDK's credential chain, such as the pod's IAM role.
          * @visibility secret
          */
         accessKeyId?: string;
-        /** @visibility secret */
+        /**
+         * The secret of the S3 access key in `accessKeyId`. Set both or neither.
+         * @visibility secret
+         */
         secretAccessKey?: string;
-        /** Most stores that are not AWS need true. Default: false. */
+        /**
+         * Whether to put the bucket's name in the URL's path instead of its host name. Most stores
+         * other than Amazon S3 need `true`. Default: `false`.
+         */
         forcePathStyle?: boolean;
       }>;
-      /** The shared S3 store, for environments that use neither one of `stores` nor an installed one. */
+      /**
+       * The default S3 store. The backend reads an environment's files from it, unless the
+       * environment uses one of `stores` or has its own store installed.
+       */
       s3?: {
-        /** Default is AWS. */
+        /**
+         * The URL at which the backend reaches the default S3 store, such as
+         * `https://s3.example.com`. Default: Amazon S3.
+         */
         endpoint?: string;
         /**
-         * The URL that environments use for this store, if it is neither `endpoint` nor the `s3Endpoint` of
-         * `provisioning.sharedServices`. Other URLs get a warning. The backend never calls it.
+         * The URL at which pods reach the default S3 store, if it is neither `endpoint` nor the
+         * `s3Endpoint` in `agentWorkloads.provisioning.sharedServices`. Setting it avoids the
+         * warning that an environment uses an unknown store. The backend never calls it.
          */
         podEndpoint?: string;
-        /** Default: us-east-1. */
+        /**
+         * The region of the S3 store, for which the backend signs its requests. Default:
+         * `us-east-1`.
+         */
         region?: string;
         /**
-         * Default is the AWS credential chain.
+         * The ID of an access key that can read and list objects in the S3 store. It requires
+         * `secretAccessKey`. Default: the AWS SDK's credential chain, such as the pod's IAM role.
          * @visibility secret
          */
         accessKeyId?: string;
-        /** @visibility secret */
+        /**
+         * The secret of the S3 access key in `accessKeyId`. Set both or neither.
+         * @visibility secret
+         */
         secretAccessKey?: string;
-        /** Most stores that are not AWS need true. Default: false. */
+        /**
+         * Whether to put the bucket's name in the URL's path instead of its host name. Most stores
+         * other than Amazon S3 need `true`. Default: `false`.
+         */
         forcePathStyle?: boolean;
       };
     };
+    /**
+     * The settings of the archive, which keeps finished attempts in Backstage's database even after
+     * their workloads are deleted.
+     */
     history?: {
+      /** How long finished attempts stay in the archive. */
       retention?: {
-        /** Ended attempts are deleted from the archive after so many days. Default: kept. */
+        /**
+         * The number of days after which a finished attempt is deleted from the archive, from 1 to
+         * 36500. Default: attempts are kept forever.
+         */
         days?: number;
       };
     };
+    /**
+     * The settings of the controller, the part of the backend that starts Argo Workflows and
+     * resumes them after an approval.
+     */
     reconciler?: {
-      /** Workloads reconciled at a time, per cluster. Default: 4. */
+      /**
+       * How many workloads the controller reconciles in parallel in each cluster, from 1 to 64. It
+       * doesn't limit how many workloads can run. Default: `4`.
+       */
       concurrency?: number;
       /**
-       * Elects one replica per cluster with a Lease. Default: true. Without election a portal with one replica need not wait
-       * for the Lease of a replica that died.
+       * Whether the backend's replicas use a Kubernetes Lease to elect the one that runs each
+       * cluster's controller. Turn it off only with a single replica, which then needn't wait for
+       * the old Lease to expire after a crash. Default: `true`.
        */
       leaderElection?: boolean;
       /**
-       * Where the Lease lies; the same for all portals of a cluster, which find each other there. Default:
-       * agent-workloads-system, which install/ makes.
+       * The namespace of the Lease for leader election. Backstage instances that share a cluster
+       * must use the same one, so that they can detect each other. Default:
+       * `agent-workloads-system`.
        */
       leaseNamespace?: string;
-      /** Longest time that a run may wait at its gates. Default: 604800, seven days. */
+      /**
+       * How long a run may wait at all its gates together, in seconds, even with `onTimeout: Hold`.
+       * Argo ends a run once this time plus its execution timeout has passed. It can be up to 90
+       * days, and doesn't apply in connected namespaces. Default: `604800` (7 days).
+       */
       longestHoldSeconds?: number;
     };
   };

@@ -1,24 +1,52 @@
 export interface Config {
+  /** The settings of the Agent Workloads backend plugin and its scaffolder module. */
   agentWorkloads?: {
-    /** Where the template action `agent-workload:approval` asks people. A template can name another place. */
+    /**
+     * The settings for approval requests from scripts, agents and software templates, and for the
+     * Backstage actions that run after an approval.
+     */
     approvals?: {
-      /** Name of the cluster in `agentWorkloads.clusters`. */
+      /**
+       * The cluster in which approval requests are created, unless a request names another. Must
+       * match a name in `agentWorkloads.clusters`. If unset, each request must name its cluster.
+       */
       cluster?: string;
-      /** An environment. */
+      /**
+       * The namespace in which approval requests are created, unless a request names another. It
+       * must be an environment that has the approval pipeline. If unset, each request must name its
+       * namespace.
+       */
       namespace?: string;
-      /** Its pipeline for approvals. Default: `approvals`. */
+      /**
+       * The name of the pipeline (an Argo WorkflowTemplate) that handles approval requests, unless
+       * a request names another. Default: `approvals`.
+       */
       pipeline?: string;
     };
+    /**
+     * What software templates may create in the clusters that have a `provisioner`, and which
+     * Secrets and services new environments can use.
+     */
     provisioning?: {
-      /** Services that templates can offer to new environments of a cluster. People then need not bring their own. */
+      /**
+       * Existing services, such as an S3 store or a model gateway, that the environment template
+       * offers so that teams don't need their own. Add one entry per cluster. Default: none.
+       */
       sharedServices?: Array<{
-        /** Name of the cluster in `agentWorkloads.clusters`. */
+        /**
+         * The cluster whose environments can use these services. Must match a name in
+         * `agentWorkloads.clusters`.
+         */
         cluster: string;
-        /** Whether the form offers to install services in an environment. The API accepts them either way. Default: true. */
+        /**
+         * Whether the environment form also offers to install services inside the new environment.
+         * This only affects the form, not what the API accepts. Default: `true`.
+         */
         offerInstall?: boolean;
         /**
-         * Values of the environment's skeleton (templates/pipeline-environment/README.md): addresses, the image of the
-         * steps, quotas. No secrets: `secrets.<service>: config:<name>` refers to
+         * Preset values for the environment template, such as the services' URLs, the steps' image
+         * and quotas. `templates/pipeline-environment/README.md` lists them. Don't put credentials
+         * here: `secrets.<service>: config:<name>` refers to an entry of
          * `agentWorkloads.provisioning.secrets`.
          */
         values: { [value: string]: unknown };

@@ -1,4 +1,4 @@
-# The contract between people, portal and cluster. TypeScript types in src/crd.generated.ts are made from this file (`npm run generate`).
+# After a change, run `npm run generate` to update the TypeScript types and the reference page.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -26,12 +26,14 @@ spec:
         - { name: Gate, type: string, jsonPath: '.status.gates[?(@.state=="Waiting")].name' }
         - { name: Attempt, type: integer, jsonPath: .status.attempt }
         - { name: Age, type: date, jsonPath: .metadata.creationTimestamp }
-        # Last, because programs read the others by their place.
+        # Last, because scripts read the other columns by position.
         - { name: State, type: string, jsonPath: .status.state }
       schema:
         openAPIV3Schema:
           type: object
-          description: A job for an AI agent pipeline, run as Argo Workflows, with gates where policy and people decide.
+          description: >-
+            An AgentWorkload is a task for a pipeline, usually one with an AI agent. The controller runs each attempt as
+            an Argo Workflow, which waits at approval gates until a policy or people decide.
           required: [spec]
           x-kubernetes-validations:
             - rule: "self.metadata.name.matches('^[a-z0-9]([-a-z0-9]{0,50}[a-z0-9])?$')"
@@ -45,42 +47,59 @@ spec:
             - rule: "!(has(oldSelf.status) && has(oldSelf.status.phase) && oldSelf.status.phase in ['Running', 'Suspended']) || (self.spec.autoApproveThreshold == oldSelf.spec.autoApproveThreshold && self.spec.opaPolicy == oldSelf.spec.opaPolicy && self.spec.approval == oldSelf.spec.approval && self.spec.timeouts == oldSelf.spec.timeouts && has(self.spec.resources) == has(oldSelf.spec.resources) && (!has(self.spec.resources) || self.spec.resources == oldSelf.spec.resources))"
               message: "the gate's rules, spec.timeouts and spec.resources are frozen while the phase is Running or Suspended; stop the run first"
           properties:
-            apiVersion: { type: string }
-            kind: { type: string }
+            apiVersion:
+              type: string
+              description: The API group and version of this object, `agent-workloads.io/v1alpha1`.
+            kind:
+              type: string
+              description: The kind of this object, `AgentWorkload`.
+            # Kubernetes describes this field itself, and refuses a CRD that does.
             metadata: { type: object }
             spec:
               type: object
+              description: >-
+                The pipeline to run, its inputs, and the rules for approving what it proposes. While the phase is
+                `Running` or `Suspended`, only `shutdown` and `attempt` can be changed.
               required: [objective, orchestration]
               properties:
                 objective: &objective
                   type: string
-                  description: What the agent should find out. Data for the pipeline, never a template.
+                  description: >-
+                    What the agent should do, in plain text. The UI shows it as the workload's title. The pipeline
+                    receives it as data, so Argo expressions in it aren't evaluated.
                   minLength: 1
                   maxLength: 32768
-                  # no control characters but tab, newline, carriage return
+                  # No control characters except tab, newline and carriage return.
                   pattern: '^[^\x00-\x08\x0b\x0c\x0e-\x1f\x7f]*$'
                 owner:
                   type: string
-                  description: Catalog entity ref that owns the workload, e.g. group:default/market-research.
+                  description: >-
+                    The entity ref of the user or group that owns the workload, such as `group:default/market-research`.
+                    Permission policies can grant access by owner. If unset, the workload has no owner.
                   minLength: 3
                   maxLength: 191
                   pattern: '^[a-zA-Z][a-zA-Z0-9]*:[a-zA-Z0-9][-a-zA-Z0-9_.]*/[a-zA-Z0-9][-a-zA-Z0-9_.]*$'
                 jobId:
                   type: string
-                  description: Stable name of the job across attempts. Default is the object's name.
+                  description: >-
+                    An identifier that all attempts share. It is part of the S3 keys of their artifacts, and the
+                    pipeline receives it as the parameter `job_id`. It can only be set at creation. Default: the
+                    workload's name.
                   minLength: 1
                   maxLength: 63
                   pattern: '^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'
                 targetUrls:
                   type: array
-                  description: Sites to look at.
+                  description: >-
+                    The HTTP or HTTPS URLs of the websites that the agent should work on. The pipeline receives them as
+                    the parameter `target_urls`. Omit the field if the pipeline has no such parameter.
                   minItems: 1
                   maxItems: 50
                   items:
                     type: string
                     minLength: 10
                     maxLength: 1024
-                    # Printable ASCII without spaces, quotes, backslash, braces, angle brackets: what could end or inject something has to be percent-encoded.
+                    # To prevent injection, spaces, quotes, backslashes, braces and angle brackets must be percent-encoded.
                     pattern: "^https?://[a-zA-Z0-9\\[][-a-zA-Z0-9.:\\[\\]]*(/[-a-zA-Z0-9._~:/?#@!$&()*+,;=%\\[\\]]*)?$"
                     x-kubernetes-validations:
                       - rule: "!self.matches('^[^?#]*(/[.][.]?([/;?#]|$)|%2[eEfF]|%5[cC]|%25)')"
@@ -89,41 +108,79 @@ spec:
                         message: "a URL must not contain an encoded control character"
                 targetBucket:
                   type: string
-                  description: S3 bucket for artifacts. Must be the environment's bucket, which is the default.
+                  description: >-
+                    The S3 bucket for the workload's artifacts. The workload doesn't start if this differs from the
+                    bucket of its environment. Default: the environment's bucket.
                   minLength: 3
                   maxLength: 63
                   pattern: '^[a-z0-9][-a-z0-9.]*[a-z0-9]$'
                 targetPrefix:
                   type: string
-                  description: First part of the keys of all artifacts.
+                  description: >-
+                    The folder in the S3 bucket under which the workload's artifacts are stored, such as
+                    `reports/weekly`. It can only be set if the pipeline has the parameter `prefix`. Default: `runs`.
                   minLength: 1
                   maxLength: 200
                   pattern: '^[a-zA-Z0-9_][-a-zA-Z0-9_]*(\.[-a-zA-Z0-9_]+)*(/[a-zA-Z0-9_][-a-zA-Z0-9_]*(\.[-a-zA-Z0-9_]+)*)*$'
                 orchestration:
                   type: object
+                  description: The pipeline that runs the workload, and the values of its parameters.
                   required: [workflowTemplateRef]
                   properties:
                     type:
                       type: string
+                      description: >-
+                        The workflow engine that runs the pipeline. Only Argo Workflows is supported. Default: `argo`.
                       enum: [argo]
                       default: argo
                     workflowTemplateRef:
                       type: object
+                      description: >-
+                        The pipeline to run, as a reference to an Argo WorkflowTemplate or ClusterWorkflowTemplate.
                       required: [name]
                       properties:
-                        name: { type: string, minLength: 1, maxLength: 253, pattern: '^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$' }
-                        kind: { type: string, enum: [WorkflowTemplate, ClusterWorkflowTemplate], default: WorkflowTemplate }
+                        name:
+                          type: string
+                          description: >-
+                            The name of the template to run. A WorkflowTemplate must be in the workload's namespace.
+                          minLength: 1
+                          maxLength: 253
+                          pattern: '^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$'
+                        kind:
+                          type: string
+                          description: >-
+                            The kind of the template to run. `ClusterWorkflowTemplate` requires
+                            `agentWorkloads.clusterTemplates` in Backstage's config. Default: `WorkflowTemplate`.
+                          enum: [WorkflowTemplate, ClusterWorkflowTemplate]
+                          default: WorkflowTemplate
                     workflowRef:
                       type: object
-                      description: A Workflow that started outside Backstage. The controller sets this field. The workload records the gates of that Workflow, and starts nothing.
+                      description: >-
+                        An existing Argo Workflow that was started outside Backstage. The workload then only records the
+                        gates of that Workflow, and starts nothing. The controller sets this field, so don't set it
+                        yourself.
                       required: [name, uid]
                       properties:
-                        name: { type: string, maxLength: 253, description: The name of the Workflow in this namespace. }
-                        uid: { type: string, maxLength: 64, description: The UID of the Workflow. }
-                        creator: { type: string, maxLength: 63, description: "Who created the Workflow, according to Argo's labels. It isn't verified." }
+                        name:
+                          type: string
+                          description: The name of the existing Workflow, in the workload's namespace.
+                          maxLength: 253
+                        uid:
+                          type: string
+                          description: >-
+                            The UID of the existing Workflow, which distinguishes it from a later one with the same
+                            name.
+                          maxLength: 64
+                        creator:
+                          type: string
+                          description: Who created the Workflow, according to Argo's labels. The value isn't verified.
+                          maxLength: 63
                     parameters: &parameters
                       type: object
-                      description: Values of the pipeline's user parameters. Platform parameters are refused.
+                      description: >-
+                        The values of the pipeline's parameters, by name. Only the parameters that the pipeline offers
+                        to users can be set, not those that its environment provides, such as the image. Omitted ones
+                        keep their defaults. All values together can have at most 48 KiB.
                       maxProperties: 64
                       x-kubernetes-validations:
                         - rule: "self.map(name, size(bytes(self[name]))).sum() <= 49152"
@@ -131,83 +188,211 @@ spec:
                       additionalProperties: { type: string, maxLength: 32768, pattern: '^[^\x00-\x08\x0b\x0c\x0e-\x1f\x7f]*$' }
                 autoApproveThreshold:
                   type: string
-                  description: Confidence at or above which the policy may approve alone. A decimal string, since custom resources carry no floats.
+                  description: >-
+                    The lowest confidence that the agent must report for the policy to approve without asking people. It
+                    is a string with two decimals, from `0.00` to `1.00`. Backstage's config or the pipeline can enforce
+                    a higher one. Default: `0.95`.
                   pattern: '^(0\.[0-9]{2}|1\.00)$'
                   maxLength: 4
                   default: "0.95"
                 opaPolicy:
                   type: string
+                  description: >-
+                    How cautious the default policy is about auto-approving. `strict` checks the confidence of each
+                    action, treats an action as destructive unless it says otherwise, and asks people if more than 20%
+                    of crawled pages failed. `permissive` skips the first two checks, and raises the last limit to 50%.
+                    Default: `strict`.
                   enum: [strict, permissive]
                   default: strict
                 approval:
                   type: object
+                  description: >-
+                    Who decides at the workload's gates, and how many must agree. The approval floors (minimum
+                    requirements) in Backstage's config and on the pipeline override any value that is less strict.
                   default: {}
                   properties:
                     mode:
                       type: string
-                      description: Who may end a gate. Policy = only the policy; PolicyThenManual = people where the policy says review; Manual = always people.
+                      description: >-
+                        Who decides at a gate. `Policy` leaves it to the policy alone. `PolicyThenManual` asks the
+                        approvers when the policy requires a review. `Manual` always asks them. What the policy denies
+                        never runs, in any mode. Default: `PolicyThenManual`.
                       enum: [Policy, PolicyThenManual, Manual]
                       default: PolicyThenManual
                     approvers:
                       type: array
-                      description: Users or groups who may decide.
+                      description: >-
+                        The entity refs of the users and groups who can approve or reject, such as
+                        `group:default/approvers`. If the approval floor in Backstage's config or on the pipeline names
+                        approvers, this list can only select some of them. Default: the floor's approvers, or else
+                        `agentWorkloads.defaults.approvers` in Backstage's config.
                       maxItems: 16
                       x-kubernetes-list-type: set
                       items: &ref { type: string, minLength: 3, maxLength: 191, pattern: '^(user|group):[a-zA-Z0-9][-a-zA-Z0-9_.]*/[a-zA-Z0-9][-a-zA-Z0-9_.]*$' }
-                    requiredApprovals: { type: integer, minimum: 1, maximum: 10, default: 1 }
+                    requiredApprovals:
+                      type: integer
+                      description: >-
+                        How many different people must approve at each gate. Unless `mode` is `Manual`, the policy can
+                        still auto-approve without them. Default: `1`.
+                      minimum: 1
+                      maximum: 10
+                      default: 1
                     mustInclude:
                       type: array
-                      description: Groups that must take part. A gate needs an approval by a member of each.
+                      description: >-
+                        The entity refs of groups that must all agree. When people decide at a gate, at least one member
+                        of each group must approve. Default: none.
                       maxItems: 4
                       x-kubernetes-list-type: set
                       items: { type: string, minLength: 3, maxLength: 191, pattern: '^group:[a-zA-Z0-9][-a-zA-Z0-9_.]*/[a-zA-Z0-9][-a-zA-Z0-9_.]*$' }
-                    allowSelfApproval: { type: boolean, default: false }
-                    onTimeout: { type: string, description: 'What a gate does after its deadline. Escalate: the people in escalateTo can decide too, until a second deadline.', enum: [Reject, Hold, Escalate], default: Reject }
+                    allowSelfApproval:
+                      type: boolean
+                      description: >-
+                        Whether the person who launched the workload can also approve it. This takes effect only if
+                        `agentWorkloads.approvalFloor.allowSelfApproval` is true in Backstage's config, and the pipeline
+                        doesn't forbid it. Default: `false`.
+                      default: false
+                    onTimeout:
+                      type: string
+                      description: >-
+                        What happens if a gate is still undecided after `spec.timeouts.suspendGate`. With `Reject`, the
+                        gate expires and the run fails. With `Hold`, it keeps waiting. With `Escalate`, the people in
+                        `escalateTo` can decide too, for the same time again, and then it expires. Default: `Reject`.
+                      enum: [Reject, Hold, Escalate]
+                      default: Reject
                     escalateTo:
                       type: array
-                      description: Users or groups who can decide after the first deadline. Only with the onTimeout Escalate.
+                      description: >-
+                        The entity refs of the users and groups who become additional approvers after a gate's first
+                        deadline, if `onTimeout` is `Escalate`. If neither this list nor an approval floor names
+                        anybody, the gate expires instead.
                       maxItems: 16
                       x-kubernetes-list-type: set
                       items: *ref
                 timeouts:
                   type: object
+                  description: The time limits for running steps and for waiting at gates.
                   default: {}
                   properties:
-                    execution: { type: integer, description: 'Seconds of work outside gates.', minimum: 30, maximum: 86400, default: 1800 }
-                    suspendGate: { type: integer, description: 'Seconds a gate waits for a decision.', minimum: 30, maximum: 604800, default: 1800 }
+                    execution:
+                      type: integer
+                      description: >-
+                        How long an attempt may run before the controller stops it, in seconds. Time spent waiting at
+                        gates doesn't count. Default: `1800` (30 minutes).
+                      minimum: 30
+                      maximum: 86400
+                      default: 1800
+                    suspendGate:
+                      type: integer
+                      description: >-
+                        How long each gate waits for a decision before `spec.approval.onTimeout` applies, in seconds.
+                        Default: `1800` (30 minutes).
+                      minimum: 30
+                      maximum: 604800
+                      default: 1800
                 resources:
                   type: object
-                  description: Requests and limits for the steps, for templates that take them.
+                  description: >-
+                    The CPU and memory for the pipeline's steps. The values are passed as the parameters `cpu_request`,
+                    `memory_request`, `cpu_limit` and `memory_limit`, and the workload doesn't start if the pipeline
+                    lacks one that you set. Default: the pipeline's own values.
                   properties:
-                    requests: &quantities
+                    requests:
                       type: object
-                      properties:
-                        cpu: { type: string, maxLength: 16, pattern: '^[0-9]+(\.[0-9]+)?m?$' }
-                        memory: { type: string, maxLength: 16, pattern: '^[0-9]+(\.[0-9]+)?(Ki|Mi|Gi)?$' }
-                    limits: *quantities
+                      description: The CPU and memory that Kubernetes reserves for a step.
+                      properties: &quantities
+                        cpu:
+                          type: string
+                          description: The amount of CPU for a step, in cores or millicores, such as `2` or `500m`.
+                          maxLength: 16
+                          pattern: '^[0-9]+(\.[0-9]+)?m?$'
+                        memory:
+                          type: string
+                          description: >-
+                            The amount of memory for a step, in bytes or with the suffix `Ki`, `Mi` or `Gi`, such as
+                            `512Mi`.
+                          maxLength: 16
+                          pattern: '^[0-9]+(\.[0-9]+)?(Ki|Mi|Gi)?$'
+                    limits:
+                      type: object
+                      description: The most CPU and memory that a step may use.
+                      properties: *quantities
                 attempt:
                   type: integer
-                  description: Raise it to run the job again.
+                  description: >-
+                    The number of the attempt to run. Set it higher than `status.attempt` to run the workload again,
+                    once the current attempt has ended. It can't be lowered. Default: `1`.
                   minimum: 1
                   maximum: 1000
                 shutdown:
                   type: string
-                  description: Stop runs exit handlers, Terminate does not.
+                  description: >-
+                    Set this field to end the current attempt early. `Stop` still runs the Workflow's exit handlers, and
+                    `Terminate` skips them. No new attempt starts until you remove it.
                   enum: [Stop, Terminate]
             status:
               type: object
+              description: >-
+                The progress, gates and decisions of the current attempt. Only the backend plugin writes it. Earlier
+                attempts are archived in Backstage's database.
               properties:
-                observedGeneration: { type: integer, format: int64, minimum: 0 }
-                phase: { type: string, enum: [Pending, Running, Suspended, Completed, Failed] }
-                state: { type: string, maxLength: 32, description: 'The word that people see, e.g. Stopped or Expired. Programs read the phase and the conditions.' }
-                message: { type: string, maxLength: 1024 }
-                attempt: { type: integer, minimum: 1, maximum: 1001 }
-                argoPhase: { type: string, enum: [Pending, Running, Suspended, Succeeded, Failed, Error] }
-                progress: { type: string, maxLength: 16, pattern: '^[0-9]+/[0-9]+$' }
-                startedAt: { type: string, format: date-time }
-                finishedAt: { type: string, format: date-time }
+                observedGeneration:
+                  type: integer
+                  description: >-
+                    The `metadata.generation` that the controller last processed. If it is lower than the current one,
+                    the status doesn't reflect the latest spec yet.
+                  format: int64
+                  minimum: 0
+                phase:
+                  type: string
+                  description: >-
+                    Where the current attempt is in its lifecycle. `Pending` means that it hasn't started, and
+                    `Suspended` that it waits at a gate. `Completed` and `Failed` are final for the attempt, and
+                    `Failed` includes rejected, expired and stopped runs.
+                  enum: [Pending, Running, Suspended, Completed, Failed]
+                state:
+                  type: string
+                  description: >-
+                    A more specific form of the phase, such as `Stopped` or `Expired`, for the State column of
+                    `kubectl get`. Scripts should read `phase` and `conditions` instead.
+                  maxLength: 32
+                message:
+                  type: string
+                  description: >-
+                    A human-readable explanation of what the workload is doing, what it waits for, or why it failed.
+                  maxLength: 1024
+                attempt:
+                  type: integer
+                  description: >-
+                    The number of the attempt that this status describes. It starts at 1, and increases whenever the
+                    workload is run again.
+                  minimum: 1
+                  maximum: 1001
+                argoPhase:
+                  type: string
+                  description: >-
+                    The phase of the attempt's Argo Workflow. It is `Suspended` while the Workflow waits at a gate,
+                    although Argo itself reports `Running` then.
+                  enum: [Pending, Running, Suspended, Succeeded, Failed, Error]
+                progress:
+                  type: string
+                  description: >-
+                    The number of finished steps and the total number of steps in the current attempt, such as `3/5`.
+                  maxLength: 16
+                  pattern: '^[0-9]+/[0-9]+$'
+                startedAt:
+                  type: string
+                  description: When Argo started the Workflow of the current attempt.
+                  format: date-time
+                finishedAt:
+                  type: string
+                  description: When the Workflow of the current attempt ended. Absent until then.
+                  format: date-time
                 conditions:
                   type: array
+                  description: >-
+                    The standard Kubernetes conditions of the current attempt. For example,
+                    `kubectl wait --for=condition=Succeeded` waits until it has completed.
                   maxItems: 8
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [type]
@@ -215,15 +400,46 @@ spec:
                     type: object
                     required: [type, status, reason, message, lastTransitionTime]
                     properties:
-                      type: { type: string, enum: [Accepted, WorkflowCreated, Approved, Succeeded, GateTampered, EvidenceChanged, ResultDiffers] }
-                      status: { type: string, enum: ["True", "False", Unknown] }
-                      reason: { type: string, minLength: 1, maxLength: 128, pattern: '^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$' }
-                      message: { type: string, maxLength: 1024 }
-                      lastTransitionTime: { type: string, format: date-time }
-                      observedGeneration: { type: integer, format: int64, minimum: 0 }
+                      type:
+                        type: string
+                        description: >-
+                          What the condition reports. `Accepted`: the spec and pipeline are valid. `WorkflowCreated`:
+                          the Argo Workflow was created. `Approved`: all gates so far were approved. `Succeeded`: the
+                          run completed. `GateTampered`: approval records or the run were changed outside Backstage.
+                          `EvidenceChanged`: what approvers review changed while a gate was open. `ResultDiffers`:
+                          actions failed, ran twice or ran without approval.
+                        enum: [Accepted, WorkflowCreated, Approved, Succeeded, GateTampered, EvidenceChanged, ResultDiffers]
+                      status:
+                        type: string
+                        description: >-
+                          Whether the condition holds: `True`, `False` or `Unknown`.
+                        enum: ["True", "False", Unknown]
+                      reason:
+                        type: string
+                        description: >-
+                          A machine-readable reason for the condition's status, in CamelCase, such as `TermsTightened`.
+                        minLength: 1
+                        maxLength: 128
+                        pattern: '^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$'
+                      message:
+                        type: string
+                        description: A human-readable explanation of the condition's status.
+                        maxLength: 1024
+                      lastTransitionTime:
+                        type: string
+                        description: When the condition last changed from one status to another.
+                        format: date-time
+                      observedGeneration:
+                        type: integer
+                        description: The `metadata.generation` of the workload when the condition was set.
+                        format: int64
+                        minimum: 0
                 runRequests:
                   type: array
-                  description: How the portal asks for another run without writing spec. Only those of the current and the next attempt are kept.
+                  description: >-
+                    Requests for another attempt, from Run again or Send back in Backstage. They are stored in the
+                    status so that a spec managed with GitOps stays unchanged. Only those for the current and the next
+                    attempt are kept.
                   maxItems: 2
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [id]
@@ -231,55 +447,142 @@ spec:
                     type: object
                     required: [id, attempt, specDigest, at, mac]
                     properties:
-                      id: { type: string, maxLength: 64 }
-                      attempt: { type: integer, description: The attempt asked for., minimum: 2, maximum: 1001 }
-                      feedback: { type: string, maxLength: 1024 }
-                      round: { type: integer, minimum: 1, maximum: 5, description: 'How often approvers have sent the workload back in a row.' }
+                      id:
+                        type: string
+                        description: The unique identifier of this request for another attempt.
+                        maxLength: 64
+                      attempt:
+                        type: integer
+                        description: The number of the attempt that this request starts.
+                        minimum: 2
+                        maximum: 1001
+                      feedback:
+                        type: string
+                        description: >-
+                          A comment that tells the agent what to do differently in the new attempt. The pipeline
+                          receives it as the parameter `revision_feedback`.
+                        maxLength: 1024
+                      round:
+                        type: integer
+                        description: >-
+                          How many times in a row approvers have sent the workload back for revision. After the fifth
+                          time, they must approve or reject it.
+                        minimum: 1
+                        maximum: 5
                       changes:
                         type: object
-                        description: Values that replace those of spec in this attempt.
+                        description: >-
+                          Inputs that the new attempt uses instead of those in the spec. The spec itself stays
+                          unchanged.
                         x-kubernetes-validations:
                           - rule: "(has(self.targetUrls) ? self.targetUrls.map(url, size(url)).sum() : 0) + (has(self.parameters) ? self.parameters.map(name, size(self.parameters[name])).sum() : 0) <= 63488"
                             message: the changed target URLs and parameters together can have at most 63,488 characters
                         properties:
                           objective: *objective
-                          targetUrls: { type: array, description: 'The portal checks them like those of spec.', maxItems: 50, items: { type: string, maxLength: 1024 } }
+                          targetUrls:
+                            type: array
+                            description: >-
+                              The URLs that the new attempt uses instead of `spec.targetUrls`. The backend validates
+                              them by the same rules.
+                            maxItems: 50
+                            items: { type: string, maxLength: 1024 }
                           parameters: *parameters
-                      specDigest: { type: string, maxLength: 80, pattern: '^sha256:[0-9a-f]{64}$', description: 'Of the spec, with the changes, that the person asked to run.' }
-                      by: { type: string, maxLength: 191, description: 'The requester of the attempt. Missing if approvers sent back a workload that has none.' }
-                      at: { type: string, format: date-time }
-                      mac: { type: string, maxLength: 64 }
+                      specDigest:
+                        type: string
+                        description: >-
+                          The SHA-256 digest of the spec that was requested, with `changes` applied. It lets the
+                          controller detect that somebody edited the spec after the request.
+                        maxLength: 80
+                        pattern: '^sha256:[0-9a-f]{64}$'
+                      by:
+                        type: string
+                        description: >-
+                          The entity ref of the user who counts as the requester of the new attempt. After Send back,
+                          this is the previous requester, and it is absent if that one was unknown.
+                        maxLength: 191
+                      at:
+                        type: string
+                        description: When the new attempt was requested.
+                        format: date-time
+                      mac:
+                        type: string
+                        description: >-
+                          The backend's seal (an HMAC) on this request. It lets the controller detect and ignore a
+                          forged or altered record.
+                        maxLength: 64
                 stopRequest:
                   type: object
-                  description: How the portal ends an attempt without writing spec.
+                  description: >-
+                    A request from Backstage to end an attempt early. It works like `spec.shutdown`, but applies to one
+                    attempt, and leaves a spec managed with GitOps unchanged.
                   required: [attempt, strategy, by, at, mac]
                   properties:
-                    attempt: { type: integer, minimum: 1, maximum: 1001 }
-                    strategy: { type: string, enum: [Stop, Terminate] }
-                    by: { type: string, maxLength: 191 }
-                    at: { type: string, format: date-time }
-                    mac: { type: string, maxLength: 64 }
+                    attempt:
+                      type: integer
+                      description: The number of the attempt to stop. Later attempts aren't affected.
+                      minimum: 1
+                      maximum: 1001
+                    strategy:
+                      type: string
+                      description: >-
+                        How the attempt is ended. `Stop` still runs the Workflow's exit handlers, and `Terminate` skips
+                        them.
+                      enum: [Stop, Terminate]
+                    by:
+                      type: string
+                      description: Who asked to stop the attempt, usually as a user's entity ref.
+                      maxLength: 191
+                    at:
+                      type: string
+                      description: When the stop was requested.
+                      format: date-time
+                    mac:
+                      type: string
+                      description: >-
+                        The backend's seal (an HMAC) on this request. It lets the controller detect and ignore a forged
+                        or altered record.
+                      maxLength: 64
                 argoWorkflow:
                   type: object
+                  description: The Argo Workflow that runs the current attempt. Absent until it has been created.
                   required: [name, namespace, uid]
                   properties:
-                    name: { type: string, maxLength: 253 }
-                    namespace: { type: string, maxLength: 63 }
-                    uid: { type: string, maxLength: 64 }
-                    createdAt: { type: string, format: date-time }
+                    name:
+                      type: string
+                      description: >-
+                        The name of the Workflow. The controller builds it from the workload's name and the attempt's
+                        number, such as `refunds-2`.
+                      maxLength: 253
+                    namespace:
+                      type: string
+                      description: The namespace of the Workflow, which is the same as the workload's.
+                      maxLength: 63
+                    uid:
+                      type: string
+                      description: The UID of the Workflow, which distinguishes it from a later one with the same name.
+                      maxLength: 64
+                    createdAt:
+                      type: string
+                      description: When the Workflow object was created in the cluster.
+                      format: date-time
                 nodes:
                   type: object
-                  description: Counts of Argo's nodes by phase.
+                  description: >-
+                    How many nodes of the Argo Workflow are in each phase, such as `Succeeded: 3`.
                   maxProperties: 16
                   additionalProperties: { type: integer, minimum: 0 }
                 workflowArtifacts:
                   type: object
-                  description: Step to the s3:// address of what it stored.
+                  description: >-
+                    Where the steps stored their files. It maps a step's name to the `s3://` URL of its folder, for up
+                    to 32 steps.
                   maxProperties: 32
                   additionalProperties: { type: string, maxLength: 512 }
                 gates:
                   type: array
-                  description: Gates of the current attempt.
+                  description: >-
+                    The gates that the current attempt has reached, both open and closed. A gate is a suspend step at
+                    which the run waits for approval.
                   maxItems: 8
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [workflowUid, nodeId]
@@ -293,100 +596,384 @@ spec:
                       - rule: "self.terms == oldSelf.terms && self.openedAt == oldSelf.openedAt && self.evidenceDigest == oldSelf.evidenceDigest && self.mac == oldSelf.mac"
                         message: "the terms, opening time and evidence of a gate are frozen when it opens"
                     properties:
-                      name: { type: string, maxLength: 253 }
-                      nodeId: { type: string, maxLength: 253 }
-                      workflowUid: { type: string, maxLength: 64 }
-                      attempt: { type: integer, minimum: 1, maximum: 1001 }
-                      state: { type: string, enum: [Waiting, Approved, Answered, Rejected, TimedOut, Bypassed, Cancelled] }
-                      reason: { type: string, maxLength: 512 }
-                      openedAt: { type: string, format: date-time }
-                      deadline: { type: string, format: date-time }
-                      resolvedAt: { type: string, format: date-time }
-                      evidenceDigest: { type: string, maxLength: 80, pattern: '^sha256:[0-9a-f]{64}$' }
-                      proposalDigest: { type: string, maxLength: 80, pattern: '^sha256:[0-9a-f]{64}$', description: 'Of the proposal, if the agent wrote it to a file.' }
-                      doneBefore: { type: string, maxLength: 1000, pattern: '^[-1-9a-zA-Z]+$', description: 'One character for each action of the proposal: how many attempts ago a step reported it as done, to the base 36, or a dash. 17 more: it may be done. A to Q: it did the same with another id. R to Z: it did this with other parameters.' }
+                      name:
+                        type: string
+                        description: The name of the gate, which is that of its suspend step in the pipeline.
+                        maxLength: 253
+                      nodeId:
+                        type: string
+                        description: The ID of the gate's suspend node in the Argo Workflow.
+                        maxLength: 253
+                      workflowUid:
+                        type: string
+                        description: The UID of the Argo Workflow that the gate belongs to.
+                        maxLength: 64
+                      attempt:
+                        type: integer
+                        description: The number of the attempt that the gate belongs to.
+                        minimum: 1
+                        maximum: 1001
+                      state:
+                        type: string
+                        description: >-
+                          Whether the gate is still `Waiting`, or how it ended. `Approved` and `Rejected`: the policy or
+                          people decided. `Answered`: people supplied the values that the step asked for. `TimedOut`:
+                          nobody decided in time. `Bypassed`: the step was ended outside Backstage. `Cancelled`: the run
+                          ended first.
+                        enum: [Waiting, Approved, Answered, Rejected, TimedOut, Bypassed, Cancelled]
+                      reason:
+                        type: string
+                        description: >-
+                          A human-readable explanation of how the gate ended, such as `Approved by user:default/ada`.
+                        maxLength: 512
+                      openedAt:
+                        type: string
+                        description: When the run reached the gate and began to wait.
+                        format: date-time
+                      deadline:
+                        type: string
+                        description: >-
+                          The gate's original deadline, at which `terms.onTimeout` applies. If `escalation` or
+                          `extension` is set, its deadline replaces this one.
+                        format: date-time
+                      resolvedAt:
+                        type: string
+                        description: When the gate ended. Absent while it is waiting.
+                        format: date-time
+                      evidenceDigest:
+                        type: string
+                        description: >-
+                          The SHA-256 digest of the evidence when the gate opened. The evidence is what approvers
+                          review: the proposal, and the outputs and files of earlier steps. To submit a decision, use
+                          the digest from the REST API, which can differ.
+                        maxLength: 80
+                        pattern: '^sha256:[0-9a-f]{64}$'
+                      proposalDigest:
+                        type: string
+                        description: >-
+                          The SHA-256 digest of the agent's proposal, with which the backend detects later changes to
+                          it. Absent if the agent wrote no proposal file.
+                        maxLength: 80
+                        pattern: '^sha256:[0-9a-f]{64}$'
+                      doneBefore:
+                        type: string
+                        description: >-
+                          Marks the proposed actions that an earlier attempt already ran, so that they aren't repeated
+                          by accident. It has one character per action: `-` if it is new, `1`-`9` or `a`-`h` if it ran,
+                          `i`-`y` if its outcome is unknown, `A`-`Q` if it ran under another ID, and `R`-`Z` if it ran
+                          with other parameters. The position in the range says how many attempts ago, so `2`, `j`, `B`
+                          and `S` all mean two. A single `-` means that all actions are new.
+                        maxLength: 1000
+                        pattern: '^[-1-9a-zA-Z]+$'
                       nothingFound:
                         type: object
-                        description: What the agent says if it proposed no action and no question.
+                        description: >-
+                          Set if the agent's proposal has no actions and no questions, which means that it found nothing
+                          to do.
                         required: [summary, mac]
                         properties:
-                          summary: { type: string, maxLength: 512 }
-                          mac: { type: string, maxLength: 64 }
-                      problem: { type: string, maxLength: 512, description: 'Why nobody can approve, e.g. because the proposal is not valid.' }
-                      evidenceChanged: { type: boolean, description: What the gate opened with is not there any more; nothing can be approved. }
-                      pipelineDigest: { type: string, maxLength: 80, pattern: '^sha256:[0-9a-f]{64}$', description: 'Of the steps that the run would execute when the gate opened.' }
-                      mac: { type: string, maxLength: 64, description: 'Seal over terms, times and digests.' }
+                          summary:
+                            type: string
+                            description: The agent's own explanation of why it proposed nothing.
+                            maxLength: 512
+                          mac:
+                            type: string
+                            description: >-
+                              The backend's seal (an HMAC) on this summary. It lets the controller detect and ignore a
+                              forged or altered record.
+                            maxLength: 64
+                      problem:
+                        type: string
+                        description: >-
+                          Why the gate can't be approved, for example because the agent's proposal is invalid. Absent if
+                          there is no such problem.
+                        maxLength: 512
+                      evidenceChanged:
+                        type: boolean
+                        description: >-
+                          True if the proposal, the results of earlier steps or the pipeline's steps changed after the
+                          gate opened. The gate can then only be rejected.
+                      pipelineDigest:
+                        type: string
+                        description: >-
+                          The SHA-256 digest of the run's step definitions when the gate opened. It lets the controller
+                          detect that somebody replaced the steps that an approval would run.
+                        maxLength: 80
+                        pattern: '^sha256:[0-9a-f]{64}$'
+                      mac:
+                        type: string
+                        description: >-
+                          The backend's seal (an HMAC) on the gate's terms, times and digests. It lets the controller
+                          detect and ignore a forged or altered record.
+                        maxLength: 64
                       terms:
                         type: object
-                        description: The effective rules of this gate, the stricter of spec and floors when the attempt started.
+                        description: >-
+                          The approval rules in effect at this gate. They are the strictest combination of the spec and
+                          the approval floors in Backstage's config and on the pipeline, and are fixed when the attempt
+                          starts.
                         required: [mode, requiredApprovals, allowSelfApproval, onTimeout, threshold, opaPolicy]
                         properties:
-                          mode: { type: string, enum: [Policy, PolicyThenManual, Manual] }
-                          approvers: { type: array, description: Also the groups of mustInclude., maxItems: 24, x-kubernetes-list-type: atomic, items: { type: string, maxLength: 191 } }
-                          requiredApprovals: { type: integer, minimum: 1, maximum: 10 }
-                          mustInclude: { type: array, maxItems: 8, x-kubernetes-list-type: atomic, items: { type: string, maxLength: 191 } }
-                          allowSelfApproval: { type: boolean }
-                          onTimeout: { type: string, enum: [Reject, Hold, Escalate] }
-                          escalateTo: { type: array, maxItems: 16, x-kubernetes-list-type: atomic, items: { type: string, maxLength: 191 } }
-                          threshold: { type: string, maxLength: 4 }
-                          opaPolicy: { type: string, enum: [strict, permissive] }
-                          requester: { type: string, maxLength: 191, description: 'Who launched the attempt; absent when unknown.' }
+                          mode:
+                            type: string
+                            description: >-
+                              Who decides at this gate: the policy alone (`Policy`), the approvers if the policy
+                              requires a review (`PolicyThenManual`), or always the approvers (`Manual`).
+                            enum: [Policy, PolicyThenManual, Manual]
+                          approvers:
+                            type: array
+                            description: >-
+                              The entity refs of the users and groups who can decide at this gate. The groups in
+                              `mustInclude` are added, unless an approval floor limits the approvers.
+                            maxItems: 24
+                            x-kubernetes-list-type: atomic
+                            items: { type: string, maxLength: 191 }
+                          requiredApprovals:
+                            type: integer
+                            description: >-
+                              How many different people must approve, unless the policy auto-approves the gate.
+                            minimum: 1
+                            maximum: 10
+                          mustInclude:
+                            type: array
+                            description: >-
+                              The entity refs of the groups or users that must all agree when people decide. For a
+                              group, one member's approval is enough.
+                            maxItems: 8
+                            x-kubernetes-list-type: atomic
+                            items: { type: string, maxLength: 191 }
+                          allowSelfApproval:
+                            type: boolean
+                            description: Whether the person who launched the attempt can also approve at this gate.
+                          onTimeout:
+                            type: string
+                            description: >-
+                              What happens if the gate is undecided at its deadline: it expires (`Reject`), keeps
+                              waiting (`Hold`), or gets more approvers and a second deadline (`Escalate`).
+                            enum: [Reject, Hold, Escalate]
+                          escalateTo:
+                            type: array
+                            description: >-
+                              The entity refs of the users and groups who become additional approvers after the first
+                              deadline. Set only if `onTimeout` is `Escalate`.
+                            maxItems: 16
+                            x-kubernetes-list-type: atomic
+                            items: { type: string, maxLength: 191 }
+                          threshold:
+                            type: string
+                            description: >-
+                              The lowest confidence that the agent must report for the policy to auto-approve this gate,
+                              from `0.00` to `1.00`.
+                            maxLength: 4
+                          opaPolicy:
+                            type: string
+                            description: >-
+                              Whether the policy applies its `strict` or its `permissive` checks before it auto-approves
+                              this gate. See `spec.opaPolicy`.
+                            enum: [strict, permissive]
+                          requester:
+                            type: string
+                            description: >-
+                              The entity ref of the user who launched the attempt, which is used to prevent
+                              self-approval. Absent if unknown, for example for a workload created with kubectl.
+                            maxLength: 191
                       policy:
                         type: object
+                        description: The result of the latest policy evaluation at this gate.
                         required: [verdict, engine, evaluatedAt, inputDigest]
                         properties:
-                          verdict: { type: string, enum: [allow, deny, review] }
-                          engine: { type: string, maxLength: 32 }
-                          revision: { type: string, maxLength: 128 }
-                          shipped: { type: string, maxLength: 128, description: 'Revision of the portal''s own policy when it first judged the gate. After an update, another one approves nothing here.' }
-                          decisionId: { type: string, maxLength: 128 }
-                          evaluatedAt: { type: string, format: date-time }
-                          inputDigest: { type: string, maxLength: 80 }
-                          deniedEdit: { type: string, maxLength: 512, description: Why the policy denies what approvers edited. }
-                          actionVerdicts: &actionVerdicts { type: string, maxLength: 1000, pattern: '^[ard]*$', description: 'One letter for each action of the proposal, in its order: a(llow), r(eview), d(eny).' }
-                          allowedBefore: { type: string, maxLength: 1000, pattern: '^[ar]*$', description: 'One letter for each action: a if an earlier evaluation allowed it and this one does not, or else r.' }
-                          actionReasons: { type: string, maxLength: 1000, pattern: '^[-0-7]*$', description: 'For each action the place of its reason in `reasons`, or -.' }
+                          verdict:
+                            type: string
+                            description: >-
+                              The policy's answer for the proposal as a whole: it can be auto-approved (`allow`), needs
+                              approval by people (`review`), or must not run (`deny`).
+                            enum: [allow, deny, review]
+                          engine:
+                            type: string
+                            description: >-
+                              The name of the policy engine that returned the verdict, such as `built-in` or `opa`.
+                            maxLength: 32
+                          revision:
+                            type: string
+                            description: >-
+                              Identifies the version of the policies that returned the verdict, so that you can tell
+                              which rules applied.
+                            maxLength: 128
+                          shipped:
+                            type: string
+                            description: >-
+                              The revision of the plugin's default policy that first evaluated this gate. If a plugin
+                              upgrade changes that policy while the gate waits, the new one can't auto-approve it.
+                            maxLength: 128
+                          decisionId:
+                            type: string
+                            description: >-
+                              The ID under which you can find this evaluation in the OPA server's decision log. Absent
+                              if the engine returned none.
+                            maxLength: 128
+                          evaluatedAt:
+                            type: string
+                            description: When the policy returned this result.
+                            format: date-time
+                          inputDigest:
+                            type: string
+                            description: The SHA-256 digest of the input document that the policy evaluated.
+                            maxLength: 80
+                          deniedEdit:
+                            type: string
+                            description: >-
+                              The policy's reason for denying the proposal as approvers have edited it. The gate keeps
+                              waiting, so that they can edit it differently.
+                            maxLength: 512
+                          actionVerdicts:
+                            type: string
+                            description: >-
+                              The policy's verdict on each proposed action. It has one letter per action, in the
+                              proposal's order: `a` for allow, `r` for review, and `d` for deny.
+                            maxLength: 1000
+                            pattern: '^[ard]*$'
+                          allowedBefore:
+                            type: string
+                            description: >-
+                              Marks the actions that the policy allowed earlier at this gate but no longer allows, so
+                              that approvers must look at them again. It has one letter per proposed action: `a` for
+                              such an action, and `r` for any other.
+                            maxLength: 1000
+                            pattern: '^[ar]*$'
+                          actionReasons:
+                            type: string
+                            description: >-
+                              Links each proposed action to the reason for its verdict. It has one character per action:
+                              a zero-based index into `reasons`, or `-` for none.
+                            maxLength: 1000
+                            pattern: '^[-0-7]*$'
                           reasons:
                             type: array
+                            description: >-
+                              The policy's reasons for its verdicts, which the UI shows to approvers. At most 8 are
+                              stored.
                             maxItems: 8
                             x-kubernetes-list-type: atomic
                             items:
                               type: object
                               required: [code, message]
                               properties:
-                                code: { type: string, maxLength: 64 }
-                                message: { type: string, maxLength: 256 }
-                                wouldPass: { type: string, maxLength: 256 }
+                                code:
+                                  type: string
+                                  description: >-
+                                    A machine-readable identifier of the policy's reason, such as `confidence-low`.
+                                  maxLength: 64
+                                message:
+                                  type: string
+                                  description: The policy's reason as a sentence for approvers.
+                                  maxLength: 256
+                                wouldPass:
+                                  type: string
+                                  description: >-
+                                    A hint about what the policy would need in order to auto-approve, such as a higher
+                                    confidence.
+                                  maxLength: 256
                       extension:
                         type: object
-                        description: 'An emergency stop has moved the first deadline to this one.'
+                        description: >-
+                          Set if the gate's deadline was postponed because an emergency stop kept approvers from
+                          approving.
                         required: [deadline, mac]
                         properties:
-                          deadline: { type: string, format: date-time }
-                          mac: { type: string, maxLength: 64 }
+                          deadline:
+                            type: string
+                            description: The postponed deadline, which replaces the gate's original one.
+                            format: date-time
+                          mac:
+                            type: string
+                            description: >-
+                              The backend's seal (an HMAC) on this extension. It lets the controller detect and ignore a
+                              forged or altered record.
+                            maxLength: 64
                       escalation:
                         type: object
-                        description: 'The first deadline has passed, so more people can decide. Only an emergency stop changes it.'
+                        description: >-
+                          Set once the gate has passed its first deadline undecided and was escalated. From then on, the
+                          people in `terms.escalateTo` can decide too.
                         required: [at, deadline, mac]
                         properties:
-                          at: { type: string, format: date-time }
-                          deadline: { type: string, format: date-time }
-                          mac: { type: string, maxLength: 64 }
+                          at:
+                            type: string
+                            description: When the controller escalated the gate to the additional approvers.
+                            format: date-time
+                          deadline:
+                            type: string
+                            description: >-
+                              When the escalated gate expires if it is still undecided. Only an emergency stop can
+                              postpone it.
+                            format: date-time
+                          mac:
+                            type: string
+                            description: >-
+                              The backend's seal (an HMAC) on this escalation. It lets the controller detect and ignore
+                              a forged or altered record.
+                            maxLength: 64
                       resolution:
                         type: object
-                        description: The outcome, recorded before the run continues. From then on the gate takes no more decisions.
+                        description: >-
+                          The gate's outcome, which the controller records before it resumes or stops the run. Once it
+                          is set, the gate accepts no more decisions.
                         required: [state, by, at, mac]
                         properties:
-                          state: { type: string, enum: [Approved, Rejected, TimedOut] }
-                          by: { type: array, maxItems: 10, x-kubernetes-list-type: atomic, items: { type: string, maxLength: 191 } }
-                          comment: { type: string, maxLength: 1024 }
-                          actionVerdicts: *actionVerdicts
-                          selection: &selection { type: string, maxLength: 8192, description: 'What approvers changed about the proposal, as JSON: excluded actions, edited parameters and answers.' }
-                          sentBack: { type: boolean, description: 'Another attempt follows, with the comment.' }
-                          at: { type: string, format: date-time }
-                          mac: { type: string, maxLength: 64 }
+                          state:
+                            type: string
+                            description: >-
+                              Whether the gate was `Approved`, was `Rejected` (which includes Send back), or expired
+                              without a decision (`TimedOut`).
+                            enum: [Approved, Rejected, TimedOut]
+                          by:
+                            type: array
+                            description: >-
+                              The entity refs of the users whose decisions ended the gate, or `policy` if the policy
+                              decided. Empty if the gate expired.
+                            maxItems: 10
+                            x-kubernetes-list-type: atomic
+                            items: { type: string, maxLength: 191 }
+                          comment:
+                            type: string
+                            description: >-
+                              The explanation of the outcome, such as an approver's comment or the policy's reason for a
+                              denial.
+                            maxLength: 1024
+                          actionVerdicts:
+                            type: string
+                            description: >-
+                              The policy's verdict on each proposed action when the outcome was recorded. Denied actions
+                              don't run, even if the gate is approved. It has one letter per action, in the proposal's
+                              order: `a` for allow, `r` for review, and `d` for deny.
+                            maxLength: 1000
+                            pattern: '^[ard]*$'
+                          selection: &selection
+                            type: string
+                            description: >-
+                              The approver's changes to the proposal, as a JSON string: excluded actions, edited
+                              parameters and answers to questions. Absent if there are none.
+                            maxLength: 8192
+                          sentBack:
+                            type: boolean
+                            description: >-
+                              True if an approver sent the proposal back for revision instead of rejecting it for good.
+                              The agent receives `comment` as feedback for its next attempt.
+                          at:
+                            type: string
+                            description: When the controller recorded the gate's outcome.
+                            format: date-time
+                          mac:
+                            type: string
+                            description: >-
+                              The backend's seal (an HMAC) on this outcome. It lets the controller detect and ignore a
+                              forged or altered record.
+                            maxLength: 64
                       decisions:
                         type: array
+                        description: >-
+                          The log of what people did at this gate, such as approving, rejecting or assigning it. Entries
+                          can't be changed or removed. All gates of an attempt together can have at most 32.
                         maxItems: 32
                         x-kubernetes-list-type: map
                         x-kubernetes-list-map-keys: [id]
@@ -400,18 +987,70 @@ spec:
                             - rule: "self == oldSelf"
                               message: "a decision can't be changed once it is recorded"
                           properties:
-                            id: { type: string, maxLength: 64 }
-                            by: { type: string, maxLength: 191 }
-                            decision: { type: string, enum: [approve, reject, sendBack, withdraw, claim, release] }
-                            groups: { type: array, maxItems: 8, x-kubernetes-list-type: atomic, items: { type: string, maxLength: 191 }, description: 'The groups of terms.mustInclude that the person was in.' }
-                            assignee: { type: string, maxLength: 191, description: 'Who should decide. Only of a claim.' }
-                            comment: { type: string, maxLength: 1024 }
+                            id:
+                              type: string
+                              description: The identifier of this decision, which is unique within the gate.
+                              maxLength: 64
+                            by:
+                              type: string
+                              description: The entity ref of the user who made this decision.
+                              maxLength: 191
+                            decision:
+                              type: string
+                              description: >-
+                                What the user did. `approve` and `reject` are votes. `sendBack` asks the agent to revise
+                                its proposal. `withdraw` takes back the user's own approval. `claim` assigns the gate to
+                                an approver, and `release` removes that assignment.
+                              enum: [approve, reject, sendBack, withdraw, claim, release]
+                            groups:
+                              type: array
+                              description: >-
+                                The groups in `terms.mustInclude` that the user belonged to when deciding. An approval
+                                counts for each of them.
+                              maxItems: 8
+                              x-kubernetes-list-type: atomic
+                              items: { type: string, maxLength: 191 }
+                            assignee:
+                              type: string
+                              description: >-
+                                The entity ref of the approver to whom a `claim` decision assigns the gate. Other
+                                approvers can still decide.
+                              maxLength: 191
+                            comment:
+                              type: string
+                              description: >-
+                                The user's explanation of the decision. Rejecting and sending back require one.
+                              maxLength: 1024
                             selection: *selection
-                            actionVerdicts: *actionVerdicts
-                            evidenceDigest: { type: string, maxLength: 80 }
+                            actionVerdicts:
+                              type: string
+                              description: >-
+                                The policy's verdicts that the user saw when deciding. Except in `Manual` mode, an
+                                approval stops counting if an action shown as allowed later needs a review. It has one
+                                letter per action, in the proposal's order: `a` for allow, `r` for review, and `d` for
+                                deny.
+                              maxLength: 1000
+                              pattern: '^[ard]*$'
+                            evidenceDigest:
+                              type: string
+                              description: >-
+                                The SHA-256 digest of the proposal and other evidence that the user reviewed. The
+                                decision applies only to that evidence.
+                              maxLength: 80
                             outputs:
                               type: object
+                              description: >-
+                                Unused. The backend never writes this field, which remains for compatibility. Answers
+                                are stored in `selection`.
                               maxProperties: 4
                               additionalProperties: { type: string, maxLength: 128 }
-                            at: { type: string, format: date-time }
-                            mac: { type: string, maxLength: 64 }
+                            at:
+                              type: string
+                              description: When the backend recorded this decision.
+                              format: date-time
+                            mac:
+                              type: string
+                              description: >-
+                                The backend's seal (an HMAC) on this decision. It lets the controller detect and ignore
+                                a forged or altered record.
+                              maxLength: 64

@@ -1,4 +1,4 @@
-# Launches workloads again and again, as a CronJob starts Jobs. The types in src/crd.generated.ts are made from this file.
+# After a change, run `npm run generate` to update the TypeScript types and the reference page.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -28,81 +28,125 @@ spec:
       schema:
         openAPIV3Schema:
           type: object
-          description: Launches an AgentWorkload at the times of a cron expression.
+          description: >-
+            An AgentWorkloadSchedule creates AgentWorkloads on a repeating schedule, as a CronJob creates Jobs.
           required: [spec]
           x-kubernetes-validations:
             - rule: "self.metadata.name.matches('^[a-z0-9]([-a-z0-9]{0,41}[a-z0-9])?$')"
               message: "metadata.name must be a DNS label of at most 43 characters: the names of the workloads are made from it"
           properties:
-            apiVersion: { type: string }
-            kind: { type: string }
+            apiVersion:
+              type: string
+              description: The API group and version of this object, `agent-workloads.io/v1alpha1`.
+            kind:
+              type: string
+              description: The kind of this object, `AgentWorkloadSchedule`.
+            # Kubernetes describes this field itself, and refuses a CRD that does.
             metadata: { type: object }
             spec:
               type: object
+              description: Which workload to launch, when to launch it, and how many finished ones to keep.
               required: [schedule, workloadTemplate]
               properties:
                 schedule:
                   type: string
-                  description: 'Cron expression with five fields, e.g. `0 6 * * 1-5`, or a word like `@daily`.'
+                  description: >-
+                    When to launch a workload, as a cron expression with five fields or a macro such as `@daily`. For
+                    example, `0 6 * * 1-5` is 06:00 on weekdays.
                   minLength: 1
                   maxLength: 100
                 timeZone:
                   type: string
-                  description: IANA name of the time zone, e.g. Europe/Berlin.
+                  description: >-
+                    The IANA time zone in which `schedule` is interpreted, such as `Europe/Berlin`. Default: `Etc/UTC`.
                   minLength: 1
                   maxLength: 64
                   default: Etc/UTC
                 concurrencyPolicy:
                   type: string
-                  description: 'What happens when the last workload has not ended: Allow launches another one, Forbid skips this time, Replace stops the last one first.'
+                  description: >-
+                    What happens if a launch is due while an earlier workload of this schedule is still running or
+                    waiting at a gate. `Allow` launches anyway, `Forbid` skips this launch, and `Replace` stops the
+                    earlier workload first. Default: `Allow`.
                   enum: [Allow, Forbid, Replace]
                   default: Allow
                 startingDeadlineSeconds:
                   type: integer
-                  description: A workload that could not be launched in time is launched later, but not later than this. Without it, there is no limit.
+                  description: >-
+                    How many seconds late a workload may still be launched, for example after the backend was down.
+                    After that, the launch is skipped. Only the latest missed launch is ever caught up. Default: no
+                    limit.
                   minimum: 10
                   maximum: 31536000
                 suspend:
                   type: boolean
-                  description: While true, the schedule launches nothing. Times that pass meanwhile are not made up for.
+                  description: >-
+                    Whether the schedule is paused. Workloads that already run aren't affected, and launches missed
+                    during the pause aren't caught up. Default: `false`.
                   default: false
                 successfulWorkloadsHistoryLimit:
                   type: integer
-                  description: How many completed workloads stay in the cluster. The archive keeps all.
+                  description: >-
+                    How many completed workloads of this schedule to keep in the cluster. Older ones are deleted, but
+                    remain in Backstage's archive. Default: `3`.
                   minimum: 0
                   maximum: 100
                   default: 3
                 failedWorkloadsHistoryLimit:
                   type: integer
-                  description: How many failed workloads stay in the cluster. The archive keeps all.
+                  description: >-
+                    How many failed workloads of this schedule to keep in the cluster. Older ones are deleted, but
+                    remain in Backstage's archive. Default: `3`.
                   minimum: 0
                   maximum: 100
                   default: 3
                 workloadTemplate:
                   type: object
+                  description: The template for the AgentWorkloads that this schedule creates in its namespace.
                   required: [spec]
                   properties:
                     spec:
                       type: object
-                      description: The spec of each AgentWorkload. The API server checks it when a workload is created.
+                      description: >-
+                        The spec of each AgentWorkload that is created. See `kubectl explain agentworkload.spec`. The
+                        API server validates it at each launch, not when you apply the schedule.
                       x-kubernetes-preserve-unknown-fields: true
             status:
               type: object
-              description: Only the portal writes it.
+              description: >-
+                Which scheduled time the controller handled last, and whether it launched a workload. Only the backend
+                plugin writes it.
               properties:
                 observedTimes:
                   type: object
-                  description: What the portal last saw of schedule, timeZone and suspend. Times before `since` are not made up for.
+                  description: >-
+                    The timing settings that the controller last saw, and since when they apply. This keeps a changed or
+                    resumed schedule from launching workloads for times in the past.
                   required: [text, since]
                   properties:
-                    text: { type: string, maxLength: 200 }
-                    since: { type: string, format: date-time }
+                    text:
+                      type: string
+                      description: >-
+                        The cron expression and time zone that the controller last saw, or `suspended` while the
+                        schedule is paused.
+                      maxLength: 200
+                    since:
+                      type: string
+                      description: >-
+                        When the schedule was created, or last paused, resumed or given other times. No workload is
+                        launched for a scheduled time before this.
+                      format: date-time
                 lastScheduleTime:
                   type: string
+                  description: >-
+                    The latest scheduled time for which the controller has launched a workload, or has decided to skip
+                    the launch.
                   format: date-time
-                  description: The newest time of the schedule that was handled.
                 conditions:
                   type: array
+                  description: >-
+                    The standard Kubernetes conditions of the schedule. They say whether the latest launch succeeded,
+                    and if not, why.
                   maxItems: 8
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [type]
@@ -110,9 +154,30 @@ spec:
                     type: object
                     required: [type, status, reason, message, lastTransitionTime]
                     properties:
-                      type: { type: string, maxLength: 64 }
-                      status: { type: string, enum: ['True', 'False', Unknown] }
-                      reason: { type: string, maxLength: 64 }
-                      message: { type: string, maxLength: 1024 }
-                      lastTransitionTime: { type: string, format: date-time }
-                      observedGeneration: { type: integer }
+                      type:
+                        type: string
+                        description: >-
+                          What the condition reports. `Launched`: a workload was created for the latest scheduled time.
+                        maxLength: 64
+                      status:
+                        type: string
+                        description: >-
+                          Whether the condition holds: `True`, `False` or `Unknown`.
+                        enum: ['True', 'False', Unknown]
+                      reason:
+                        type: string
+                        description: >-
+                          A machine-readable reason for the condition's status, in CamelCase, such as `StillRunning` or
+                          `TooLate`.
+                        maxLength: 64
+                      message:
+                        type: string
+                        description: A human-readable explanation of the condition's status.
+                        maxLength: 1024
+                      lastTransitionTime:
+                        type: string
+                        description: When the condition last changed from one status to another.
+                        format: date-time
+                      observedGeneration:
+                        type: integer
+                        description: The `metadata.generation` of the schedule when the condition was set.

@@ -1,417 +1,714 @@
 // Generated from crds/ by `npm run generate`. Do not edit.
 /* eslint-disable */
-/** @public */
+/**
+ * The pipeline to run, its inputs, and the rules for approving what it proposes. While the phase is `Running` or `Suspended`, only `shutdown` and `attempt` can be changed.
+ * @public
+ */
 export interface AgentWorkloadSpec {
 /**
- * What the agent should find out. Data for the pipeline, never a template.
+ * What the agent should do, in plain text. The UI shows it as the workload's title. The pipeline receives it as data, so Argo expressions in it aren't evaluated.
  */
 objective: string
 /**
- * Catalog entity ref that owns the workload, e.g. group:default/market-research.
+ * The entity ref of the user or group that owns the workload, such as `group:default/market-research`. Permission policies can grant access by owner. If unset, the workload has no owner.
  */
 owner?: string
 /**
- * Stable name of the job across attempts. Default is the object's name.
+ * An identifier that all attempts share. It is part of the S3 keys of their artifacts, and the pipeline receives it as the parameter `job_id`. It can only be set at creation. Default: the workload's name.
  */
 jobId?: string
 /**
- * Sites to look at.
+ * The HTTP or HTTPS URLs of the websites that the agent should work on. The pipeline receives them as the parameter `target_urls`. Omit the field if the pipeline has no such parameter.
  */
 targetUrls?: string[]
 /**
- * S3 bucket for artifacts. Must be the environment's bucket, which is the default.
+ * The S3 bucket for the workload's artifacts. The workload doesn't start if this differs from the bucket of its environment. Default: the environment's bucket.
  */
 targetBucket?: string
 /**
- * First part of the keys of all artifacts.
+ * The folder in the S3 bucket under which the workload's artifacts are stored, such as `reports/weekly`. It can only be set if the pipeline has the parameter `prefix`. Default: `runs`.
  */
 targetPrefix?: string
+/**
+ * The pipeline that runs the workload, and the values of its parameters.
+ */
 orchestration: {
+/**
+ * The workflow engine that runs the pipeline. Only Argo Workflows is supported. Default: `argo`.
+ */
 type?: "argo"
+/**
+ * The pipeline to run, as a reference to an Argo WorkflowTemplate or ClusterWorkflowTemplate.
+ */
 workflowTemplateRef: {
+/**
+ * The name of the template to run. A WorkflowTemplate must be in the workload's namespace.
+ */
 name: string
+/**
+ * The kind of the template to run. `ClusterWorkflowTemplate` requires `agentWorkloads.clusterTemplates` in Backstage's config. Default: `WorkflowTemplate`.
+ */
 kind?: ("WorkflowTemplate" | "ClusterWorkflowTemplate")
 }
 /**
- * A Workflow that started outside Backstage. The controller sets this field. The workload records the gates of that Workflow, and starts nothing.
+ * An existing Argo Workflow that was started outside Backstage. The workload then only records the gates of that Workflow, and starts nothing. The controller sets this field, so don't set it yourself.
  */
 workflowRef?: {
 /**
- * The name of the Workflow in this namespace.
+ * The name of the existing Workflow, in the workload's namespace.
  */
 name: string
 /**
- * The UID of the Workflow.
+ * The UID of the existing Workflow, which distinguishes it from a later one with the same name.
  */
 uid: string
 /**
- * Who created the Workflow, according to Argo's labels. It isn't verified.
+ * Who created the Workflow, according to Argo's labels. The value isn't verified.
  */
 creator?: string
 }
 /**
- * Values of the pipeline's user parameters. Platform parameters are refused.
+ * The values of the pipeline's parameters, by name. Only the parameters that the pipeline offers to users can be set, not those that its environment provides, such as the image. Omitted ones keep their defaults. All values together can have at most 48 KiB.
  */
 parameters?: {
 [k: string]: string
 }
 }
 /**
- * Confidence at or above which the policy may approve alone. A decimal string, since custom resources carry no floats.
+ * The lowest confidence that the agent must report for the policy to approve without asking people. It is a string with two decimals, from `0.00` to `1.00`. Backstage's config or the pipeline can enforce a higher one. Default: `0.95`.
  */
 autoApproveThreshold?: string
+/**
+ * How cautious the default policy is about auto-approving. `strict` checks the confidence of each action, treats an action as destructive unless it says otherwise, and asks people if more than 20% of crawled pages failed. `permissive` skips the first two checks, and raises the last limit to 50%. Default: `strict`.
+ */
 opaPolicy?: ("strict" | "permissive")
+/**
+ * Who decides at the workload's gates, and how many must agree. The approval floors (minimum requirements) in Backstage's config and on the pipeline override any value that is less strict.
+ */
 approval?: {
 /**
- * Who may end a gate. Policy = only the policy; PolicyThenManual = people where the policy says review; Manual = always people.
+ * Who decides at a gate. `Policy` leaves it to the policy alone. `PolicyThenManual` asks the approvers when the policy requires a review. `Manual` always asks them. What the policy denies never runs, in any mode. Default: `PolicyThenManual`.
  */
 mode?: ("Policy" | "PolicyThenManual" | "Manual")
 /**
- * Users or groups who may decide.
+ * The entity refs of the users and groups who can approve or reject, such as `group:default/approvers`. If the approval floor in Backstage's config or on the pipeline names approvers, this list can only select some of them. Default: the floor's approvers, or else `agentWorkloads.defaults.approvers` in Backstage's config.
  */
 approvers?: string[]
+/**
+ * How many different people must approve at each gate. Unless `mode` is `Manual`, the policy can still auto-approve without them. Default: `1`.
+ */
 requiredApprovals?: number
 /**
- * Groups that must take part. A gate needs an approval by a member of each.
+ * The entity refs of groups that must all agree. When people decide at a gate, at least one member of each group must approve. Default: none.
  */
 mustInclude?: string[]
+/**
+ * Whether the person who launched the workload can also approve it. This takes effect only if `agentWorkloads.approvalFloor.allowSelfApproval` is true in Backstage's config, and the pipeline doesn't forbid it. Default: `false`.
+ */
 allowSelfApproval?: boolean
 /**
- * What a gate does after its deadline. Escalate: the people in escalateTo can decide too, until a second deadline.
+ * What happens if a gate is still undecided after `spec.timeouts.suspendGate`. With `Reject`, the gate expires and the run fails. With `Hold`, it keeps waiting. With `Escalate`, the people in `escalateTo` can decide too, for the same time again, and then it expires. Default: `Reject`.
  */
 onTimeout?: ("Reject" | "Hold" | "Escalate")
 /**
- * Users or groups who can decide after the first deadline. Only with the onTimeout Escalate.
+ * The entity refs of the users and groups who become additional approvers after a gate's first deadline, if `onTimeout` is `Escalate`. If neither this list nor an approval floor names anybody, the gate expires instead.
  */
 escalateTo?: string[]
 }
+/**
+ * The time limits for running steps and for waiting at gates.
+ */
 timeouts?: {
 /**
- * Seconds of work outside gates.
+ * How long an attempt may run before the controller stops it, in seconds. Time spent waiting at gates doesn't count. Default: `1800` (30 minutes).
  */
 execution?: number
 /**
- * Seconds a gate waits for a decision.
+ * How long each gate waits for a decision before `spec.approval.onTimeout` applies, in seconds. Default: `1800` (30 minutes).
  */
 suspendGate?: number
 }
 /**
- * Requests and limits for the steps, for templates that take them.
+ * The CPU and memory for the pipeline's steps. The values are passed as the parameters `cpu_request`, `memory_request`, `cpu_limit` and `memory_limit`, and the workload doesn't start if the pipeline lacks one that you set. Default: the pipeline's own values.
  */
 resources?: {
+/**
+ * The CPU and memory that Kubernetes reserves for a step.
+ */
 requests?: {
+/**
+ * The amount of CPU for a step, in cores or millicores, such as `2` or `500m`.
+ */
 cpu?: string
+/**
+ * The amount of memory for a step, in bytes or with the suffix `Ki`, `Mi` or `Gi`, such as `512Mi`.
+ */
 memory?: string
 }
+/**
+ * The most CPU and memory that a step may use.
+ */
 limits?: {
+/**
+ * The amount of CPU for a step, in cores or millicores, such as `2` or `500m`.
+ */
 cpu?: string
+/**
+ * The amount of memory for a step, in bytes or with the suffix `Ki`, `Mi` or `Gi`, such as `512Mi`.
+ */
 memory?: string
 }
 }
 /**
- * Raise it to run the job again.
+ * The number of the attempt to run. Set it higher than `status.attempt` to run the workload again, once the current attempt has ended. It can't be lowered. Default: `1`.
  */
 attempt?: number
 /**
- * Stop runs exit handlers, Terminate does not.
+ * Set this field to end the current attempt early. `Stop` still runs the Workflow's exit handlers, and `Terminate` skips them. No new attempt starts until you remove it.
  */
 shutdown?: ("Stop" | "Terminate")
 }
 
-/** @public */
+/**
+ * The progress, gates and decisions of the current attempt. Only the backend plugin writes it. Earlier attempts are archived in Backstage's database.
+ * @public
+ */
 export interface AgentWorkloadStatus {
+/**
+ * The `metadata.generation` that the controller last processed. If it is lower than the current one, the status doesn't reflect the latest spec yet.
+ */
 observedGeneration?: number
+/**
+ * Where the current attempt is in its lifecycle. `Pending` means that it hasn't started, and `Suspended` that it waits at a gate. `Completed` and `Failed` are final for the attempt, and `Failed` includes rejected, expired and stopped runs.
+ */
 phase?: ("Pending" | "Running" | "Suspended" | "Completed" | "Failed")
 /**
- * The word that people see, e.g. Stopped or Expired. Programs read the phase and the conditions.
+ * A more specific form of the phase, such as `Stopped` or `Expired`, for the State column of `kubectl get`. Scripts should read `phase` and `conditions` instead.
  */
 state?: string
+/**
+ * A human-readable explanation of what the workload is doing, what it waits for, or why it failed.
+ */
 message?: string
+/**
+ * The number of the attempt that this status describes. It starts at 1, and increases whenever the workload is run again.
+ */
 attempt?: number
+/**
+ * The phase of the attempt's Argo Workflow. It is `Suspended` while the Workflow waits at a gate, although Argo itself reports `Running` then.
+ */
 argoPhase?: ("Pending" | "Running" | "Suspended" | "Succeeded" | "Failed" | "Error")
+/**
+ * The number of finished steps and the total number of steps in the current attempt, such as `3/5`.
+ */
 progress?: string
+/**
+ * When Argo started the Workflow of the current attempt.
+ */
 startedAt?: string
+/**
+ * When the Workflow of the current attempt ended. Absent until then.
+ */
 finishedAt?: string
+/**
+ * The standard Kubernetes conditions of the current attempt. For example, `kubectl wait --for=condition=Succeeded` waits until it has completed.
+ */
 conditions?: {
+/**
+ * What the condition reports. `Accepted`: the spec and pipeline are valid. `WorkflowCreated`: the Argo Workflow was created. `Approved`: all gates so far were approved. `Succeeded`: the run completed. `GateTampered`: approval records or the run were changed outside Backstage. `EvidenceChanged`: what approvers review changed while a gate was open. `ResultDiffers`: actions failed, ran twice or ran without approval.
+ */
 type: ("Accepted" | "WorkflowCreated" | "Approved" | "Succeeded" | "GateTampered" | "EvidenceChanged" | "ResultDiffers")
+/**
+ * Whether the condition holds: `True`, `False` or `Unknown`.
+ */
 status: ("True" | "False" | "Unknown")
+/**
+ * A machine-readable reason for the condition's status, in CamelCase, such as `TermsTightened`.
+ */
 reason: string
+/**
+ * A human-readable explanation of the condition's status.
+ */
 message: string
+/**
+ * When the condition last changed from one status to another.
+ */
 lastTransitionTime: string
+/**
+ * The `metadata.generation` of the workload when the condition was set.
+ */
 observedGeneration?: number
 }[]
 /**
- * How the portal asks for another run without writing spec. Only those of the current and the next attempt are kept.
+ * Requests for another attempt, from Run again or Send back in Backstage. They are stored in the status so that a spec managed with GitOps stays unchanged. Only those for the current and the next attempt are kept.
  */
 runRequests?: {
+/**
+ * The unique identifier of this request for another attempt.
+ */
 id: string
 /**
- * The attempt asked for.
+ * The number of the attempt that this request starts.
  */
 attempt: number
+/**
+ * A comment that tells the agent what to do differently in the new attempt. The pipeline receives it as the parameter `revision_feedback`.
+ */
 feedback?: string
 /**
- * How often approvers have sent the workload back in a row.
+ * How many times in a row approvers have sent the workload back for revision. After the fifth time, they must approve or reject it.
  */
 round?: number
 /**
- * Values that replace those of spec in this attempt.
+ * Inputs that the new attempt uses instead of those in the spec. The spec itself stays unchanged.
  */
 changes?: {
 /**
- * What the agent should find out. Data for the pipeline, never a template.
+ * What the agent should do, in plain text. The UI shows it as the workload's title. The pipeline receives it as data, so Argo expressions in it aren't evaluated.
  */
 objective?: string
 /**
- * The portal checks them like those of spec.
+ * The URLs that the new attempt uses instead of `spec.targetUrls`. The backend validates them by the same rules.
  */
 targetUrls?: string[]
 /**
- * Values of the pipeline's user parameters. Platform parameters are refused.
+ * The values of the pipeline's parameters, by name. Only the parameters that the pipeline offers to users can be set, not those that its environment provides, such as the image. Omitted ones keep their defaults. All values together can have at most 48 KiB.
  */
 parameters?: {
 [k: string]: string
 }
 }
 /**
- * Of the spec, with the changes, that the person asked to run.
+ * The SHA-256 digest of the spec that was requested, with `changes` applied. It lets the controller detect that somebody edited the spec after the request.
  */
 specDigest: string
 /**
- * The requester of the attempt. Missing if approvers sent back a workload that has none.
+ * The entity ref of the user who counts as the requester of the new attempt. After Send back, this is the previous requester, and it is absent if that one was unknown.
  */
 by?: string
+/**
+ * When the new attempt was requested.
+ */
 at: string
+/**
+ * The backend's seal (an HMAC) on this request. It lets the controller detect and ignore a forged or altered record.
+ */
 mac: string
 }[]
 /**
- * How the portal ends an attempt without writing spec.
+ * A request from Backstage to end an attempt early. It works like `spec.shutdown`, but applies to one attempt, and leaves a spec managed with GitOps unchanged.
  */
 stopRequest?: {
+/**
+ * The number of the attempt to stop. Later attempts aren't affected.
+ */
 attempt: number
+/**
+ * How the attempt is ended. `Stop` still runs the Workflow's exit handlers, and `Terminate` skips them.
+ */
 strategy: ("Stop" | "Terminate")
+/**
+ * Who asked to stop the attempt, usually as a user's entity ref.
+ */
 by: string
+/**
+ * When the stop was requested.
+ */
 at: string
+/**
+ * The backend's seal (an HMAC) on this request. It lets the controller detect and ignore a forged or altered record.
+ */
 mac: string
 }
+/**
+ * The Argo Workflow that runs the current attempt. Absent until it has been created.
+ */
 argoWorkflow?: {
+/**
+ * The name of the Workflow. The controller builds it from the workload's name and the attempt's number, such as `refunds-2`.
+ */
 name: string
+/**
+ * The namespace of the Workflow, which is the same as the workload's.
+ */
 namespace: string
+/**
+ * The UID of the Workflow, which distinguishes it from a later one with the same name.
+ */
 uid: string
+/**
+ * When the Workflow object was created in the cluster.
+ */
 createdAt?: string
 }
 /**
- * Counts of Argo's nodes by phase.
+ * How many nodes of the Argo Workflow are in each phase, such as `Succeeded: 3`.
  */
 nodes?: {
 [k: string]: number
 }
 /**
- * Step to the s3:// address of what it stored.
+ * Where the steps stored their files. It maps a step's name to the `s3://` URL of its folder, for up to 32 steps.
  */
 workflowArtifacts?: {
 [k: string]: string
 }
 /**
- * Gates of the current attempt.
+ * The gates that the current attempt has reached, both open and closed. A gate is a suspend step at which the run waits for approval.
  */
 gates?: {
+/**
+ * The name of the gate, which is that of its suspend step in the pipeline.
+ */
 name: string
+/**
+ * The ID of the gate's suspend node in the Argo Workflow.
+ */
 nodeId: string
+/**
+ * The UID of the Argo Workflow that the gate belongs to.
+ */
 workflowUid: string
+/**
+ * The number of the attempt that the gate belongs to.
+ */
 attempt: number
+/**
+ * Whether the gate is still `Waiting`, or how it ended. `Approved` and `Rejected`: the policy or people decided. `Answered`: people supplied the values that the step asked for. `TimedOut`: nobody decided in time. `Bypassed`: the step was ended outside Backstage. `Cancelled`: the run ended first.
+ */
 state: ("Waiting" | "Approved" | "Answered" | "Rejected" | "TimedOut" | "Bypassed" | "Cancelled")
+/**
+ * A human-readable explanation of how the gate ended, such as `Approved by user:default/ada`.
+ */
 reason?: string
+/**
+ * When the run reached the gate and began to wait.
+ */
 openedAt: string
+/**
+ * The gate's original deadline, at which `terms.onTimeout` applies. If `escalation` or `extension` is set, its deadline replaces this one.
+ */
 deadline: string
+/**
+ * When the gate ended. Absent while it is waiting.
+ */
 resolvedAt?: string
+/**
+ * The SHA-256 digest of the evidence when the gate opened. The evidence is what approvers review: the proposal, and the outputs and files of earlier steps. To submit a decision, use the digest from the REST API, which can differ.
+ */
 evidenceDigest: string
 /**
- * Of the proposal, if the agent wrote it to a file.
+ * The SHA-256 digest of the agent's proposal, with which the backend detects later changes to it. Absent if the agent wrote no proposal file.
  */
 proposalDigest?: string
 /**
- * One character for each action of the proposal: how many attempts ago a step reported it as done, to the base 36, or a dash. 17 more: it may be done. A to Q: it did the same with another id. R to Z: it did this with other parameters.
+ * Marks the proposed actions that an earlier attempt already ran, so that they aren't repeated by accident. It has one character per action: `-` if it is new, `1`-`9` or `a`-`h` if it ran, `i`-`y` if its outcome is unknown, `A`-`Q` if it ran under another ID, and `R`-`Z` if it ran with other parameters. The position in the range says how many attempts ago, so `2`, `j`, `B` and `S` all mean two. A single `-` means that all actions are new.
  */
 doneBefore?: string
 /**
- * What the agent says if it proposed no action and no question.
+ * Set if the agent's proposal has no actions and no questions, which means that it found nothing to do.
  */
 nothingFound?: {
+/**
+ * The agent's own explanation of why it proposed nothing.
+ */
 summary: string
+/**
+ * The backend's seal (an HMAC) on this summary. It lets the controller detect and ignore a forged or altered record.
+ */
 mac: string
 }
 /**
- * Why nobody can approve, e.g. because the proposal is not valid.
+ * Why the gate can't be approved, for example because the agent's proposal is invalid. Absent if there is no such problem.
  */
 problem?: string
 /**
- * What the gate opened with is not there any more; nothing can be approved.
+ * True if the proposal, the results of earlier steps or the pipeline's steps changed after the gate opened. The gate can then only be rejected.
  */
 evidenceChanged?: boolean
 /**
- * Of the steps that the run would execute when the gate opened.
+ * The SHA-256 digest of the run's step definitions when the gate opened. It lets the controller detect that somebody replaced the steps that an approval would run.
  */
 pipelineDigest?: string
 /**
- * Seal over terms, times and digests.
+ * The backend's seal (an HMAC) on the gate's terms, times and digests. It lets the controller detect and ignore a forged or altered record.
  */
 mac: string
 /**
- * The effective rules of this gate, the stricter of spec and floors when the attempt started.
+ * The approval rules in effect at this gate. They are the strictest combination of the spec and the approval floors in Backstage's config and on the pipeline, and are fixed when the attempt starts.
  */
 terms: {
+/**
+ * Who decides at this gate: the policy alone (`Policy`), the approvers if the policy requires a review (`PolicyThenManual`), or always the approvers (`Manual`).
+ */
 mode: ("Policy" | "PolicyThenManual" | "Manual")
 /**
- * Also the groups of mustInclude.
+ * The entity refs of the users and groups who can decide at this gate. The groups in `mustInclude` are added, unless an approval floor limits the approvers.
  */
 approvers?: string[]
+/**
+ * How many different people must approve, unless the policy auto-approves the gate.
+ */
 requiredApprovals: number
+/**
+ * The entity refs of the groups or users that must all agree when people decide. For a group, one member's approval is enough.
+ */
 mustInclude?: string[]
+/**
+ * Whether the person who launched the attempt can also approve at this gate.
+ */
 allowSelfApproval: boolean
+/**
+ * What happens if the gate is undecided at its deadline: it expires (`Reject`), keeps waiting (`Hold`), or gets more approvers and a second deadline (`Escalate`).
+ */
 onTimeout: ("Reject" | "Hold" | "Escalate")
+/**
+ * The entity refs of the users and groups who become additional approvers after the first deadline. Set only if `onTimeout` is `Escalate`.
+ */
 escalateTo?: string[]
+/**
+ * The lowest confidence that the agent must report for the policy to auto-approve this gate, from `0.00` to `1.00`.
+ */
 threshold: string
+/**
+ * Whether the policy applies its `strict` or its `permissive` checks before it auto-approves this gate. See `spec.opaPolicy`.
+ */
 opaPolicy: ("strict" | "permissive")
 /**
- * Who launched the attempt; absent when unknown.
+ * The entity ref of the user who launched the attempt, which is used to prevent self-approval. Absent if unknown, for example for a workload created with kubectl.
  */
 requester?: string
 }
+/**
+ * The result of the latest policy evaluation at this gate.
+ */
 policy?: {
+/**
+ * The policy's answer for the proposal as a whole: it can be auto-approved (`allow`), needs approval by people (`review`), or must not run (`deny`).
+ */
 verdict: ("allow" | "deny" | "review")
+/**
+ * The name of the policy engine that returned the verdict, such as `built-in` or `opa`.
+ */
 engine: string
+/**
+ * Identifies the version of the policies that returned the verdict, so that you can tell which rules applied.
+ */
 revision?: string
 /**
- * Revision of the portal's own policy when it first judged the gate. After an update, another one approves nothing here.
+ * The revision of the plugin's default policy that first evaluated this gate. If a plugin upgrade changes that policy while the gate waits, the new one can't auto-approve it.
  */
 shipped?: string
+/**
+ * The ID under which you can find this evaluation in the OPA server's decision log. Absent if the engine returned none.
+ */
 decisionId?: string
+/**
+ * When the policy returned this result.
+ */
 evaluatedAt: string
+/**
+ * The SHA-256 digest of the input document that the policy evaluated.
+ */
 inputDigest: string
 /**
- * Why the policy denies what approvers edited.
+ * The policy's reason for denying the proposal as approvers have edited it. The gate keeps waiting, so that they can edit it differently.
  */
 deniedEdit?: string
 /**
- * One letter for each action of the proposal, in its order: a(llow), r(eview), d(eny).
+ * The policy's verdict on each proposed action. It has one letter per action, in the proposal's order: `a` for allow, `r` for review, and `d` for deny.
  */
 actionVerdicts?: string
 /**
- * One letter for each action: a if an earlier evaluation allowed it and this one does not, or else r.
+ * Marks the actions that the policy allowed earlier at this gate but no longer allows, so that approvers must look at them again. It has one letter per proposed action: `a` for such an action, and `r` for any other.
  */
 allowedBefore?: string
 /**
- * For each action the place of its reason in `reasons`, or -.
+ * Links each proposed action to the reason for its verdict. It has one character per action: a zero-based index into `reasons`, or `-` for none.
  */
 actionReasons?: string
+/**
+ * The policy's reasons for its verdicts, which the UI shows to approvers. At most 8 are stored.
+ */
 reasons?: {
+/**
+ * A machine-readable identifier of the policy's reason, such as `confidence-low`.
+ */
 code: string
+/**
+ * The policy's reason as a sentence for approvers.
+ */
 message: string
+/**
+ * A hint about what the policy would need in order to auto-approve, such as a higher confidence.
+ */
 wouldPass?: string
 }[]
 }
 /**
- * An emergency stop has moved the first deadline to this one.
+ * Set if the gate's deadline was postponed because an emergency stop kept approvers from approving.
  */
 extension?: {
+/**
+ * The postponed deadline, which replaces the gate's original one.
+ */
 deadline: string
+/**
+ * The backend's seal (an HMAC) on this extension. It lets the controller detect and ignore a forged or altered record.
+ */
 mac: string
 }
 /**
- * The first deadline has passed, so more people can decide. Only an emergency stop changes it.
+ * Set once the gate has passed its first deadline undecided and was escalated. From then on, the people in `terms.escalateTo` can decide too.
  */
 escalation?: {
+/**
+ * When the controller escalated the gate to the additional approvers.
+ */
 at: string
+/**
+ * When the escalated gate expires if it is still undecided. Only an emergency stop can postpone it.
+ */
 deadline: string
+/**
+ * The backend's seal (an HMAC) on this escalation. It lets the controller detect and ignore a forged or altered record.
+ */
 mac: string
 }
 /**
- * The outcome, recorded before the run continues. From then on the gate takes no more decisions.
+ * The gate's outcome, which the controller records before it resumes or stops the run. Once it is set, the gate accepts no more decisions.
  */
 resolution?: {
+/**
+ * Whether the gate was `Approved`, was `Rejected` (which includes Send back), or expired without a decision (`TimedOut`).
+ */
 state: ("Approved" | "Rejected" | "TimedOut")
+/**
+ * The entity refs of the users whose decisions ended the gate, or `policy` if the policy decided. Empty if the gate expired.
+ */
 by: string[]
+/**
+ * The explanation of the outcome, such as an approver's comment or the policy's reason for a denial.
+ */
 comment?: string
 /**
- * One letter for each action of the proposal, in its order: a(llow), r(eview), d(eny).
+ * The policy's verdict on each proposed action when the outcome was recorded. Denied actions don't run, even if the gate is approved. It has one letter per action, in the proposal's order: `a` for allow, `r` for review, and `d` for deny.
  */
 actionVerdicts?: string
 /**
- * What approvers changed about the proposal, as JSON: excluded actions, edited parameters and answers.
+ * The approver's changes to the proposal, as a JSON string: excluded actions, edited parameters and answers to questions. Absent if there are none.
  */
 selection?: string
 /**
- * Another attempt follows, with the comment.
+ * True if an approver sent the proposal back for revision instead of rejecting it for good. The agent receives `comment` as feedback for its next attempt.
  */
 sentBack?: boolean
+/**
+ * When the controller recorded the gate's outcome.
+ */
 at: string
+/**
+ * The backend's seal (an HMAC) on this outcome. It lets the controller detect and ignore a forged or altered record.
+ */
 mac: string
 }
+/**
+ * The log of what people did at this gate, such as approving, rejecting or assigning it. Entries can't be changed or removed. All gates of an attempt together can have at most 32.
+ */
 decisions?: {
+/**
+ * The identifier of this decision, which is unique within the gate.
+ */
 id: string
+/**
+ * The entity ref of the user who made this decision.
+ */
 by: string
+/**
+ * What the user did. `approve` and `reject` are votes. `sendBack` asks the agent to revise its proposal. `withdraw` takes back the user's own approval. `claim` assigns the gate to an approver, and `release` removes that assignment.
+ */
 decision: ("approve" | "reject" | "sendBack" | "withdraw" | "claim" | "release")
 /**
- * The groups of terms.mustInclude that the person was in.
+ * The groups in `terms.mustInclude` that the user belonged to when deciding. An approval counts for each of them.
  */
 groups?: string[]
 /**
- * Who should decide. Only of a claim.
+ * The entity ref of the approver to whom a `claim` decision assigns the gate. Other approvers can still decide.
  */
 assignee?: string
+/**
+ * The user's explanation of the decision. Rejecting and sending back require one.
+ */
 comment?: string
 /**
- * What approvers changed about the proposal, as JSON: excluded actions, edited parameters and answers.
+ * The approver's changes to the proposal, as a JSON string: excluded actions, edited parameters and answers to questions. Absent if there are none.
  */
 selection?: string
 /**
- * One letter for each action of the proposal, in its order: a(llow), r(eview), d(eny).
+ * The policy's verdicts that the user saw when deciding. Except in `Manual` mode, an approval stops counting if an action shown as allowed later needs a review. It has one letter per action, in the proposal's order: `a` for allow, `r` for review, and `d` for deny.
  */
 actionVerdicts?: string
+/**
+ * The SHA-256 digest of the proposal and other evidence that the user reviewed. The decision applies only to that evidence.
+ */
 evidenceDigest?: string
+/**
+ * Unused. The backend never writes this field, which remains for compatibility. Answers are stored in `selection`.
+ */
 outputs?: {
 [k: string]: string
 }
+/**
+ * When the backend recorded this decision.
+ */
 at: string
+/**
+ * The backend's seal (an HMAC) on this decision. It lets the controller detect and ignore a forged or altered record.
+ */
 mac: string
 }[]
 }[]
 }
 
-/** @public */
+/**
+ * Which workload to launch, when to launch it, and how many finished ones to keep.
+ * @public
+ */
 export interface AgentWorkloadScheduleSpec {
 /**
- * Cron expression with five fields, e.g. `0 6 * * 1-5`, or a word like `@daily`.
+ * When to launch a workload, as a cron expression with five fields or a macro such as `@daily`. For example, `0 6 * * 1-5` is 06:00 on weekdays.
  */
 schedule: string
 /**
- * IANA name of the time zone, e.g. Europe/Berlin.
+ * The IANA time zone in which `schedule` is interpreted, such as `Europe/Berlin`. Default: `Etc/UTC`.
  */
 timeZone?: string
 /**
- * What happens when the last workload has not ended: Allow launches another one, Forbid skips this time, Replace stops the last one first.
+ * What happens if a launch is due while an earlier workload of this schedule is still running or waiting at a gate. `Allow` launches anyway, `Forbid` skips this launch, and `Replace` stops the earlier workload first. Default: `Allow`.
  */
 concurrencyPolicy?: ("Allow" | "Forbid" | "Replace")
 /**
- * A workload that could not be launched in time is launched later, but not later than this. Without it, there is no limit.
+ * How many seconds late a workload may still be launched, for example after the backend was down. After that, the launch is skipped. Only the latest missed launch is ever caught up. Default: no limit.
  */
 startingDeadlineSeconds?: number
 /**
- * While true, the schedule launches nothing. Times that pass meanwhile are not made up for.
+ * Whether the schedule is paused. Workloads that already run aren't affected, and launches missed during the pause aren't caught up. Default: `false`.
  */
 suspend?: boolean
 /**
- * How many completed workloads stay in the cluster. The archive keeps all.
+ * How many completed workloads of this schedule to keep in the cluster. Older ones are deleted, but remain in Backstage's archive. Default: `3`.
  */
 successfulWorkloadsHistoryLimit?: number
 /**
- * How many failed workloads stay in the cluster. The archive keeps all.
+ * How many failed workloads of this schedule to keep in the cluster. Older ones are deleted, but remain in Backstage's archive. Default: `3`.
  */
 failedWorkloadsHistoryLimit?: number
+/**
+ * The template for the AgentWorkloads that this schedule creates in its namespace.
+ */
 workloadTemplate: {
 /**
- * The spec of each AgentWorkload. The API server checks it when a workload is created.
+ * The spec of each AgentWorkload that is created. See `kubectl explain agentworkload.spec`. The API server validates it at each launch, not when you apply the schedule.
  */
 spec: {
 [k: string]: unknown
@@ -420,27 +717,54 @@ spec: {
 }
 
 /**
- * Only the portal writes it.
+ * Which scheduled time the controller handled last, and whether it launched a workload. Only the backend plugin writes it.
+ * @public
  */
-/** @public */
 export interface AgentWorkloadScheduleStatus {
 /**
- * What the portal last saw of schedule, timeZone and suspend. Times before `since` are not made up for.
+ * The timing settings that the controller last saw, and since when they apply. This keeps a changed or resumed schedule from launching workloads for times in the past.
  */
 observedTimes?: {
+/**
+ * The cron expression and time zone that the controller last saw, or `suspended` while the schedule is paused.
+ */
 text: string
+/**
+ * When the schedule was created, or last paused, resumed or given other times. No workload is launched for a scheduled time before this.
+ */
 since: string
 }
 /**
- * The newest time of the schedule that was handled.
+ * The latest scheduled time for which the controller has launched a workload, or has decided to skip the launch.
  */
 lastScheduleTime?: string
+/**
+ * The standard Kubernetes conditions of the schedule. They say whether the latest launch succeeded, and if not, why.
+ */
 conditions?: {
+/**
+ * What the condition reports. `Launched`: a workload was created for the latest scheduled time.
+ */
 type: string
+/**
+ * Whether the condition holds: `True`, `False` or `Unknown`.
+ */
 status: ("True" | "False" | "Unknown")
+/**
+ * A machine-readable reason for the condition's status, in CamelCase, such as `StillRunning` or `TooLate`.
+ */
 reason: string
+/**
+ * A human-readable explanation of the condition's status.
+ */
 message: string
+/**
+ * When the condition last changed from one status to another.
+ */
 lastTransitionTime: string
+/**
+ * The `metadata.generation` of the schedule when the condition was set.
+ */
 observedGeneration?: number
 }[]
 }
