@@ -1,12 +1,12 @@
-# The portal on a real cluster: layered over app-config.yaml, e.g.
+# The config for a real cluster. Layer it over app-config.yaml:
 #   --config app-config.yaml --config app-config.cluster.yaml --config app-config.local.yaml
-# `npm start -- --context NAME` uses it as it is. In a portal of your own, take over the section agentWorkloads.
+# `npm start -- --context NAME` uses it unchanged. For your own Backstage, copy the agentWorkloads section.
 # Guide: docs/how-to/own-cluster.md.
 backend:
   database:
     client: pg
-    # Straight to PostgreSQL: PgBouncer's transaction pooling loses the session settings that migrations need. The user
-    # needs CREATEDB; without it, set pluginDivisionMode: schema and a database.
+    # Connect directly to PostgreSQL, because PgBouncer's transaction pooling loses session settings that migrations need.
+    # The user needs CREATEDB. Otherwise, set pluginDivisionMode: schema and name a database.
     connection:
       host: ${AGENT_WORKLOADS_POSTGRES_HOST:-127.0.0.1}
       port: ${AGENT_WORKLOADS_POSTGRES_PORT:-5432}
@@ -16,57 +16,57 @@ backend:
 agentWorkloads:
   clusters:
     - name: ${AGENT_WORKLOADS_CLUSTER_NAME:-cluster}
-      # A kubeconfig, and a context in it. A file that it names with `tokenFile` is read again every minute.
+      # Connect with a kubeconfig. If it has a `tokenFile`, that file is reread every minute.
       kubeconfig: ${AGENT_WORKLOADS_KUBECONFIG}
       context: ${AGENT_WORKLOADS_CONTEXT}
-      # Instead, where the portal runs in that cluster: the account of its pod, whose token is read again as it is
-      # renewed.
+      # Or, if Backstage runs in this cluster, use the service account of its pod:
       # inCluster: true
-      # Instead, an address and a token.
+      # Or use the API server's URL and a token:
       # url: https://203.0.113.10:6443
       # serviceAccountToken: ${AGENT_WORKLOADS_TOKEN}
       # caData: ${AGENT_WORKLOADS_CA_DATA}
 
-      # Only where Argo offloads large runs to its database (nodeStatusOffLoad).
+      # Needed only if Argo offloads large Workflows to its database (nodeStatusOffLoad):
       # argoServer:
       #   url: https://argo-server.argo:2746
-  # The environments, found by their label as they come and go. The portal's account has a RoleBinding in each; without one
-  # it says so of that namespace and serves the others.
+  # Watch the namespaces with this label. The backend needs a RoleBinding in each. If one is missing, the backend reports
+  # that namespace and keeps serving the others.
   namespaceSelector: agent-workloads.io/environment=true
-  # Instead, by name, or all of them (an empty list; install/cluster-wide):
+  # Or list them by name. An empty list means all namespaces, and requires install/cluster-wide:
   # namespaceSelector: null
   # namespaces: [team-a]
-  # What templates may touch, and with which account: docs/how-to/provisioning.md. Nothing of the embedded cluster's is taken over.
+  # Clears the embedded cluster's provisioning settings. To create environments from Backstage, see
+  # docs/how-to/provisioning.md.
   provisioning: null
-  # What no pipeline and no workload may undercut.
+  # The minimum approval requirements. Pipelines and workloads can only make them stricter.
   approvalFloor:
     threshold: '0.95'
     opaPolicy: strict
     allowSelfApproval: false
-    # Nobody else approves, whomever a pipeline names:
+    # To allow only these approvers, whatever a pipeline says:
     # approvers: [group:default/approvers]
   defaults:
-    # Who approves where neither the pipeline nor the workload says it.
+    # The approvers if neither the pipeline nor the workload names any.
     approvers: [group:default/approvers]
-  # A workload applied with kubectl has no known requester, so nobody can be kept from approving their own.
+  # The backend doesn't know who applied a workload with kubectl, so it can't prevent self-approval there.
   unknownRequester: twoApprovers
   integrity:
-    # Every replica needs the same key, kept for as long as its workloads: `openssl rand -hex 32`.
+    # Create it with `openssl rand -hex 32`. All replicas need the same key, and changing it invalidates existing seals.
     key: ${AGENT_WORKLOADS_INTEGRITY_KEY}
     generate: false
   policy:
-    # An OPA server. For the policy that comes with the plugin, in the portal itself: engine built-in, and opa: null.
+    # Uses an external OPA server. To evaluate the policy in the backend instead, set engine: built-in and opa: null.
     engine: opa
     opa:
       url: ${AGENT_WORKLOADS_OPA_URL}
   artifacts:
     s3:
-      # As the portal reaches it; the steps have their own address in the environment's ConfigMap.
+      # The URL at which the backend reaches S3. Steps use the URL in their environment's ConfigMap.
       endpoint: ${AGENT_WORKLOADS_S3_ENDPOINT}
       region: ${AGENT_WORKLOADS_S3_REGION:-us-east-1}
-      # Reading is enough.
+      # These credentials only need to read and list objects.
       accessKeyId: ${AGENT_WORKLOADS_S3_ACCESS_KEY}
       secretAccessKey: ${AGENT_WORKLOADS_S3_SECRET_KEY}
       forcePathStyle: true
-    # Object stores that are installed with environments, where the portal runs in that cluster.
+    # To read from S3 stores that are installed in environments, if Backstage runs in the same cluster:
     # environmentEndpoint: http://{service}.{namespace}.svc:9000

@@ -1,8 +1,8 @@
-# `npm start` layers this over app-config.yaml for the embedded cluster. A portal on a real cluster does not get it.
+# `npm start` layers this over app-config.yaml, but only when it uses the embedded cluster.
 agentWorkloads:
   policy:
     settings:
-      # Teams may let actions pass that an agent is not sure about, but none that is destructive.
+      # Teams' rules can auto-approve actions with low confidence, but not destructive ones.
       teams_may_overrule:
         reasons: [confidence-low, confidence-unknown, action-confidence-low]
         amountPerDay: { EUR: 500 }

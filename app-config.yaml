@@ -1,10 +1,10 @@
-# The portal with the embedded development cluster. `npm start` sets the
-# variables; the values behind `:-` are what it uses when nothing is moved.
+# The config for local development with the embedded cluster. `npm start` sets the environment variables. The values after
+# `:-` are their defaults.
 app:
   title: Agent Workloads
-  # The backend serves the built pages, so both have one address.
+  # The backend serves the frontend, so both have the same URL.
   baseUrl: http://localhost:${AGENT_WORKLOADS_PORTAL_PORT:-7007}
-  # One replica needs no copy of the pages in its database.
+  # A single replica doesn't need to cache the frontend's assets in the database.
   disableStaticFallbackCache: true
   packages: all
   extensions:
@@ -22,7 +22,7 @@ app:
             $not:
               metadata.name:
                 $in:
-                  # The launch page does the same.
+                  # The launch page replaces these templates.
                   - launch-workload
                   # Variants of "Example: database with an approval".
                   - approval-question
@@ -41,8 +41,8 @@ backend:
     origin: http://localhost:${AGENT_WORKLOADS_PORTAL_PORT:-7007}
     methods: [GET, HEAD, PATCH, POST, PUT, DELETE]
     credentials: true
-  # Calls that one address may make to the workloads' API; more get 429. Loopback is not counted. Behind a proxy, set
-  # trustProxy, or everybody who comes through it counts as one.
+  # Limits the requests per client address, except from loopback. Further ones get 429. Behind a proxy, set trustProxy, or
+  # all users share one limit.
   rateLimit:
     global: false
     plugin:
@@ -51,7 +51,7 @@ backend:
         incomingRequestLimit: 1200
       # MCP calls reach agent-workloads over loopback, so they need their own limit.
       mcp-actions: *limit
-  # AI tools get the actions of these plugins, and agents can propose them.
+  # MCP clients get the actions of these plugins, and agents can propose them.
   actions:
     pluginSources: [agent-workloads, catalog, scaffolder]
   database:
@@ -70,9 +70,8 @@ auth:
   experimentalDynamicClientRegistration: { enabled: true }
   experimentalRefreshToken: { enabled: true }
   providers:
-    # Lets anyone on this machine be one of these users. The backend starts with
-    # it only when NODE_ENV is development or test, and then answers only at its
-    # own addresses: those above, and localhost.
+    # Lets anyone on this machine sign in as one of these users. The backend accepts this provider only if NODE_ENV is
+    # development or test, and then responds only at localhost and the URLs above.
     development:
       users:
         - user:default/rita
@@ -86,7 +85,7 @@ notifications:
   defaultSettings:
     channels:
       - id: Web
-        # People can turn them off before the first one comes.
+        # Listed so that users can turn off a topic before they get its first notification.
         origins:
           - id: plugin:agent-workloads
             enabled: true
@@ -126,7 +125,7 @@ catalog:
         - allow: [Template]
 
 techdocs:
-  # packages/backend/src/docs makes the pages.
+  # packages/backend/src/docs builds the documentation pages.
   builder: external
   publisher:
     type: local
@@ -134,13 +133,13 @@ techdocs:
       publishDirectory: ${AGENT_WORKLOADS_DATA_DIR:-../../.agent-workloads}/docs
 
 scaffolder:
-  # After an approval or a restart, a task goes on after its last step that is complete.
+  # After an approval or a restart, a task resumes after its last completed step.
   taskRecovery:
     enabled: true
 
 mcpActions:
   servers:
-    # For AI tools: docs/how-to/connect-an-ai-tool.md.
+    # For MCP clients: docs/how-to/connect-an-ai-tool.md.
     gated:
       name: Backstage with a gate
       instructions: To run a software template or another action that changes something, ask with request-approval. People decide, and the portal runs what they approved.
@@ -155,16 +154,16 @@ agentWorkloads:
     - name: embedded
       kubeconfig: ${AGENT_WORKLOADS_DATA_DIR:-../../.agent-workloads}/kubeconfig
       context: embedded
-      # Who may have environments made is a matter of permissions; this account does it for them.
+      # The service account that creates environments for users who have the permission.
       provisioner:
         kubeconfig: ${AGENT_WORKLOADS_DATA_DIR:-../../.agent-workloads}/kubeconfig
         context: embedded
-  # Environments are found by their label, as they come and go.
+  # Watch the namespaces with this label. New ones are picked up without a restart.
   namespaceSelector: agent-workloads.io/environment=true
   provisioning:
-    # What templates may touch.
+    # The namespaces that software templates may create or change.
     namespaces: [team-*, agent-workloads-*]
-    # Values for Secrets of environments that use the services of this machine: config:embedded-s3 and so on.
+    # The credentials of the local services. Environments refer to them by name, as in config:embedded-s3.
     secrets:
       embedded-s3:
         accesskey: ${AGENT_WORKLOADS_S3_ACCESS_KEY}
@@ -174,10 +173,10 @@ agentWorkloads:
         password: ${AGENT_WORKLOADS_POSTGRES_PASSWORD}
       embedded-litellm:
         api_key: ${AGENT_WORKLOADS_MODEL_KEY}
-    # What new environments may use instead of services of their own.
+    # The services that new environments can use instead of installing their own.
     sharedServices:
       - cluster: embedded
-        # It can't run Deployments or StatefulSets.
+        # The embedded cluster can't run Deployments or StatefulSets.
         offerInstall: false
         values:
           agentImage: agent-workloads/agent-steps:dev
@@ -187,7 +186,7 @@ agentWorkloads:
           postgresDsn: postgresql://127.0.0.1:${AGENT_WORKLOADS_POSTGRES_PORT:-21003}/agent_checkpoints
           browserlessUrl: ${AGENT_WORKLOADS_BROWSER_URL:-http://127.0.0.1:21004}
           litellmUrl: ${AGENT_WORKLOADS_MODEL_URL:-http://127.0.0.1:21005}
-          # It enforces no network policies.
+          # The embedded cluster doesn't enforce NetworkPolicies.
           testIsolation: false
           apiServerCidrs: [127.0.0.1/32]
           # The sample shop.
@@ -196,30 +195,30 @@ agentWorkloads:
             s3: config:embedded-s3
             postgres: config:embedded-postgres
             litellm: config:embedded-litellm
-  # What no pipeline and no workload may undercut.
+  # The minimum approval requirements. Pipelines and workloads can only make them stricter.
   approvalFloor:
     threshold: '0.95'
     opaPolicy: strict
     allowSelfApproval: false
-    # Nobody else approves, whomever a pipeline names:
+    # To allow only these approvers, whatever a pipeline says:
     # approvers: [group:default/approvers]
-  # Where programs and templates ask people.
+  # Where approval requests from scripts, agents and software templates are created.
   approvals:
     cluster: embedded
     namespace: agent-workloads-demo
-    # They have the permission agentworkload.pipeline.govern, so they are asked for new rules.
+    # Who is asked to approve new auto-approval rules. They need the permission agentworkload.pipeline.govern.
     governors: [group:default/platform]
     maxOpenRequests: 100
     # The sign-in resolvers in packages/backend add this claim. The tokens of MCP clients lack it, so they can't decide.
     requiredClaim: interactive
   defaults:
-    # Who approves where neither the pipeline nor the workload says it.
+    # The approvers if neither the pipeline nor the workload names any.
     approvers: [group:default/approvers]
-  # A workload applied with kubectl has no known requester. On one's own machine
-  # one approval is enough; leave this out elsewhere (two approvers then).
+  # One approval is enough for workloads applied with kubectl, although the approver may have applied them. Remove this in
+  # production, so that they need two.
   unknownRequester: allow
   integrity:
-    # Makes a key on the first start and keeps it in the data folder.
+    # Generates a key at the first start, and stores it in the data folder.
     generate: true
     keyFile: ${AGENT_WORKLOADS_DATA_DIR:-../../.agent-workloads}/secrets/integrity.key
   # Signs the records of decided gates for auditors.

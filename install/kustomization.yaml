@@ -1,5 +1,5 @@
-# What an administrator applies once per cluster: `kubectl apply --server-side -k install`.
-# The portal gets no rights in any namespace of a team by it: each environment binds them itself
+# The CRDs, roles and admission policies. Apply them once per cluster: `kubectl apply --server-side -k install`.
+# This gives the backend no access to teams' namespaces. Each environment grants that with its own RoleBinding
 # (templates/pipeline-environment). Guide: docs/how-to/own-cluster.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

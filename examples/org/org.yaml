@@ -1,4 +1,4 @@
-# Two people on two sides of the gate: Rita launches workloads, Adam approves them. Petra provides the place where they run.
+# The sample users and groups. Rita launches workloads, Adam approves them, and Petra manages the environments.
 apiVersion: backstage.io/v1alpha1
 kind: User
 metadata:

@@ -6,7 +6,7 @@ metadata:
 spec:
   objective: Refund the open complaints of this week
   owner: group:default/market-research
-  # The gate waits three days, and longer if nobody decides.
+  # A decision is due in three days. With Hold, the gate stays open after that.
   timeouts: { suspendGate: 259200 }
   approval: { onTimeout: Hold }
   orchestration:

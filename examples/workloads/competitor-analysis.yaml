@@ -11,7 +11,7 @@ spec:
   targetUrls:
     - http://127.0.0.1:21006/alpine-outfitters/
     - http://127.0.0.1:21006/harbor-goods/
-  # The gate waits three days, and longer if nobody decides.
+  # A decision is due in three days. With Hold, the gate stays open after that.
   timeouts: { suspendGate: 259200 }
   approval: { onTimeout: Hold }
   orchestration:

@@ -1,4 +1,4 @@
-# ../approvals without what only agents need: the provisioner, and the roles for pods, buckets and kubectl users.
+# Like ../approvals, but without the parts for agents: the provisioner, and the roles for pods, buckets and kubectl.
 # A release has it as approvals.yaml. Guide: docs/how-to/add-approvals.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

@@ -1,5 +1,5 @@
-# Steps after a gate read what is approved in a ConfigMap. Whoever could write it could change what they do. The portal
-# makes such a ConfigMap immutable, so only its creation is left to guard.
+# Steps after a gate read the approved actions from a ConfigMap, so only the backend may create it. Updates need no rule,
+# because the backend makes the ConfigMap immutable.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

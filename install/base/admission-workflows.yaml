@@ -1,5 +1,5 @@
-# A run's terms are fixed when it starts, and only the portal starts runs of workloads. Which nodes a Workflow has and
-# what they say can't be guarded so: Argo keeps that in the same object, and the portal's seals reveal a change.
+# Only the backend may create the Workflows of workloads, and their approval terms can't change afterwards. This policy
+# can't protect their nodes, which Argo updates in the same object. The backend's seals detect tampering there.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -7,7 +7,7 @@ metadata:
 spec:
   failurePolicy: Fail
   matchConstraints:
-    # No other Workflow of the cluster depends on this policy.
+    # Matches only the Workflows of workloads, so that others in the cluster aren't affected.
     objectSelector:
       matchExpressions:
         - key: agent-workloads.io/workload-uid
@@ -32,7 +32,7 @@ spec:
       expression: 'oldObject == null ? optional.none() : oldObject.metadata.?labels[?variables.uid]'
     - name: uidAfter
       expression: object.metadata.?labels[?variables.uid]
-    # "argo retry" takes it away to start an ended run again.
+    # "argo retry" removes this label to restart a finished run.
     - name: completed
       expression: "'workflows.argoproj.io/completed'"
     - name: completedBefore
@@ -45,7 +45,7 @@ spec:
       expression: 'oldObject == null ? optional.none() : oldObject.metadata.?annotations[?variables.prefix]'
     - name: prefixAfter
       expression: object.metadata.?annotations[?variables.prefix]
-    # Argo makes object keys of them, those of logs even when the step itself refuses to start.
+    # Argo builds S3 keys from these parameters, and stores a log under them even if the step refuses to start.
     - name: storageKeys
       expression: >-
         {'job_id': '^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$',
@@ -65,7 +65,7 @@ spec:
       reason: Forbidden
       messageExpression: >-
         'only the portal writes the annotation ' + variables.terms + '; to run a workload again, ask in the portal'
-    # Else terms could be written before the label, or after it was taken away.
+    # Otherwise, somebody could write the terms while the label is absent, and so bypass this policy.
     - expression: variables.uidBefore == variables.uidAfter || variables.portal
       reason: Forbidden
       messageExpression: >-

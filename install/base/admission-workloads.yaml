@@ -1,10 +1,9 @@
-# Who writes as the portal is the variable `portal`, the first of each policy: `request.userInfo.username in [...]`. An
-# overlay for a portal with another account patches all at once (as ../identities does). It is no parameter resource on
-# purpose: an API server loses ConfigMap parameters when such policies are removed and installed again, and then refuses
-# everything until it is restarted (seen with 1.34).
+# The first variable of each policy, `portal`, is true for requests from the backend's service account. To use another
+# account, patch it in all policies, as ../identities does. It isn't a ConfigMap parameter, because the API server (as of
+# 1.34) loses those when a policy is reinstalled, and then refuses all matching requests until it restarts.
 #
-# Only the portal writes what people and policy decided. RBAC already gives `agentworkloads/status` to nobody else, but
-# an administrator's wildcard covers it, and RBAC can't tell one annotation from another.
+# Only the backend may record decisions. RBAC alone isn't enough, because an administrator's wildcard covers
+# `agentworkloads/status`, and RBAC can't protect individual annotations.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -34,8 +33,8 @@ spec:
   policyName: agent-workloads-status
   validationActions: [Deny]
 ---
-# Everything else about a workload stays ordinary: applying one without the annotation, garbage collection, removal of
-# finalizers.
+# Only the backend may record who launched a workload. This doesn't affect workloads that are applied without the
+# annotation, garbage collection, or the removal of finalizers.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -74,8 +73,8 @@ spec:
   policyName: agent-workloads-requester
   validationActions: [Deny]
 ---
-# A portal reports nothing about namespaces where it does not look. It may still look at this one, because its config can
-# name namespaces.
+# Warns about a workload outside an environment, because the backend reports nothing in namespaces that it doesn't watch. It
+# is only a warning, because the backend's config can also list namespaces by name.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,5 +1,5 @@
-# The portal's own place in the cluster: its account and its Lease.
-# Whoever may write here can become the portal, so bind nobody but administrators.
+# The namespace for the backend's service account and Lease. Anybody who can write here can impersonate the backend, so give
+# access only to administrators.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -1,4 +1,4 @@
-# For people and GitOps tools. Everyone with the role view, edit or admin in a namespace gets these there.
+# Roles for kubectl users and GitOps tools. They are aggregated into the built-in roles view, edit and admin.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -10,7 +10,7 @@ rules:
     resources: [agentworkloads, agentworkloadschedules]
     verbs: [get, list, watch]
 ---
-# Launches, changes and deletes workloads and their schedules. Not their status: that is the portal's.
+# Allows creating, changing and deleting workloads and schedules. Only the backend can write their status.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -14,7 +14,7 @@ rules:
   - apiGroups: [agent-workloads.io]
     resources: [agentworkloads/status, agentworkloadschedules/status]
     verbs: [update]
-  # A launched Workflow belongs to its workload. Clusters that enforce owner references (OpenShift) ask for this.
+  # A launched Workflow is owned by its workload. Clusters that enforce owner references (OpenShift) require this.
   - apiGroups: [agent-workloads.io]
     resources: [agentworkloads/finalizers]
     verbs: [update]
@@ -33,7 +33,7 @@ rules:
   - apiGroups: ['']
     resources: [pods]
     verbs: [list]
-  # list: why pods don't start, and what happened in a run
+  # list: to explain why pods don't start, and to show a run's events
   - apiGroups: ['']
     resources: [events]
     verbs: [get, list, create, update]

@@ -1,7 +1,7 @@
-# What the portal may do in an environment. Bound per namespace by a RoleBinding of the environment, or everywhere by
-# the overlay cluster-wide. Each line is a call of plugins/agent-workloads-backend/src/core/kube.
-# Where it is bound per namespace, delete the workloads of a namespace before the namespace: its deletion may take the
-# binding first, and then nobody may remove the archive finalizers but an administrator.
+# The backend's permissions in an environment. Each environment binds this role in its own namespace, or the overlay
+# cluster-wide binds it everywhere.
+# With a binding per namespace, delete the workloads before you delete their namespace. Otherwise, the binding may be
+# deleted first, and an administrator must remove the workloads' archive finalizers by hand.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -9,42 +9,42 @@ metadata:
 rules:
   - apiGroups: [agent-workloads.io]
     resources: [agentworkloads]
-    # patch: the archive finalizer. delete: people delete workloads in the portal
+    # patch: to manage the archive finalizer. delete: for users who delete workloads in Backstage
     verbs: [get, list, watch, create, patch, delete]
-  # People create, change and delete schedules in the portal.
+  # Users create, change and delete schedules in Backstage.
   - apiGroups: [agent-workloads.io]
     resources: [agentworkloadschedules]
     verbs: [get, list, watch, create, update, delete]
   - apiGroups: [agent-workloads.io]
     resources: [agentworkloads/status, agentworkloadschedules/status]
     verbs: [update]
-  # A Workflow blocks the deletion of its workload, which clusters that enforce owner references (OpenShift) ask for.
+  # A Workflow is owned by its workload. Clusters that enforce owner references (OpenShift) require this.
   - apiGroups: [agent-workloads.io]
     resources: [agentworkloads/finalizers]
     verbs: [update]
-  # Argo keeps a Workflow's status in the object itself: who resolves gates needs update and patch.
+  # Ending a gate needs update and patch, because a Workflow has no status subresource.
   - apiGroups: [argoproj.io]
     resources: [workflows]
     verbs: [get, list, watch, create, update, patch, delete]
   - apiGroups: [argoproj.io]
     resources: [workflowtemplates]
-    # get: the form that changes a pipeline
+    # get: to fill in the form that changes a pipeline
     verbs: [get, list, watch]
   - apiGroups: ['']
     resources: [configmaps]
     resourceNames: [agent-workloads-environment]
     verbs: [list, watch]
-  # The files that steps read: the request, and what is approved. The portal can't change them.
+  # The backend passes the request and the approved actions to steps in ConfigMaps, which it can't change later.
   - apiGroups: ['']
     resources: [configmaps]
-    # list: finds policies that Kustomize gave another name
+    # list: to find policy ConfigMaps that Kustomize has renamed
     verbs: [get, list, create]
-  # People change the policies of pipelines in the portal.
+  # Users edit the policies of pipelines in Backstage.
   - apiGroups: ['']
     resources: [configmaps]
     resourceNames: [agent-workloads-policies]
     verbs: [patch]
-  # The logs of running steps. Argo stores those of ended steps.
+  # To show the logs of running steps. Argo archives those of finished steps.
   - apiGroups: ['']
     resources: [pods/log]
     verbs: [get]
@@ -52,16 +52,16 @@ rules:
   - apiGroups: ['']
     resources: [pods]
     verbs: [list]
-  # Whether the rules close the internet, and still allow the API server.
+  # To check that the NetworkPolicies block the internet and still allow the API server.
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
     verbs: [list]
-  # list: why pods don't start, and what happened in a run
+  # list: to explain why pods don't start, and to show a run's events
   - apiGroups: ['']
     resources: [events]
     verbs: [get, list, create, update]
 ---
-# Only where config says `clusterTemplates: true`; bound by the overlay cluster-wide.
+# Needed only with `agentWorkloads.clusterTemplates: true`. The overlay cluster-wide binds it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,5 +1,5 @@
-# Bound only in environments that have an object store of their own: the portal reads artifacts from it with the
-# credentials of the environment's steps (agentWorkloads.artifacts.environmentEndpoint).
+# Lets the backend read an environment's S3 credentials, to fetch artifacts from a store that is installed there
+# (agentWorkloads.artifacts.environmentEndpoint). Only environments with their own store bind this role.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

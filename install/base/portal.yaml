@@ -1,10 +1,10 @@
-# The account of the portal's backend, and what it may do outside the environments.
+# The backend's service account, and its permissions outside the environments.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: agent-workloads-portal
   namespace: agent-workloads-system
-# A portal that runs in this cluster mounts a token itself; no other pod gets one by accident.
+# Pods get no token by default. Backstage's own pod requests one explicitly.
 automountServiceAccountToken: false
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -12,9 +12,9 @@ kind: ClusterRole
 metadata:
   name: agent-workloads-portal
 rules:
-  # get: the uid of kube-system is the cluster's identity, part of every seal and key; whether a namespace that is no
-  # longer in view is gone. list, watch: environments are found by their label (config namespaceSelector). This shows the
-  # portal names and labels; what lies in a namespace it sees only where its role is bound.
+  # get: to check whether a namespace was deleted, and to read the UID of kube-system, which identifies the cluster in
+  # seals. list, watch: to find environments by label (agentWorkloads.namespaceSelector). This grants no access to the
+  # objects in a namespace.
   - apiGroups: ['']
     resources: [namespaces]
     verbs: [get, list, watch]
@@ -38,8 +38,8 @@ metadata:
   name: agent-workloads-portal
   namespace: agent-workloads-system
 rules:
-  # Elects the replica that reconciles, and keeps portals with different keys apart. One Lease per instance of the portal,
-  # named agent-workloads-<instance>. list: finds the other portals.
+  # For leader election, with one Lease per installation, named agent-workloads-<instance>. list: to detect other
+  # installations in the cluster, which may use a different integrity key.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [list, create, update]
@@ -64,7 +64,7 @@ metadata:
   name: agent-workloads-portal-api-server
   namespace: default
 rules:
-  # The API server's own addresses and port, which the network rules of environments must allow.
+  # To look up the API server's addresses and port, which the NetworkPolicies of environments must allow.
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     resourceNames: [kubernetes]

@@ -1,8 +1,8 @@
-# The account that makes and removes environments for people whom the portal lets (config
-# `clusters[].provisioner`). It is not the portal's own: what reconciles can't provision, what provisions can't reconcile.
-# Cluster-wide it may only make and remove environments' Namespaces and bind the roles of this folder in them. Everything
-# else it may do where an environment binds `agent-workloads-provisioner-environment` to it. RBAC can't tell an
-# environment from another namespace, so the admission policy below does.
+# The provisioner is the service account that creates and deletes environments on behalf of Backstage users
+# (agentWorkloads.clusters[].provisioner). It is separate from the controller's account, so that neither has both roles.
+# Cluster-wide, it can only manage Namespaces and bind this folder's roles in them. It gets its other permissions from each
+# environment's binding of `agent-workloads-provisioner-environment`. RBAC can't distinguish environments from other
+# namespaces, so the admission policy below does that.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -19,11 +19,11 @@ rules:
   - apiGroups: ['']
     resources: [namespaces]
     verbs: [get, create, patch, delete]
-  # The first thing in a new environment, where it has no other rights yet.
+  # To bind its own role in a new environment, where it has no other permissions yet.
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [rolebindings]
     verbs: [get, create, patch]
-  # get: to say which of them the cluster lacks
+  # get: to report which of these roles aren't installed
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [clusterroles]
     resourceNames:
@@ -56,8 +56,8 @@ subjects:
     name: agent-workloads-provisioner
     namespace: agent-workloads-system
 ---
-# What an environment is made of. create, patch: server-side apply. list, delete: pruning what is no longer asked for, and
-# telling what a removal would take. Secrets: an applied one is read first, since a key that has a value is never changed.
+# The provisioner's permissions in an environment. It needs create and patch for server-side apply, and list and delete to
+# prune objects and to preview a deletion. It reads Secrets so that it never overwrites an existing value.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -75,7 +75,7 @@ rules:
         services,
       ]
     verbs: [get, list, create, patch, delete]
-  # Only to tell why something does not become ready.
+  # Only to explain why a service doesn't become ready.
   - apiGroups: ['']
     resources: [events, pods]
     verbs: [list]
@@ -97,7 +97,7 @@ rules:
   - apiGroups: [argoproj.io]
     resources: [workflowtemplates]
     verbs: [get, list, create, patch, delete]
-  # A removal ends the workloads and waits until their runs are in the archive.
+  # Deleting an environment ends its workloads, and waits until their runs are archived.
   - apiGroups: [agent-workloads.io]
     resources: [agentworkloads]
     verbs: [list, delete]
@@ -105,8 +105,8 @@ rules:
     resources: [workflows]
     verbs: [list]
 ---
-# Holds the account to environments, whatever roles it has. ../identities replaces the names in it. Overlays
-# patch these lists by position, so `portal` stays the first variable, and new entries go last.
+# Restricts the provisioner to environments, whatever roles it has. ../identities replaces the account names. Overlays patch
+# these lists by position, so keep `portal` as the first variable, and add new entries at the end.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -163,7 +163,7 @@ spec:
       messageExpression: >-
         'the provisioner makes only namespaces with the labels ' + variables.label + '=true and ' + variables.enforce +
         '=restricted'
-    # The restricted level of older versions lets more through, that of v1.0 nearly everything.
+    # Older versions of the restricted Pod Security level allow more, and v1.0 allows nearly everything.
     - expression: >-
         !variables.isNamespace || object == null ||
         object.metadata.?labels[?variables.version].orValue('latest').matches('^(latest|v1[.](2[5-9]|[3-9][0-9]))$')
@@ -176,7 +176,7 @@ spec:
       reason: Forbidden
       messageExpression: >-
         'the provisioner works only in namespaces that are labelled ' + variables.label + '=true'
-    # Whoever has these roles could end a gate, or read what the portal may read: nobody gets them, this account neither.
+    # The backend's roles allow ending gates, so the provisioner can't bind them to anybody else, including itself.
     - expression: >-
         !variables.isBinding || object == null || !has(object.subjects) || variables.boundUsers.all(user,
         object.roleRef.name in ['agent-workloads-portal-environment', 'agent-workloads-portal-object-store'] ?

@@ -1,5 +1,5 @@
-# What Argo's executor needs to report a step's outputs, and nothing else. Each environment binds it to the account
-# of its pods.
+# The permissions that Argo's executor needs to report a step's outputs. Each environment binds this role to the service
+# account of its pods.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

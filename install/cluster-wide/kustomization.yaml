@@ -1,5 +1,5 @@
-# Instead of ../: the portal works in every namespace, and reads ClusterWorkflowTemplates. It can then start and change
-# Workflows everywhere, so prefer a binding per environment where teams share a cluster.
+# Apply this instead of ../ to let the backend work in every namespace and read ClusterWorkflowTemplates. It can then start
+# and change Workflows anywhere, so prefer a binding per environment if teams share the cluster.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

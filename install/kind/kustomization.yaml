@@ -1,5 +1,5 @@
-# e2e/cluster/services on a cluster that has Docker. render-services.sh copies this beside the rendered services: they
-# mount what the test cluster fetched from its node, which here comes in images and volumes.
+# Adapts e2e/cluster/services to kind, with images and volumes in place of the files that the test cluster mounts from its
+# node. render-services.sh copies this file next to the rendered services.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -16,7 +16,7 @@ patches:
     patch: |
       - { op: remove, path: /spec/template/spec/volumes/0 }
       - { op: remove, path: /spec/template/spec/containers/0/volumeMounts/0 }
-  # Browserless is under the SSPL: an outside service, from its own image.
+  # Browserless is licensed under the SSPL, so it runs as a separate service from its own image.
   - target: { kind: Deployment, name: browserless }
     patch: |
       apiVersion: apps/v1

@@ -1,5 +1,5 @@
-# For the Prometheus operator. Each alert says what to do.
-# The names are patterns, because exporters differ: some add the unit, and some keep the dots.
+# Alerting rules for the Prometheus Operator. Each alert says how to respond.
+# Metric names are matched by pattern, because some exporters add the unit, and some keep the dots.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

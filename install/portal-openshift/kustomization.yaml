@@ -1,4 +1,4 @@
-# Instead of ../portal on OpenShift, which assigns user and group IDs from the namespace's range and refuses others.
+# Apply this instead of ../portal on OpenShift, which only accepts user and group IDs from the namespace's range.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

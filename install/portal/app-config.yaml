@@ -1,5 +1,5 @@
-# The config of a portal that runs in its cluster. The variables come from the Secret agent-workloads-portal.
-# More settings of agentWorkloads: app-config.cluster.yaml in the root of the repository.
+# The config for a Backstage that runs in the cluster. The variables come from the Secret agent-workloads-portal.
+# All settings of agentWorkloads: docs/reference/configuration.md.
 app:
   title: Agent Workloads
   baseUrl: ${AGENT_WORKLOADS_PORTAL_URL}
@@ -30,9 +30,9 @@ backend:
     pluginSources: [agent-workloads, catalog, scaffolder]
   database:
     client: pg
-    # Each plugin gets a schema in one database, so the user needs no right to create databases.
+    # Each plugin gets a schema in one database, so the user needs no permission to create databases.
     pluginDivisionMode: schema
-    # Straight to PostgreSQL, not through a pooler in transaction mode.
+    # Connect directly to PostgreSQL, not through a pooler in transaction mode.
     connection:
       host: ${AGENT_WORKLOADS_POSTGRES_HOST}
       port: ${AGENT_WORKLOADS_POSTGRES_PORT}
@@ -55,11 +55,11 @@ auth:
         metadataUrl: ${AGENT_WORKLOADS_OIDC_URL}
         clientId: ${AGENT_WORKLOADS_OIDC_CLIENT}
         clientSecret: ${AGENT_WORKLOADS_OIDC_SECRET}
-        # Otherwise only people who are signed in there already can sign in here.
+        # Without this, only users who already have a session at the identity provider can sign in.
         prompt: auto
         signIn:
           resolvers:
-            # Finds people by an annotation with their id at the provider, or else by a verified address.
+            # Matches users by an annotation with their ID at the provider, or else by their verified email address.
             - resolver: companyAccount
               claim: ${AGENT_WORKLOADS_OIDC_CLAIM:-sub}
               annotation: ${AGENT_WORKLOADS_OIDC_ANNOTATION:-agent-workloads.io/subject}
@@ -93,25 +93,25 @@ mcpActions:
 agentWorkloads:
   clusters:
     - name: cluster
-      # The portal is its ServiceAccount, so no token has to be renewed.
+      # The backend uses the service account of its pod, so you don't have to renew a token.
       inCluster: true
       # To create environments from Backstage: docs/how-to/run-in-production.md#enable-provisioning.
       # provisioner: { tokenFile: /provisioner/token }
   namespaceSelector: agent-workloads.io/environment=true
-  # What no pipeline and no workload may undercut.
+  # The minimum approval requirements. Pipelines and workloads can only make them stricter.
   approvalFloor:
     threshold: '0.95'
     opaPolicy: strict
     allowSelfApproval: false
   defaults:
     approvers: [group:default/approvers]
-  # Where programs and templates ask for approval: docs/how-to/ask-for-approval.md.
+  # Where approval requests are created by default: docs/how-to/ask-for-approval.md.
   approvals:
     cluster: cluster
     # An environment with the pipeline `approvals`: kubectl apply -n NAMESPACE -f examples/approvals/pipeline.yaml
     # Without the variable, each request must name its namespace.
     namespace: ${AGENT_WORKLOADS_APPROVALS_NAMESPACE}
-    # They have the permission agentworkload.pipeline.govern, so they are asked for new team rules.
+    # Who is asked to approve new auto-approval rules. They need the permission agentworkload.pipeline.govern.
     governors: [group:default/platform]
     maxOpenRequests: 100
     # The image of this repository adds this claim at sign-in. In your own image, the sign-in resolver must add it, or

@@ -1,4 +1,4 @@
-# A portal in its cluster. First apply `install`, which makes the namespace and the account. Guide:
+# Deploys Backstage in the cluster. First apply `install`, which creates the namespace and the service account. Guide:
 # docs/how-to/run-in-production.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
@@ -6,7 +6,7 @@ namespace: agent-workloads-system
 resources:
   - portal.yaml
 configMapGenerator:
-  # Its name changes with its content, so a new config starts new pods.
+  # The ConfigMap's name changes with its content, so a new config restarts the pods.
   - name: agent-workloads-portal
     files: [app-config.yaml, people.yaml]
 images:

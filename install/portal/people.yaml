@@ -1,20 +1,20 @@
-# The people of the portal. With many, let the catalog read them from your directory instead:
+# Backstage's users and groups. If you have many, import them from your directory instead:
 # https://backstage.io/docs/integrations/
 apiVersion: backstage.io/v1alpha1
 kind: User
 metadata: { name: ada }
 spec:
-  # The sign-in finds people by their address, or by the annotation agent-workloads.io/subject.
+  # Sign-in matches users by their email address, or by the annotation agent-workloads.io/subject.
   profile: { displayName: Ada Example, email: ada@example.com }
   memberOf: [approvers, platform]
 ---
-# They decide at gates, and launch workloads everywhere.
+# Members can decide at gates, and launch workloads in every environment.
 apiVersion: backstage.io/v1alpha1
 kind: Group
 metadata: { name: approvers, title: Approvers }
 spec: { type: team, children: [] }
 ---
-# They create and delete environments. Owners of an environment launch workloads there.
+# Members can create and delete environments. An environment's owners can launch workloads in it.
 apiVersion: backstage.io/v1alpha1
 kind: Group
 metadata: { name: platform, title: Platform }

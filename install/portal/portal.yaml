@@ -4,7 +4,7 @@ metadata:
   name: agent-workloads-portal
   labels: { app.kubernetes.io/name: agent-workloads-portal }
 spec:
-  # No replicas here, so that applying it keeps the number that you have scaled to.
+  # `replicas` is omitted, so that applying this file again doesn't undo your scaling.
   strategy:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
   selector:
@@ -13,7 +13,7 @@ spec:
     metadata:
       labels: { app.kubernetes.io/name: agent-workloads-portal }
     spec:
-      # From install/base. The admission policies let only this account write what the portal writes.
+      # Created by install/base. The admission policies allow only this account to record decisions.
       serviceAccountName: agent-workloads-portal
       automountServiceAccountToken: true
       enableServiceLinks: false
@@ -31,7 +31,7 @@ spec:
       containers:
         - name: portal
           image: portal
-          # As in every Backstage, so your own image fits too.
+          # Backstage's standard command, so that it also works with your own image.
           command: [node, packages/backend]
           args: [--config, /config/app-config.yaml]
           envFrom:
@@ -41,9 +41,9 @@ spec:
             - secretRef: { name: agent-workloads-signing, optional: true }
           ports:
             - { name: http, containerPort: 7007 }
-            # With OTEL_EXPORTER_PROMETHEUS_PORT=9464.
+            # Serves metrics if you set OTEL_EXPORTER_PROMETHEUS_PORT=9464.
             - { name: metrics, containerPort: 9464 }
-          # The first start creates the tables.
+          # Allows time for the database migrations at the first start.
           startupProbe:
             httpGet: { path: /.backstage/health/v1/readiness, port: http }
             periodSeconds: 5
@@ -68,7 +68,7 @@ spec:
       volumes:
         - name: config
           configMap: { name: agent-workloads-portal }
-        # The authorities of your company, for NODE_EXTRA_CA_CERTS.
+        # Your company's CA certificates, for NODE_EXTRA_CA_CERTS.
         - name: ca
           configMap: { name: agent-workloads-ca, optional: true }
         # The provisioner's token. A projected volume could only hold a token of the pod's own account.

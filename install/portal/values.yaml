@@ -1,4 +1,4 @@
-# The same portal with the chart of the Backstage project (https://github.com/backstage/charts):
+# Deploys the same as portal.yaml, with Backstage's Helm chart (https://github.com/backstage/charts):
 #   kubectl -n agent-workloads-system create configmap agent-workloads-portal --from-file=install/portal/app-config.yaml --from-file=install/portal/people.yaml
 #   helm -n agent-workloads-system install portal backstage --repo https://backstage.github.io/charts --values install/portal/values.yaml
 backstage:
@@ -16,7 +16,7 @@ backstage:
     - { filename: app-config.yaml, configMapRef: agent-workloads-portal }
   # To sign decision records, add agent-workloads-signing. portal.yaml shows how to create it.
   extraEnvVarsSecrets: [agent-workloads-portal]
-  # The chart cannot switch on the token of an account that has it off, so mount it as Kubernetes would.
+  # The service account doesn't mount its token automatically, and the chart can't override that, so mount it here.
   extraVolumes:
     - name: account
       projected:
@@ -62,5 +62,5 @@ backstage:
     allowPrivilegeEscalation: false
     readOnlyRootFilesystem: true
     capabilities: { drop: [ALL] }
-# The account of install/base.
+# Uses the service account that install/base creates.
 serviceAccount: { create: false, name: agent-workloads-portal }

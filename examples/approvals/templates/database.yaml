@@ -33,7 +33,7 @@ spec:
           title: Simulate a failure
           type: boolean
           default: false
-  # Your own steps come here.
+  # Add your own steps here.
   steps:
     - id: wait
       name: Wait for the server

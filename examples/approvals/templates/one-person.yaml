@@ -1,4 +1,4 @@
-# One person of the platform team decides.
+# Requires the approval of one member of the platform team.
 apiVersion: scaffolder.backstage.io/v1beta3
 kind: Template
 metadata:
@@ -43,7 +43,7 @@ spec:
             title: Create a ${{ parameters.size }} PostgreSQL
         approvers: [group:default/platform]
         timeout: ${{ parameters.seconds | default(86400) }}
-    # Your own steps come here.
+    # Add your own steps here.
     - id: create
       name: Create the database
       action: debug:log

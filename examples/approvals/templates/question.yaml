@@ -36,7 +36,7 @@ spec:
             kind: create-database
             title: Create a PostgreSQL
             parameters: { gigabytes: '${{ parameters.gigabytes }}' }
-            # Approvers can change what has a schema.
+            # Approvers can edit the parameters that this schema describes.
             schema:
               type: object
               properties:

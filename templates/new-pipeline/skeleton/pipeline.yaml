@@ -20,7 +20,7 @@
         image: ${{ (step.image or values.propose.image) | dump }}
         command: [sh, -c, ${{ step.command | dump }}]
 {% endmacro %}
-# One step proposes actions. The policy or people decide. Then another step does what is approved.
+# One step proposes actions, the policy or people decide, and another step runs the approved ones.
 apiVersion: argoproj.io/v1alpha1
 kind: WorkflowTemplate
 metadata:

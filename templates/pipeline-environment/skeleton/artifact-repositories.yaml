@@ -1,4 +1,4 @@
-# Where Argo stores artifacts of Workflows in this namespace: endpoint and bucket of ConfigMap agent-workloads-environment.
+# Where Argo stores this namespace's artifacts. Endpoint and bucket must match the ConfigMap agent-workloads-environment.
 apiVersion: v1
 kind: ConfigMap
 metadata:

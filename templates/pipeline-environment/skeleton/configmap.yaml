@@ -1,5 +1,5 @@
-# The platform parameters of this environment: they decide which code sees the environment's Secrets, so a workload can't
-# set them. The annotations are what the portal shows and the catalog knows.
+# The parameters that this environment provides to its pipelines. Workloads can't override them, because they determine
+# which code can read the Secrets. The annotations describe the environment in Backstage and its catalog.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -18,28 +18,28 @@ metadata:
     agent-workloads.io/system: ${{ values.system }}
 {%- endif %}
 {%- if values.external %}
-    # A repository registers the entity: catalog-info.yaml.
+    # The catalog module skips this entity, because catalog-info.yaml registers it.
     agent-workloads.io/catalog: external
 {%- endif %}
     agent-workloads.io/template-version: ${{ values.templateVersion | dump }}
 {%- if values.installLitellm %}
-    # Lets the portal check the installed LiteLLM without reading its Deployment.
+    # Lets the backend check the installed LiteLLM without reading its Deployment.
     agent-workloads.io/litellm-image: ${{ values.images.litellm | dump }}
 {%- endif %}
-    # Steps may have these Secrets before anybody approves, because they only lead to the services of this environment.
+    # Steps may use these Secrets before an approval, because they only give access to this environment's services.
     agent-workloads.io/secrets-before-gate: ${{ values.secretsBeforeGate | dump }}
 {%- if values.restrictPipelines %}
     # Pipeline authors can read all Secrets here, so applying a pipeline requires agentworkload.pipeline.govern.
     agent-workloads.io/restrict-pipelines: 'true'
 {%- endif %}
 data:
-  # Image with the steps (packages/agent-steps), by digest where possible.
+  # The image of the steps (packages/agent-steps). Pin it by digest if you can.
   agent_image: ${{ values.agentImage | dump }}
 {%- if values.pipeline == "change-component" %}
   # Image with Git and a shell (packages/change-steps), and the image built from it in which changes are made.
   change_image: ${{ values.changeImage | dump }}
   coding_agent_image: ${{ (values.codingAgentImage or values.changeImage) | dump }}
-  # Makes the change if a workload has no command. It gets the variables PROMPT and PROMPT_FILE.
+  # The coding agent, which runs if a workload has no command. It gets the variables PROMPT and PROMPT_FILE.
   coding_agent_command: ${{ values.codingAgentCommand | dump }}
   model_name: ${{ values.modelName | dump }}
   # Comma-separated URLs of repositories or organizations. Everybody who can launch here can read them.
@@ -61,7 +61,7 @@ data:
   litellm_url: ${{ values.litellmUrl | replace(r/\/(v1\/?)?$/, "") | dump }}
 {%- if values.pipeline == "none" %}
   model_name: ${{ values.modelName | dump }}
-  # Tells the form that no pipeline is missing here, so that a change doesn't add one.
+  # Records that the environment has no pipeline on purpose, so that "Change this environment" doesn't add one.
   pipeline: none
 {%- endif %}
 {%- if values.postgresDsn %}
@@ -78,7 +78,7 @@ data:
   s3_credentials_url: ${{ values.s3Identity.credentialsUrl | dump }}
 {%- endif %}
 {%- if values.proxyUrl %}
-  # The company's proxy, and what steps reach without it. They read both from proxy.yaml.
+  # The HTTP proxy, and the hosts that bypass it. Steps get both from proxy.yaml.
   proxy_url: ${{ values.proxyUrl | dump }}
   no_proxy: ${{ values.noProxy | dump }}
 {%- endif %}

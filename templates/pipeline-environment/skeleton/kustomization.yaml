@@ -1,4 +1,4 @@
-# kubectl apply --server-side -k . and GitOps tools read this; so does the portal's action kubernetes:apply.
+# The environment's manifests, for `kubectl apply --server-side -k .`, GitOps tools and the action kubernetes:apply.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: ${{ values.namespace }}

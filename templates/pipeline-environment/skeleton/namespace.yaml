@@ -1,4 +1,4 @@
-# Every pod here passes the restricted Pod Security level. The label environment lets the portal find and serve the namespace.
+# Enforces the restricted Pod Security level. The backend finds the namespace by the label agent-workloads.io/environment.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -18,7 +18,7 @@ metadata:
     agent-workloads.io/require-trial: 'true'
 {%- endif %}
 {%- if values.egress.exposesProxy %}
-    # A rule for a service also opens the proxy, so steps never count as isolated.
+    # A network rule for a service also allows traffic to the proxy, so steps never count as isolated.
     agent-workloads.io/exposes-proxy: 'true'
 {%- endif %}
 {%- for key, value in values.labels %}

@@ -76,7 +76,7 @@ spec:
   podSelector: {}
   policyTypes: [Ingress, Egress]
 ---
-# DNS, at the resolvers in the value dnsPeers.
+# Allows DNS queries to the resolvers in the template value dnsPeers.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -103,8 +103,8 @@ ${{- peers(resolver.cidrs or [], []) }}
           protocol: TCP
 {%- endfor %}
 ---
-# Argo's executor, in every pod of a run, reports to the API server. Policies see the server's endpoints, not its Service:
-# the values apiServerCidrs and apiServerPorts name them. Steps have no token for it.
+# Lets Argo's executor, which runs in every step's pod, report to the API server. NetworkPolicies match the server's
+# endpoints instead of its Service, so apiServerCidrs and apiServerPorts list those. The steps themselves have no token.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -132,7 +132,7 @@ spec:
 ${{- peers(values.egress.apiServer.cidrs, []) }}
 {%- endif %}
 ---
-# Every pod of a run keeps its log and artifacts in S3.
+# Lets every step store its log and artifacts in S3.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -171,7 +171,7 @@ spec:
 ${{- brought(values.egress.s3Credentials) }}
 {%- endif %}
 ---
-# The Job makes bucket and tables.
+# Lets the Job in prepare.yaml create the bucket and the database tables.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -191,7 +191,7 @@ ${{- brought(values.egress.s3) }}
 {%- endif %}
 {%- if values.pipeline == "change-component" %}
 ---
-# A Git server with a private address. Public ones are in steps-to-internet.
+# Allows traffic to a Git server with a private address. steps-to-internet covers public ones.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -217,7 +217,7 @@ ${{- installed("pgbouncer", 6432) }}
 ${{- brought(values.egress.postgres) }}
 {%- endif %}
 ---
-# Checkpoints of the crawl.
+# Lets the crawler save its checkpoints in PostgreSQL.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -240,8 +240,8 @@ ${{- brought(values.egress.postgres) }}
 {%- if values.pipeline == "change-component" or values.pipeline == "none" %}
 # Public addresses, such as package registries. With allowed_hosts, also all of serviceNamespaces and serviceCidrs.
 {%- else %}
-# Public addresses. The steps of the shipped pipeline reach them only through their own egress proxy, which looks at every address that
-# it connects to; this keeps them from private networks all the same. What allowed_hosts excepts must be in serviceNamespaces or serviceCidrs.
+# Allows public addresses. The shipped pipeline's steps also check each address in their own egress proxy, and this rule
+# blocks private networks regardless. Private hosts in allowed_hosts must be in serviceNamespaces or serviceCidrs.
 {%- endif %}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -265,8 +265,8 @@ ${{- companyProxy() }}
 {%- endif %}
 {%- if values.browserlessUrl %}
 ---
-# The steps screenshot and dom drive the browser, which fetches its pages through their proxies. Nothing else connects to
-# a pod of a run. A browser that is brought must have an address in serviceNamespaces or serviceCidrs to come back.
+# The steps screenshot and dom control the browser, which connects back to their proxies to fetch pages. No other traffic
+# can reach a step. If you use your own browser, it must be in serviceNamespaces or serviceCidrs.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -326,7 +326,7 @@ ${{- companyProxy() }}
 {%- endif %}
 {%- if values.testIsolation %}
 ---
-# The trial run's listener accepts everybody, so that only the egress rules of a step can keep it out.
+# The trial run's listener accepts all traffic, so that the trial tests only the egress rules of steps.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,5 +1,5 @@
-# Makes the bucket, with the S3 API, {% if values.postgresDsn %}and the tables for checkpoints, once, when both services answer{% else %}once{% endif %}. It may run again at any
-# time. A Job's template can't be changed, so the name changes with whatever it depends on.
+# Creates the S3 bucket{% if values.postgresDsn %} and the database tables for checkpoints{% endif %}. It is safe to run again.
+# A Job's template is immutable, so the Job's name changes whenever its inputs do.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,4 +1,4 @@
-# Variables for the steps of all pipelines. If the proxy needs a user, the Secret of the same name replaces the addresses.
+# The proxy variables for all steps. If the proxy needs credentials, a Secret with the same name overrides the URLs.
 apiVersion: v1
 kind: ConfigMap
 metadata:

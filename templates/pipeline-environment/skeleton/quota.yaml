@@ -1,4 +1,4 @@
-# What the whole environment may use.{% if values.pipeline == "change-component" %} A run takes up to 3 CPUs and 4.75 Gi.{% elif values.pipeline != "none" %} A run takes up to 5 CPUs and 5 Gi while it looks and extracts side by side.{% endif %}
+# The resource limits for the whole environment.{% if values.pipeline == "change-component" %} A run takes up to 3 CPUs and 4.75 Gi.{% elif values.pipeline != "none" %} A run takes up to 5 CPUs and 5 Gi while its steps run in parallel.{% endif %}
 apiVersion: v1
 kind: ResourceQuota
 metadata:
@@ -13,11 +13,11 @@ spec:
     limits.memory: ${{ values.quota.memory | dump }}
     pods: ${{ values.quota.pods | dump }}
     requests.storage: ${{ values.quota.storage | dump }}
-    # Nobody opens the environment to the outside by accident.
+    # Prevents Services from being exposed outside the cluster by accident.
     services.loadbalancers: ${{ values.quota.loadBalancers | dump }}
     services.nodeports: ${{ values.quota.nodePorts | dump }}
 ---
-# For containers that name no limits, as those that Argo adds to a run's pods: the quota refuses pods without.
+# Default limits for containers that set none, such as those that Argo adds. The quota refuses pods without limits.
 apiVersion: v1
 kind: LimitRange
 metadata:

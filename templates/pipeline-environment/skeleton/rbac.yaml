@@ -1,5 +1,5 @@
-# Who does what here. The ClusterRoles come with install/: an environment binds them, it makes no rights.
-# Argo's executor reports a step's outputs, and nothing else.
+# Binds the ClusterRoles from install/ in this namespace. An environment defines no roles of its own.
+# Lets Argo's executor report the outputs of steps.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
@@ -15,7 +15,7 @@ subjects:
     name: agent-workloads-workflow
     namespace: ${{ values.namespace }}
 ---
-# The portal runs the workloads of this namespace. Without this binding it can't even see them.
+# Lets the backend see and run the workloads in this namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
@@ -37,7 +37,7 @@ subjects:
     namespace: ${{ values.portalNamespace }}
 {%- endif %}
 ---
-# The portal's provisioner applied this environment, and applies changes and its removal. It has no rights elsewhere.
+# Lets the provisioner change and delete this environment on behalf of Backstage users.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
@@ -60,7 +60,7 @@ subjects:
 {%- endif %}
 {%- if values.installS3 %}
 ---
-# The portal shows artifacts that lie in this environment's own object store: it reads them as the steps do.
+# Lets the backend read the steps' S3 credentials, to show artifacts from this environment's own store.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:

@@ -1,5 +1,5 @@
-# Shells of the Secrets that the environment reads. They hold no values, here or anywhere in Git: the portal fills what is
-# missing when it applies them, as their annotations say, and never changes a value. Without the portal, create them first.
+# The environment's Secrets, without values, so that this file is safe to commit. When Backstage applies them, it fills in
+# missing values as the annotations say, and never overwrites one. If you apply them another way, create the values first.
 {%- macro shell(name, source, keys, type) %}
 ---
 apiVersion: v1

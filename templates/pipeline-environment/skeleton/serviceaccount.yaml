@@ -1,5 +1,5 @@
-# The pods' own account. Steps get no token (automountServiceAccountToken: false in the template);
-# only Argo's executor uses it, through the token Secret named after it.
+# The service account of the steps' pods. Only Argo's executor gets its token, from the Secret named after it. The steps get
+# none, because the pipeline sets automountServiceAccountToken: false.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

@@ -194,7 +194,8 @@ ${{- setting("COMMIT_SIGN_OFF", "sign_off") }}
 ${{- secret("COMMIT_SIGNING_KEY", "agent-workloads-git-signing", "ssh-privatekey", false) }}
 {%- endif %}
 {%- endmacro -%}
-# The change-component pipeline: look at the server, check out, change, compute the diff, wait for the owner, then open a pull request.
+# The change-component pipeline: query the Git server, check out, make the change, compute the diff, wait for the owner's
+# approval, then open a pull request.
 # Steps read what users enter from request.json, never through Argo, so a command or prompt can contain anything.
 apiVersion: argoproj.io/v1alpha1
 kind: WorkflowTemplate
@@ -213,7 +214,7 @@ ${{- platformLabels() }}
     agent-workloads.io/system: ${{ values.system }}
 {%- endif %}
 {%- if values.external %}
-    # A repository registers the entity: catalog-info.yaml.
+    # The catalog module skips this entity, because catalog-info.yaml registers it.
     agent-workloads.io/catalog: external
 {%- endif %}
     agent-workloads.io/title: Change a component
@@ -229,7 +230,7 @@ ${{- platformLabels() }}
 spec:
   entrypoint: main
   serviceAccountName: agent-workloads-workflow
-  # Steps get no token; the executor's comes from Secret agent-workloads-workflow.service-account-token.
+  # Steps get no token. Argo's executor gets one from the Secret agent-workloads-workflow.service-account-token.
   automountServiceAccountToken: false
   executor:
     serviceAccountName: agent-workloads-workflow
@@ -384,7 +385,7 @@ ${{- secret("GIT_TOKEN", "agent-workloads-git-read", "token", true) }}
 ${{- secret("GIT_USERNAME", "agent-workloads-git-read", "username", true) }}
 ${{- patch() }}
 {%- endif %}
-    # Has the command or the coding agent run, and then the check. Later steps trust neither its diff nor the check's result.
+    # Runs the command or the coding agent, and then the check. Later steps trust neither its diff nor the check's result.
     # It is not retried: a command can have side effects, and a model costs money.
     - name: change
       annotations: { agent-workloads.io/title: Make the change }
@@ -460,7 +461,7 @@ ${{- patch() }}
 ${{- container("propose", "1000m", "1Gi", "/work") }}
 ${{- setting("BRANCH_PREFIX", "branch_prefix") }}
 ${{- setting("MAX_DIFF_KIB", "max_diff_kib") }}
-    # Waits for a decision. No duration: it would approve when it ends.
+    # Waits for a decision. Don't set a duration, because Argo would then continue without an approval.
     - name: review
       annotations: { agent-workloads.io/title: Approval }
       suspend: {}
@@ -494,8 +495,8 @@ ${{- commitSettings() }}
 {% else -%}
 # The visual-analysis pipeline: scrape, capture and extract in parallel, let a model help if asked, wait at the gate,
 # then publish and write the report.
-# Parameters of people: job_id, target_urls, objective, revision_feedback, prefix and those in the annotation
-# agent-workloads.io/user-parameters. Everything with a configMapKeyRef is the platform's.
+# A workload sets job_id, target_urls, objective, revision_feedback, prefix and the parameters in the annotation
+# agent-workloads.io/user-parameters. Those with a configMapKeyRef come from the environment, and can't be overridden.
 apiVersion: argoproj.io/v1alpha1
 kind: WorkflowTemplate
 metadata:
@@ -513,7 +514,7 @@ ${{- platformLabels() }}
     agent-workloads.io/system: ${{ values.system }}
 {%- endif %}
 {%- if values.external %}
-    # A repository registers the entity: catalog-info.yaml.
+    # The catalog module skips this entity, because catalog-info.yaml registers it.
     agent-workloads.io/catalog: external
 {%- endif %}
     agent-workloads.io/title: Visual analysis
@@ -525,13 +526,13 @@ ${{- platformLabels() }}
       "max_text_characters":"integer","max_captures":"integer","min_captures":"integer","propose_cleanup":"boolean"}
     # Only for the launch form. Existing schedules and API clients keep the defaults.
     agent-workloads.io/preselected: '{"analyze_site":"true","max_text_characters":"200000"}'
-    # Terms that a workload may tighten, never loosen.
+    # The minimum approval requirements. Workloads can only make them stricter.
     agent-workloads.io/approval-floor: >-
       {"mode":"PolicyThenManual","threshold":"0.95","opaPolicy":"strict","approvers":${{ values.approvers | dump }},"allowSelfApproval":false}
 spec:
   entrypoint: visual-analysis-dag
   serviceAccountName: agent-workloads-workflow
-  # Steps get no token; the executor's comes from Secret agent-workloads-workflow.service-account-token.
+  # Steps get no token. Argo's executor gets one from the Secret agent-workloads-workflow.service-account-token.
   automountServiceAccountToken: false
   executor:
     serviceAccountName: agent-workloads-workflow
@@ -554,7 +555,8 @@ ${{- userIds() }}
       configMap:
         name: agent-workloads-ca
         optional: true
-    # The portal writes the request, which names the series of runs that share a baseline, and what is approved at the gate.
+    # The backend provides two files: the request, which names the series of runs that share a baseline, and the approved
+    # actions.
     - name: request
       configMap:
         name: '{{workflow.name}}-request'
@@ -723,11 +725,11 @@ ${{- userIds() }}
               artifacts:
                 - name: pages
                   from: '{{inputs.artifacts.pages}}'
-    # Waits for a decision. No duration: it would approve when it ends.
+    # Waits for a decision. Don't set a duration, because Argo would then continue without an approval.
     - name: suspend-gate
       annotations: { agent-workloads.io/title: Approval }
       suspend: {}
-    # Reads the sites. Pages go to S3, progress to PostgreSQL: a retry reads no stored page again.
+    # Crawls the sites. It stores pages in S3 and its progress in PostgreSQL, so that a retry skips stored pages.
     - name: scraper
       annotations: { agent-workloads.io/title: Read the sites }
       metadata:
@@ -945,7 +947,7 @@ ${{- patch() }}
             mountPath: /tmp
           - name: ca
             mountPath: /etc/agent-workloads-ca
-    # Reads the prices of the stored pages. The browser renders those that have none, as for the screenshots.
+    # Extracts prices from the stored pages. If a page has none, the browser renders it first.
     - name: dom
       annotations: { agent-workloads.io/title: Extract prices }
       metadata:
@@ -1103,7 +1105,7 @@ ${{- s3Credentials() }}
             mountPath: /etc/agent-workloads-ca
           - name: request
             mountPath: /agent/in
-    # Lets the model read the pages that gave no row, and match product names across shops.
+    # Uses the model to read pages from which no product was extracted, and to match product names across shops.
     - name: model-reading
       annotations: { agent-workloads.io/title: Ask the model }
       metadata:
@@ -1144,7 +1146,7 @@ ${{- s3Credentials() }}
               none: {}
             s3:
               key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/model-reading/manifest.json'
-          # The key has the pod's name, so that a retry doesn't overwrite what earlier tries used.
+          # The key includes the pod's name, so that a retry doesn't overwrite the model usage of earlier tries.
           - name: usage
             path: /work/out/usage.json
             optional: true
@@ -1297,7 +1299,7 @@ ${{- s3Credentials() }}
               none: {}
             s3:
               key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/synthesis/manifest.json'
-          # The key has the pod's name, so that a retry doesn't overwrite what earlier tries used.
+          # The key includes the pod's name, so that a retry doesn't overwrite the model usage of earlier tries.
           - name: usage
             path: /work/out/usage.json
             optional: true

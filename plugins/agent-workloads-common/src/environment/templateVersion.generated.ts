@@ -1,4 +1,4 @@
 // Generated from templates/pipeline-environment/skeleton by `npm run generate`. Do not edit.
 /* eslint-disable */
-/** @public */
-export const TEMPLATE_VERSION = '8411f2d7';
+/** The version of the environment skeleton: a digest of its files. @public */
+export const TEMPLATE_VERSION = 'e0b85f3c';

@@ -1,5 +1,5 @@
-# Browserless: Chrome behind a port, with a token and bounds. Its licence is the SSPL: it is a service that you run, no part of
-# Agent Workloads. Pages reach the network only through the egress proxy of the step that opened them.
+# Browserless runs Chrome as a service. It is licensed under the SSPL, and isn't part of Agent Workloads. Pages can reach
+# the network only through the egress proxy of the step that opened them.
 apiVersion: v1
 kind: Service
 metadata:
@@ -63,7 +63,7 @@ spec:
       securityContext:
         runAsNonRoot: true
 {%- if not values.omitUserIds %}
-        # blessuser of the image
+        # The ID of the image's user, blessuser.
         runAsUser: 999
         runAsGroup: 999
         fsGroup: 999
@@ -79,7 +79,7 @@ spec:
               value: /tmp
             - name: PORT
               value: '3000'
-            # As many pages at a time as fit into the memory; who comes later waits, then is sent away with 429.
+            # Limits concurrent sessions to what fits in memory. Further ones are queued, and get 429 if the queue is full.
             - name: CONCURRENT
               value: '4'
             - name: QUEUED
@@ -121,7 +121,7 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 1Gi
-        # Chrome shares pictures between its processes here; counts as memory.
+        # Shared memory for Chrome's processes. It counts toward the memory limit.
         - name: shm
           emptyDir:
             medium: Memory
@@ -140,7 +140,7 @@ spec:
     matchLabels:
       app.kubernetes.io/name: browserless
 ---
-# Only the screenshot step drives the browser, and the browser reaches only that step's proxy: no site, no service.
+# Only the steps that control the browser can reach it, and it can reach only their proxies.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -173,7 +173,7 @@ spec:
                 name: agent-workloads-proxy
                 optional: true
           env:
-            # Otherwise it ignores the variables of the proxy.
+            # Without this, LiteLLM ignores the proxy variables.
             - name: AIOHTTP_TRUST_ENV
               value: 'True'
             - name: HOME
@@ -182,7 +182,7 @@ spec:
               value: '1'
             - name: LITELLM_MODE
               value: PRODUCTION
-            # Prices of models come with the image, not from the network at every start.
+            # Uses the model prices in the image, instead of downloading them at every start.
             - name: LITELLM_LOCAL_MODEL_COST_MAP
               value: 'True'
             - name: DISABLE_ADMIN_UI
@@ -266,7 +266,8 @@ spec:
     matchLabels:
       app.kubernetes.io/name: litellm
 ---
-# Only steps with this label ask; the models are outside, or where serviceNamespaces and serviceCidrs say.
+# Only steps with the label below can call LiteLLM. It can reach models at public addresses, and in serviceNamespaces and
+# serviceCidrs.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

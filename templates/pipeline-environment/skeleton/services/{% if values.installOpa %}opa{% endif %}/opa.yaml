@@ -1,5 +1,5 @@
-# OPA with the policy of policy.yaml. The portal asks it when its config says so (agentWorkloads.policy.opa.url).
-# A changed policy is read by the next pod: kubectl rollout restart deployment/opa.
+# An OPA server with the policy in policy.yaml. The backend uses it if agentWorkloads.policy.opa.url points to it.
+# After you change the policy, restart it: kubectl rollout restart deployment/opa.
 apiVersion: v1
 kind: Service
 metadata:
@@ -137,7 +137,7 @@ spec:
     matchLabels:
       app.kubernetes.io/name: opa
 ---
-# Who can reach OPA can write its data, and so decide gates: only the portal may.
+# Only the backend may connect, because anybody who reaches OPA can change its data, and so its verdicts.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

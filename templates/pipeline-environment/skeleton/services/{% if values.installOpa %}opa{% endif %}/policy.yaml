@@ -1,4 +1,4 @@
-# The policy at the gates. Generated from plugins/agent-workloads-backend/policies/agent_workloads/gate.rego by `npm run generate`.
+# The platform policy, for the environment's OPA server. Generated from plugins/agent-workloads-backend/policies/agent_workloads/gate.rego by `npm run generate`.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -1,5 +1,5 @@
-# PgBouncer in transaction mode: many short-lived steps share few server connections. Every transaction may meet another of
-# them, so no session state survives; the steps know that. Of the image it takes sh and pgbouncer.
+# PgBouncer lets many short-lived steps share a few PostgreSQL connections. It runs in transaction mode, so steps can't rely
+# on session state. Any image with sh and pgbouncer works.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -163,7 +163,7 @@ spec:
     matchLabels:
       app.kubernetes.io/name: pgbouncer
 ---
-# The scraper keeps its checkpoints here, and the Job made their tables.
+# Allows connections from the scraper, which saves checkpoints, and from the Job that creates their tables.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

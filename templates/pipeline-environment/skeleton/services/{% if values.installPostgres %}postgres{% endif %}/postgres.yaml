@@ -1,5 +1,5 @@
-# PostgreSQL 15 for the checkpoints of crawls. Steps reach it through PgBouncer only. The image is the official one or one
-# with its interface: POSTGRES_USER, POSTGRES_PASSWORD, POSTGRES_DB, PGDATA, an entrypoint that makes the database.
+# PostgreSQL 15 stores the checkpoints of crawls. Steps reach it only through PgBouncer. Another image works if it creates
+# the database from POSTGRES_USER, POSTGRES_PASSWORD, POSTGRES_DB and PGDATA, as the official one does.
 apiVersion: v1
 kind: Service
 metadata:
@@ -60,7 +60,7 @@ spec:
 {%- endif %}
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # Time to write out what is in memory, rather than to recover it at the next start.
+      # Allows a clean shutdown, which avoids crash recovery at the next start.
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
@@ -78,7 +78,7 @@ spec:
           image: ${{ values.images.postgres | dump }}
           imagePullPolicy: IfNotPresent
           env:
-            # A folder in the volume: a volume's own root may hold lost+found, which initdb refuses.
+            # Uses a subfolder, because initdb refuses a volume's root if it contains lost+found.
             - name: PGDATA
               value: /var/lib/postgresql/data/pgdata
             - name: POSTGRES_DB
@@ -96,7 +96,7 @@ spec:
           ports:
             - name: postgres
               containerPort: 5432
-          # Over TCP: the server that makes the database on the first start listens only on a socket.
+          # Checks over TCP, because the temporary server of the first start listens only on a Unix socket.
           # Without -U, pg_isready fails under a user ID that has no name. The role need not exist.
           startupProbe:
             exec:
@@ -109,7 +109,7 @@ spec:
               command: [pg_isready, -q, -h, 127.0.0.1, -U, postgres]
             periodSeconds: 10
             timeoutSeconds: 5
-          # Not pg_isready: a server that recovers refuses connections for a while, and must not be killed for it.
+          # pg_isready would fail during crash recovery, and get the server killed.
           livenessProbe:
             tcpSocket:
               port: postgres
@@ -158,7 +158,7 @@ spec:
           requests:
             storage: ${{ values.storage.postgres }}
 ---
-# One replica: a node that is drained may take it along, but not together with others that are unwell already.
+# There is only one replica, so the budget lets a node drain evict it.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -172,7 +172,7 @@ spec:
     matchLabels:
       app.kubernetes.io/name: postgres
 ---
-# Only the pooler talks to the database, and the database to nobody.
+# Only PgBouncer can connect to the database.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,5 +1,5 @@
-# MinIO, as the reference of an S3 store. Nothing here but the image, its arguments and two variables is MinIO's own: the bucket
-# is made with the S3 API by the Job agent-workloads-prepare.
+# MinIO, as the environment's S3 store. Only the image, its arguments and two variables are specific to MinIO. The Job
+# agent-workloads-prepare creates the bucket through the S3 API.
 apiVersion: v1
 kind: Service
 metadata:
@@ -77,7 +77,7 @@ spec:
           imagePullPolicy: IfNotPresent
           args: [server, /data, --address, ':9000']
           env:
-            # It keeps certificates below its home, and the root file system is read-only.
+            # MinIO writes certificates to its home folder, and the root file system is read-only.
             - name: HOME
               value: /tmp
             - name: MINIO_BROWSER
@@ -164,7 +164,7 @@ spec:
     matchLabels:
       app.kubernetes.io/name: minio
 ---
-# Every pod of a run stores its log and artifacts here; the portal reads them.
+# Lets steps store their logs and artifacts, and lets the backend read them.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,5 +1,5 @@
-# The Versity S3 Gateway: an S3 store whose objects are files of its volume. The bucket is made with the S3 API by the Job
-# agent-workloads-prepare.
+# The Versity S3 Gateway, as the environment's S3 store. It keeps objects as files on its volume. The Job
+# agent-workloads-prepare creates the bucket through the S3 API.
 apiVersion: v1
 kind: Service
 metadata:
@@ -77,7 +77,7 @@ spec:
           imagePullPolicy: IfNotPresent
           args: [--port, ':9000', --health, /_/health, --quiet, posix, /data]
           env:
-            # It refuses requests that are signed for another region.
+            # The gateway refuses requests that are signed for another region.
             - name: VGW_REGION
               value: ${{ values.s3Region | dump }}
             - name: ROOT_ACCESS_KEY_ID
@@ -90,7 +90,7 @@ spec:
                 secretKeyRef:
                   name: agent-workloads-s3
                   key: secretkey
-          # It ends at once if the volume has no extended attributes, and says so in its log.
+          # The gateway exits if the volume doesn't support extended attributes, and says so in its log.
           terminationMessagePolicy: FallbackToLogsOnError
           ports:
             - name: s3
@@ -101,7 +101,7 @@ spec:
               port: s3
             periodSeconds: 2
             failureThreshold: 150
-          # While it is busy, callers wait: without a ready pod they would be refused.
+          # Keeps a busy pod ready, so that requests wait instead of being refused.
           readinessProbe:
             tcpSocket:
               port: s3
@@ -157,7 +157,7 @@ spec:
     matchLabels:
       app.kubernetes.io/name: versitygw
 ---
-# Every pod of a run stores its log and artifacts here; the portal reads them.
+# Lets steps store their logs and artifacts, and lets the backend read them.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
