@@ -1,26 +1,12 @@
-import { PassThrough, pipeline, type Readable } from 'node:stream';
-import { isUtf8 } from 'node:buffer';
-import { isDeepStrictEqual } from 'node:util';
+import type { Readable } from 'node:stream';
 import type {
   AgentWorkload,
   AgentWorkloadStatus,
   GateDecision,
   ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  API_VERSION,
-  LABELS,
-  POLICIES_CONFIGMAP,
-  KIND,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  ConflictError,
-  InputError,
-  ServiceUnavailableError,
-} from '@backstage/errors';
+import { ConflictError } from '@backstage/errors';
 import type { KubeEvent } from '../domain/pods/KubeEvent';
-import { shareReads } from '../runtime/shareReads';
-import { isSameFile } from '../domain/contract/isSameFile';
 import type { RunFile } from '../domain/contract/runFiles';
 import type { Workflow, WorkflowTemplate } from '../domain/run/argo';
 import {
@@ -41,15 +27,12 @@ import type {
 } from './storedObjects';
 import { ClusterWatches, type ClusterWatchesOptions } from './ClusterWatches';
 import { EventRecorder } from './EventRecorder';
-import { describeFetchError } from '../domain/text';
 import { isFailedPatchTest, translateError } from './errors';
-import { ExecutorLogFilter } from './ExecutorLogFilter';
 import { KubeApi } from './KubeApi';
 import type { KubeHttp } from './KubeHttp';
 import { KubeNetworkReader, type NetworkReader } from './KubeNetworkReader';
 import { KubeScheduleStore, type ScheduleStore } from './KubeScheduleStore';
 import { KINDS, buildResourcePath } from './kinds';
-import { TailStream } from './TailStream';
 import { listEvents } from './listEvents';
 import { listPodOwners } from './listPodOwners';
 import {
@@ -57,11 +40,13 @@ import {
   parseObjectStoreSecret,
   type Secret,
 } from './parseObjectStoreSecret';
-import { toPodLogError } from './toPodLogError';
-import { decodePolicyFiles } from './decodePolicyFiles';
 import { withDecision } from './withDecision';
 import type { Connection } from '../domain/connection/Connection';
 import { filterExternalWorkflows } from './filterExternalWorkflows';
+import { ClusterIdentity } from './ClusterIdentity';
+import { KubePolicyStore } from './KubePolicyStore';
+import { openPodLog } from './openPodLog';
+import { createRunFile } from './createRunFile';
 
 export interface ClusterStoreOptions extends ClusterWatchesOptions {
   name: string;
@@ -70,14 +55,6 @@ export interface ClusterStoreOptions extends ClusterWatchesOptions {
   /** Reads runs whose nodes are not in their Workflow. */
   readHydrated?: ReadHydrated;
 }
-
-/** Kustomize makes a new one for each change, and does not delete the old ones. */
-const MAX_POLICY_COPIES = 10;
-const IDENTITY_RETRY_MS = 2_000;
-/** Only Argo itself writes to their logs. */
-const ARGO_CONTAINERS: ReadonlySet<string> = new Set(['init', 'wait']);
-/** After a step has ended, Argo writes a few lines for each of its outputs. */
-const EXECUTOR_TRAILING_LINES = 200;
 
 /**
  * One cluster: cached reads, and the few writes that the backend needs. All writes are conditional.
@@ -105,16 +82,11 @@ export class KubeClusterStore {
   readonly #options: ClusterStoreOptions;
   readonly #http: KubeHttp;
   readonly #api: KubeApi;
-  // Every evaluation of a gate reads both.
-  readonly #sharedPolicies = shareReads(key => this.#fetchPolicies(key));
-  readonly #sharedCopies = shareReads(key => this.#fetchPolicyCopies(key));
+  readonly #policies: KubePolicyStore;
+  readonly #identity: ClusterIdentity;
   readonly #events: EventRecorder;
   readonly #watches: ClusterWatches;
   readonly #hydrated: HydratedWorkflows[] = [];
-  #clusterUid: string | undefined;
-  #problem: string | undefined;
-  #stopped = false;
-  #cancel: (() => void) | undefined;
 
   constructor(options: ClusterStoreOptions) {
     this.#options = options;
@@ -129,6 +101,10 @@ export class KubeClusterStore {
     this.name = options.name;
     const watches = new ClusterWatches(options);
     this.#watches = watches;
+    this.#identity = new ClusterIdentity(options, () => watches.start());
+    this.#policies = new KubePolicyStore(this.#api, namespace =>
+      this.connections.has(namespace),
+    );
     this.workloads = watches.namespaced(KINDS.workloads);
     this.workflows = this.#withOffloadedNodes(
       watches.namespaced(KINDS.workflows),
@@ -150,7 +126,7 @@ export class KubeClusterStore {
 
   /** Why the cluster has not answered yet. Undefined as soon as it has. */
   get problem(): string | undefined {
-    return this.#problem;
+    return this.#identity.problem;
   }
 
   /** Why the backend may not write to this cluster, e.g. because another installation holds it. */
@@ -184,21 +160,16 @@ export class KubeClusterStore {
 
   /** All records and seals contain it, so nothing can start before it is known. */
   get clusterUid(): string {
-    if (this.#clusterUid === undefined)
-      throw new ServiceUnavailableError(
-        `Cluster ${this.name} has not answered yet. An administrator can check the backend's log`,
-      );
-    return this.#clusterUid;
+    return this.#identity.clusterUid;
   }
 
   /** Returns at once. Caches set `synced` when they are filled. */
   start(): void {
-    void this.#fetchClusterUid();
+    this.#identity.start();
   }
 
   async stop(): Promise<void> {
-    this.#stopped = true;
-    this.#cancel?.();
+    this.#identity.stop();
     this.#hydrated.forEach(cache => cache.stop());
     await this.#watches.stop();
     await this.#events.flush();
@@ -232,30 +203,8 @@ export class KubeClusterStore {
   }
 
   /** NotFoundError if there is no such pod, or if its container has not started. */
-  async openPodLog(
-    pod: ObjectRef,
-    { container, follow, tail, signal }: PodLogOptions,
-  ): Promise<Readable> {
-    const isFiltered = !ARGO_CONTAINERS.has(container);
-    // The log of a running step has no trailing executor lines yet.
-    const needsTail = isFiltered && !follow && tail !== undefined;
-    const lines = needsTail ? tail + EXECUTOR_TRAILING_LINES : tail;
-    const query = {
-      container,
-      follow: String(follow),
-      tailLines: lines?.toString(),
-    };
-    const path = buildResourcePath(KINDS.pods, { ...pod, subresource: 'log' });
-    try {
-      const log = await this.#http.open({ path, query, signal });
-      if (!isFiltered) return log;
-      const end = needsTail ? new TailStream(tail) : new PassThrough();
-      // The reader gets the error.
-      return pipeline(log, new ExecutorLogFilter(), end, () => {});
-    } catch (error) {
-      signal.throwIfAborted();
-      throw toPodLogError(error, pod);
-    }
+  openPodLog(pod: ObjectRef, options: PodLogOptions): Promise<Readable> {
+    return openPodLog(this.#http, pod, options);
   }
 
   /**
@@ -286,64 +235,13 @@ export class KubeClusterStore {
    * Creates an immutable ConfigMap with one file. It is deleted with the workload. Returns false if the ConfigMap exists
    * with other content.
    */
-  async createFile(
-    { metadata }: AgentWorkload,
-    file: RunFile,
-  ): Promise<boolean> {
-    const { configMap, name, text, attachment } = file;
-    const { namespace, uid } = metadata;
-    const ref = { namespace, name: configMap };
-    const isText = attachment && isUtf8(attachment.bytes);
-    const attached = attachment && {
-      [attachment.name]: attachment.bytes.toString(isText ? 'utf8' : 'base64'),
-    };
-    const data = { [name]: text, ...(isText && attached) };
-    const owner = { apiVersion: API_VERSION, kind: KIND, uid };
-    try {
-      await this.#api.create(KINDS.configMaps, {
-        metadata: {
-          ...ref,
-          labels: { [LABELS.workload]: metadata.name },
-          ownerReferences: [{ ...owner, name: metadata.name }],
-        },
-        immutable: true,
-        data,
-        ...(attached && !isText && { binaryData: attached }),
-      });
-      return true;
-    } catch (error) {
-      if (!ConflictError.is(error)) throw error;
-      const existing = await this.#api.read<ConfigMap>(KINDS.configMaps, ref);
-      // An exceeded quota is a conflict too. The next reconcile retries.
-      if (!existing) throw error;
-      const { [name]: found, ...others } = {
-        ...existing.data,
-        ...existing.binaryData,
-      };
-      // An earlier release wrote no attachment.
-      return (
-        isSameFile(file, found) &&
-        [{}, attached].some(accepted => isDeepStrictEqual(others, accepted))
-      );
-    }
+  createFile(workload: AgentWorkload, file: RunFile): Promise<boolean> {
+    return createRunFile(this.#api, workload, file);
   }
 
   /** A live read of the policies of an environment's pipelines. */
   readPolicies(namespace: string): Promise<PolicyFiles> {
-    return this.#sharedPolicies(namespace);
-  }
-
-  async #fetchPolicies(namespace: string): Promise<PolicyFiles> {
-    if (this.connections.has(namespace))
-      return { files: {}, unreadable: {}, version: '' };
-    const configMap = await this.#api.read<ConfigMap>(KINDS.configMaps, {
-      namespace,
-      name: POLICIES_CONFIGMAP,
-    });
-    return {
-      ...decodePolicyFiles(configMap ?? {}),
-      version: configMap?.metadata.resourceVersion ?? '',
-    };
+    return this.#policies.read(namespace);
   }
 
   /**
@@ -351,54 +249,16 @@ export class KubeClusterStore {
    * evaluated.
    */
   findPolicyCopies(namespace: string): Promise<PolicyCopy[]> {
-    return this.#sharedCopies(namespace);
-  }
-
-  async #fetchPolicyCopies(namespace: string): Promise<PolicyCopy[]> {
-    if (this.connections.has(namespace)) return [];
-    const names = await this.#api.listNames(KINDS.configMaps, namespace, {
-      // Excludes the ConfigMaps that hold run files.
-      labelSelector: `!${LABELS.workload}`,
-    });
-    const copies = names.filter(name =>
-      name.startsWith(`${POLICIES_CONFIGMAP}-`),
-    );
-    return Promise.all(
-      copies.slice(0, MAX_POLICY_COPIES).map(async name => {
-        const configMap = await this.#api.read<ConfigMap>(KINDS.configMaps, {
-          namespace,
-          name,
-        });
-        return { configMap: name, ...decodePolicyFiles(configMap ?? {}) };
-      }),
-    );
+    return this.#policies.findCopies(namespace);
   }
 
   /** Changes some of the files; null removes one. ConflictError if the version is not the newest. */
-  async changePolicies(
+  changePolicies(
     namespace: string,
     files: Record<string, string | null>,
     version: string,
   ): Promise<void> {
-    if (this.connections.has(namespace))
-      throw new InputError(
-        `${namespace} is a connected namespace, so only the platform's policy applies there`,
-      );
-    const ref = { namespace, name: POLICIES_CONFIGMAP };
-    if (version === '') {
-      // Only a merge patch may contain null.
-      const texts = Object.entries(files).filter(([, text]) => text !== null);
-      const data = Object.fromEntries(texts);
-      await this.#api.create(KINDS.configMaps, { metadata: ref, data });
-      return;
-    }
-    // A key can't be in both `data` and `binaryData`.
-    const binaryData = Object.fromEntries(
-      Object.keys(files).map(file => [file, null]),
-    );
-    const metadata = { resourceVersion: version };
-    const patch = { metadata, data: files, binaryData };
-    await this.#api.merge(KINDS.configMaps, ref, patch);
+    return this.#policies.change(namespace, files, version);
   }
 
   /** ConflictError if the name exists. */
@@ -500,31 +360,5 @@ export class KubeClusterStore {
     });
     this.#hydrated.push(hydrated);
     return hydrated;
-  }
-
-  async #fetchClusterUid(): Promise<void> {
-    const { clock, logger, name } = this.#options;
-    try {
-      const system = await this.#http.request<{ metadata: ObjectMeta }>({
-        path: '/api/v1/namespaces/kube-system',
-      });
-      if (this.#stopped) return;
-      this.#clusterUid = system.metadata.uid;
-      this.#problem = undefined;
-      this.#watches.start();
-    } catch (error) {
-      const problem = `The cluster does not answer: ${describeFetchError(
-        error,
-      )}. The backend will retry. An administrator can check its URL, credentials and CA (caData) in agentWorkloads.clusters`;
-      // Retries happen every few seconds, so log only when the problem changes.
-      if (problem !== this.#problem)
-        logger.warn('Failed to connect to cluster', { cluster: name, problem });
-      this.#problem = problem;
-      if (!this.#stopped)
-        this.#cancel = clock.schedule(
-          () => void this.#fetchClusterUid(),
-          IDENTITY_RETRY_MS,
-        );
-    }
   }
 }

@@ -17,7 +17,8 @@ import { anOrg } from './__testUtils__/anOrg';
 import { soon } from './__testUtils__/soon';
 import { startNotifications } from './__testUtils__/startNotifications';
 import { getReminderTime } from './gateNotifications';
-import type { Notifier, NotifierOptions } from './Notifier';
+import type { Notifier } from './Notifier';
+import type { NotifierOptions } from './NotifierContext';
 import { anArchive } from '../../testUtils/openTestDatabase';
 
 const crowd = Array.from({ length: 500 }, (_, index) => `person-${index}`);

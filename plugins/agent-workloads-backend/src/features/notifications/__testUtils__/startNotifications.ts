@@ -25,7 +25,8 @@ import { GroupMembership } from '../../../core/api/gates/GroupMembership';
 import { DatabaseHistory } from '../../../core/storage/history';
 import type { ClusterStore } from '../../../core/kube';
 import { NotificationStore } from '../NotificationStore';
-import { Notifier, type NotifierOptions } from '../Notifier';
+import { Notifier } from '../Notifier';
+import type { NotifierOptions } from '../NotifierContext';
 import { createTestBackend } from '../../../testUtils/createTestBackend';
 import { BatchReader } from '../../batches/BatchReader';
 

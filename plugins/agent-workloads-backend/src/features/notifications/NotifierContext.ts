@@ -1,0 +1,38 @@
+import type { LoggerService } from '@backstage/backend-plugin-api';
+import type { NotificationService } from '@backstage/plugin-notifications-node';
+import type {
+  ArtifactStores,
+  Clock,
+  ClusterStore,
+  ExecutionServices,
+  GroupMembership,
+  History,
+  Sealer,
+} from '../../core';
+import type { BatchReader } from '../batches';
+import type { NotificationStore } from './NotificationStore';
+
+export interface NotifierOptions {
+  members: Pick<GroupMembership, 'expandToUsers' | 'loadDisplayNames'>;
+  notifications: NotificationService;
+  log: Pick<
+    NotificationStore,
+    'listForWorkload' | 'put' | 'listOpenWorkloads' | 'prune'
+  >;
+  history: Pick<History, 'get' | 'list'>;
+  sealer: Sealer;
+  clock: Clock;
+  logger: LoggerService;
+  artifactTimeoutMs: number;
+  artifactStores: Pick<ArtifactStores, 'forNamespace'>;
+  execution: Pick<ExecutionServices, 'requests' | 'actionStore'>;
+  batches: BatchReader;
+}
+
+/** What the functions that notify about one cluster's workloads share. */
+export interface NotifierContext {
+  store: ClusterStore;
+  options: NotifierOptions;
+  /** Called when Backstage has accepted a notification. */
+  onSent(): void;
+}

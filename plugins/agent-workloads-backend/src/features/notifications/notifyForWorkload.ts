@@ -1,0 +1,99 @@
+import type { AttemptRecord, ObjectRef } from '../../core';
+import type { BatchRecord } from '../batches';
+import type { SentNotification } from './NotificationStore';
+import { getGateNotificationScope } from './gateNotifications';
+import { buildResultNotification } from './buildResultNotification';
+import { findPreviousScheduledRun } from './findPreviousScheduledRun';
+import type { NotifierContext } from './NotifierContext';
+import { RETRY_INTERVAL_MS } from './timing';
+import { listAttemptsToNotify } from './listAttemptsToNotify';
+import { sendNotification, recordSent } from './sendNotification';
+import { getVerifiedGates, workloadExists } from './readAttempt';
+import {
+  notifyApprovers,
+  notifyIndividuals,
+  notifyPausedActions,
+} from './notifyForGates';
+import { sendStepNotifications } from './sendStepNotifications';
+
+/** Sends the notifications that are due for a workload. Returns the times at which to reconcile again. */
+export async function notifyForWorkload(
+  context: NotifierContext,
+  ref: ObjectRef,
+  signal: AbortSignal,
+): Promise<number[]> {
+  const { batches, log, history, clock } = context.options;
+  const { clusterUid, workloads } = context.store;
+  const workload = workloads.get(ref);
+  const member = workload && (await batches.findMembership(workload));
+  const sent = await log.listForWorkload(clusterUid, ref);
+  const times: number[] = [];
+  for (const attempt of listAttemptsToNotify(workload, sent, clock.now())) {
+    const run = await history.get({ clusterUid, ...attempt });
+    if (!run) continue;
+    const batch = workloadExists(context, run) ? member?.batch : undefined;
+    times.push(...(await notifyForAttempt(context, run, batch, sent, signal)));
+  }
+  return times;
+}
+
+/** Returns the times at which to reconcile again. */
+async function notifyForAttempt(
+  context: NotifierContext,
+  run: AttemptRecord,
+  batch: BatchRecord | undefined,
+  sent: readonly SentNotification[],
+  signal: AbortSignal,
+): Promise<number[]> {
+  const gates = getVerifiedGates(context, run);
+  const times: number[] = [];
+  for (const gate of gates) {
+    const last = sent.find(
+      ({ scope }) => scope === getGateNotificationScope(gate, run),
+    );
+    // The archive only learns a little later that a workload was force-deleted.
+    if (gate.state === 'Waiting' && !workloadExists(context, run))
+      times.push(context.options.clock.now().getTime() + RETRY_INTERVAL_MS);
+    else if (gate.state === 'Waiting')
+      times.push(
+        ...(await notifyApprovers(context, run, gate, { batch, last }, signal)),
+      );
+    // No follow-up is needed: the UI marks the approval notification as read.
+    else if (last && last.people.length > 0)
+      await recordSent(context, run, { ...last, content: 'over', people: [] });
+  }
+  await notifyIndividuals(context, run, sent, signal);
+  const { history, execution } = context.options;
+  const approved = gates.filter(({ state }) => state === 'Approved');
+  // Early actions have run, however the gate ended.
+  const ended =
+    gates.find(
+      ({ state, proposalDigest }) => state !== 'Waiting' && proposalDigest,
+    ) ?? approved[0];
+  const gateActions =
+    (ended && (await execution.actionStore.listByRun(ended.workflowUid))) ?? [];
+  if (!run.ended)
+    await notifyPausedActions(
+      context,
+      run,
+      approved,
+      gateActions,
+      sent,
+      signal,
+    );
+  const result = buildResultNotification(
+    { ...run, gateActions },
+    gates,
+    await findPreviousScheduledRun(run, history),
+  );
+  const last = sent.find(({ scope }) => scope === result?.scope);
+  const { requester } = run;
+  // The creator of a batch gets one notification for all its results.
+  if (requester && requester !== batch?.createdBy)
+    if (result && last?.content !== result.content)
+      await sendNotification(context, run, result, [requester], [], signal);
+  times.push(
+    ...(await sendStepNotifications(context, run, gates, sent, signal)),
+  );
+  return times;
+}
