@@ -23,7 +23,8 @@ import { loadSigner } from './features/attestation/Signer';
 const NOT_CONFIGURED = `Agent Workloads is not configured. Add the section "${CONFIG_ROOT_KEY}" to app-config.yaml; the README of the backend plugin shows an example.`;
 
 /**
- * Runs agent workloads: reconciles them in the clusters, and serves the API.
+ * The Agent Workloads backend plugin. It runs the controllers for the configured clusters, and serves the REST
+ * API.
  * @public
  */
 export const agentWorkloadsPlugin = createBackendPlugin({

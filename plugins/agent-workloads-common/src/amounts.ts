@@ -1,6 +1,6 @@
 import type { ProposedAction } from './api';
 
-/** An exact sum, e.g. `1037.5` and `EUR`. @public */
+/** An exact amount of money: a decimal string such as `1037.5`, and a currency such as `EUR`. @public */
 export type Money = { value: string; currency: string };
 
 /** Only a number. Python writes decimals as `9000.00` and `1E-8`. */
@@ -64,8 +64,10 @@ function textOf(units: bigint): string {
 }
 
 /**
- * Adds up the amounts of actions, with a sum for each currency. If one amount is not readable, there are no sums, but
- * the number of such amounts. Numbers without any currency are no money, so they have neither. @public
+ * Adds up the `amount` parameters of actions, by currency. If any amount can't be read, `sums` is empty and
+ * `unreadable` counts those amounts. If no amount has a currency, they aren't treated as money, and are neither
+ * added nor counted.
+ * @public
  */
 export function addAmounts(
   actions: ReadonlyArray<Pick<ProposedAction, 'parameters'>>,
@@ -87,7 +89,7 @@ export function addAmounts(
   };
 }
 
-/** E.g. "1,037.50 EUR", with the decimals that people expect of a currency. Never rounds. @public */
+/** Formats an amount with at least its currency's usual decimals, for example "1,037.50 EUR". Never rounds. @public */
 export function formatMoney(
   { value, currency }: Money,
   locale: string,
@@ -105,21 +107,33 @@ export function formatMoney(
   return `${text} ${currency}`;
 }
 
-/** The sums of a parameter. @public @deprecated Use `addAmounts`. */
+/**
+ * The total of one parameter over several actions.
+ * @public
+ * @deprecated Use `addAmounts`.
+ */
 export type Total = {
   name: string;
   sum: string;
   parts: ReadonlyArray<{ value: number; unit: string }>;
 };
 
-/** Names of parameters with sums: at most `amount`. @public @deprecated Use `addAmounts`. */
+/**
+ * Returns `['amount']` if the actions have amounts that can be added up, and otherwise an empty list.
+ * @public
+ * @deprecated Use `addAmounts`.
+ */
 export function numberNames(
   actions: readonly ProposedAction[],
 ): readonly string[] {
   return addAmounts(actions).sums.length > 0 ? ['amount'] : [];
 }
 
-/** The sums of parameters with these names. @public @deprecated Use `addAmounts`. */
+/**
+ * Returns the total of the actions' amounts if `names` includes `amount`, and otherwise an empty list.
+ * @public
+ * @deprecated Use `addAmounts`.
+ */
 export function totalsOf(
   actions: readonly ProposedAction[],
   names: readonly string[],

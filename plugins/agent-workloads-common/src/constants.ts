@@ -1,4 +1,4 @@
-/** Plugin id, as used in routes, config and database. @public */
+/** The plugin's ID in Backstage. @public */
 export const PLUGIN_ID = 'agent-workloads';
 
 /** API group of the custom resource. @public */
@@ -17,14 +17,14 @@ export const SCHEDULE_KIND = 'AgentWorkloadSchedule';
 /** `apiVersion` of Argo's own kinds. @public */
 export const ARGO_API_VERSION = 'argoproj.io/v1alpha1';
 
-/** Annotations that the portal writes or reads. @public */
+/** The keys of the Kubernetes annotations that the plugin reads or writes. @public */
 export const ANNOTATIONS = {
   /**
-   * Sealed JSON `{version, by, at, mac}`: who launched the workload in the portal.
-   * On a schedule, `{by, at, generation, mac}`: who last changed it in the portal. It does not count after another change.
+   * On a workload, sealed JSON `{version, by, at, mac}`: who launched it through Backstage. On a schedule,
+   * `{by, at, generation, mac}`: who last changed it through Backstage, valid only for that generation.
    */
   requestedBy: `${GROUP}/requested-by`,
-  /** Digest that identifies the launch. A repeated request finds the first one's workload by it. */
+  /** On a workload: a digest that identifies its launch request, so that a retry returns the same workload. */
   launchId: `${GROUP}/launch-id`,
   /** Digest of the spec that the launch asked for, without the pipeline's defaults. */
   launchDigest: `${GROUP}/launch-digest`,
@@ -32,41 +32,56 @@ export const ANNOTATIONS = {
   authors: `${GROUP}/authors`,
   /** Sealed JSON `{uid, at, mac}`: the schedule that launched the workload. */
   scheduledBy: `${GROUP}/scheduled-by`,
-  /** On a Workflow, sealed JSON `{terms, spec, mac}`: terms and spec at the start of the attempt. */
+  /**
+   * On a Workflow, sealed JSON `{terms, spec, mac}`: the approval rules and the workload's spec at the start of
+   * the attempt.
+   */
   terms: `${GROUP}/terms`,
-  /** On a Workflow: first part of the keys of its artifacts. Environments build keys with it. */
+  /** On a Workflow: the S3 key prefix of its artifacts. */
   prefix: `${GROUP}/prefix`,
-  /** On a WorkflowTemplate, JSON: the floor for approval terms. A workload may only be stricter. */
+  /** On a WorkflowTemplate, JSON: the minimum approval rules. A workload can only make them stricter. */
   approvalFloor: `${GROUP}/approval-floor`,
-  /** On a WorkflowTemplate, JSON: approval terms for launches in the portal that don't set their own. */
+  /** On a WorkflowTemplate, JSON: the default approval rules for workloads launched through Backstage. */
   approvalDefaults: `${GROUP}/approval-defaults`,
   /** On a WorkflowTemplate, JSON: limits for model usage, with the optional keys `runUsd`, `runTokens` and `monthUsd`. */
   budget: `${GROUP}/budget`,
-  /** On a WorkflowTemplate: how long people have at each gate, in seconds, if a launch in the portal names no other time. */
+  /** On a WorkflowTemplate: the default approval timeout, in seconds, for workloads launched through Backstage. */
   gateSeconds: `${GROUP}/gate-seconds`,
-  /** On a WorkflowTemplate: how long the steps of a run may take, in seconds, if a launch in the portal names no other time. */
+  /** On a WorkflowTemplate: the default run timeout, in seconds, for workloads launched through Backstage. */
   runSeconds: `${GROUP}/run-seconds`,
-  /** On a WorkflowTemplate, JSON: values of parameters that the launch form starts with. Other launches get the defaults. */
+  /**
+   * On a WorkflowTemplate, JSON: parameter values that prefill the launch form. They don't affect other ways to
+   * launch.
+   */
   preselected: `${GROUP}/preselected`,
-  /** On a WorkflowTemplate: `programs` if people don't start it themselves, so the launch page leaves it out. */
+  /**
+   * On a WorkflowTemplate: `programs` hides the pipeline from the launch page, for pipelines that only API
+   * clients launch.
+   */
   launchedBy: `${GROUP}/launched-by`,
-  /** On a WorkflowTemplate: `"true"` if the portal or the program that asks does what is approved, so no step must wait for the gate. */
+  /**
+   * On a WorkflowTemplate: `"true"` if no step needs to follow the gate, because the backend or the requesting
+   * client runs the approved actions.
+   */
   endsAtGate: `${GROUP}/ends-at-gate`,
-  /** On a WorkflowTemplate: comma-separated names of more parameters that people may set. */
+  /**
+   * On a WorkflowTemplate: comma-separated names of the parameters that users may set, in addition to the
+   * built-in ones.
+   */
   userParameters: `${GROUP}/user-parameters`,
   /** On a WorkflowTemplate: the parameter that holds the ref of the component that a run works on. Its owner must approve. */
   targetParameter: `${GROUP}/target-parameter`,
   /** On a WorkflowTemplate, JSON: types of parameters, e.g. `{"max_pages":"integer"}`. See `PipelineParameter.type`. */
   parameterTypes: `${GROUP}/parameter-types`,
-  /** On a WorkflowTemplate or an environment's ConfigMap: a title for people. */
+  /** On a WorkflowTemplate or an environment's ConfigMap: the title shown in the UI. */
   title: `${GROUP}/title`,
-  /** On a WorkflowTemplate or an environment's ConfigMap: a sentence for people. */
+  /** On a WorkflowTemplate or an environment's ConfigMap: the description shown in the UI. */
   description: `${GROUP}/description`,
   /** On a WorkflowTemplate or an environment's ConfigMap: entity ref of the owner in the catalog. */
   owner: `${GROUP}/owner`,
   /** On a WorkflowTemplate or an environment's ConfigMap: entity ref of the system it belongs to. */
   system: `${GROUP}/system`,
-  /** On a WorkflowTemplate: comma-separated refs of the components it works for. */
+  /** On a WorkflowTemplate: comma-separated refs of the catalog components that depend on the pipeline. */
   dependencyOf: `${GROUP}/dependency-of`,
   /** On a WorkflowTemplate or an environment's ConfigMap: `external` if a repository registers the catalog entity. */
   catalog: `${GROUP}/catalog`,
@@ -76,7 +91,7 @@ export const ANNOTATIONS = {
   restrictPipelines: `${GROUP}/restrict-pipelines`,
   /** On an environment's ConfigMap: when its removal began. From then on, nobody can launch there. */
   removing: `${GROUP}/removing`,
-  /** Beside it: entity ref of the person who began the removal. */
+  /** On an environment's ConfigMap: the entity ref of the user who started its removal. */
   removedBy: `${GROUP}/removed-by`,
   /** On a Secret without values: where its values come from. See `SECRET_SOURCES`. */
   secretSource: `${GROUP}/secret-source`,
@@ -86,15 +101,15 @@ export const ANNOTATIONS = {
   litellmImage: `${GROUP}/litellm-image`,
   /** On a Secret with the source `generate`: comma-separated keys. Each gets its own random value. */
   generateKeys: `${GROUP}/generate-keys`,
-  /** On a portal's Lease: fingerprint of the portal's integrity key. It does not help to guess the key. */
+  /** On the backend's Lease: a fingerprint of its integrity key. It doesn't reveal the key. */
   keyFingerprint: `${GROUP}/key-fingerprint`,
-  /** On a portal's Lease: the portal's address. */
+  /** On the backend's Lease: the URL of the Backstage instance. */
   portal: `${GROUP}/portal`,
-  /** On a portal's Lease: the namespaces that the portal watches. */
+  /** On the backend's Lease: the namespaces that it watches. */
   watches: `${GROUP}/watches`,
 } as const;
 
-/** Labels that the portal writes or reads. @public */
+/** The keys of the Kubernetes labels that the plugin reads or writes. @public */
 export const LABELS = {
   /** `"true"` on WorkflowTemplates that may be launched. */
   pipeline: `${GROUP}/pipeline`,
@@ -106,7 +121,7 @@ export const LABELS = {
   schedule: `${GROUP}/schedule`,
   /** On an AgentWorkload: ID of the batch that launched it. */
   batch: `${GROUP}/batch`,
-  /** On a workload of a copied batch: ID of the first batch that it goes back to. */
+  /** On a workload of a copied batch: the ID of the original batch. */
   firstBatch: `${GROUP}/first-batch`,
   /** On a Workflow: uid of its AgentWorkload. */
   workloadUid: `${GROUP}/workload-uid`,
@@ -116,31 +131,38 @@ export const LABELS = {
   attempt: `${GROUP}/attempt`,
   /** On a Workflow: the job id. */
   job: `${GROUP}/job-id`,
-  /** On a Workflow and on a portal's Lease: the portal's `instance`. */
+  /** On a Workflow and on the backend's Lease: the name of the installation, from `agentWorkloads.instance`. */
   instance: `${GROUP}/instance`,
-  /** `"true"` on pods that the network lets reach public addresses. */
+  /** `"true"` on pods that the network policies allow to reach the internet. */
   reachesInternet: `${GROUP}/reaches-internet`,
-  /** `"true"` on pods that the network lets reach the model. */
+  /** `"true"` on pods that the network policies allow to reach the model server. */
   reachesModel: `${GROUP}/reaches-model`,
 } as const;
 
-/** Keeps the workload and its Workflow until the archive has the end of the attempt. @public */
+/**
+ * The finalizer that delays the deletion of a workload and its Workflow until the attempt's result is archived.
+ * @public
+ */
 export const ARCHIVE_FINALIZER = `${GROUP}/archive`;
 
 /**
- * ConfigMap of an environment with the platform parameters. Its label lets Argo's `configMapKeyRef` read it. @public
+ * The name of the ConfigMap that holds an environment's platform parameters. Pipelines read it with Argo's
+ * `configMapKeyRef`.
+ * @public
  */
 export const ENVIRONMENT_CONFIGMAP = 'agent-workloads-environment';
 
 /**
- * ConfigMap of an environment with the policies of its pipelines: `<pipeline>.rego`, and its tests in
- * `<pipeline>_test.rego`. @public
+ * The name of the ConfigMap that holds the policies of an environment's pipelines: `<pipeline>.rego`, with tests
+ * in `<pipeline>_test.rego`.
+ * @public
  */
 export const POLICIES_CONFIGMAP = 'agent-workloads-policies';
 
 /**
- * Values of `ANNOTATIONS.secretSource`. The portal fills a Secret when it applies it, and never changes a key that has
- * a value. `config:<name>` copies `agentWorkloads.provisioning.secrets.<name>` of the portal's config.
+ * The values of `ANNOTATIONS.secretSource`, which tell the backend how to fill a Secret that it applies.
+ * `generate` creates random values, and `config:<name>` copies `agentWorkloads.provisioning.secrets.<name>` from
+ * app-config. A key that already has a value is never changed.
  * @public
  */
 export const SECRET_SOURCES = {
@@ -149,14 +171,15 @@ export const SECRET_SOURCES = {
 } as const;
 
 /**
- * Event topic: an environment or pipeline was added, changed or removed. The payload only says what to read again.
+ * The Backstage events topic for added, changed or removed environments and pipelines. The payload identifies
+ * what changed, and subscribers read its current state from the API.
  * @public
  */
 export const INVENTORY_TOPIC = 'agent-workloads.inventory';
 
 /**
- * Parameters that decide which code sees the environment's Secrets. So they come from its ConfigMap, never from a
- * workload.
+ * The pipeline parameters that come from the environment's ConfigMap. A workload can't set them, because they
+ * determine which code and servers receive the environment's Secrets.
  * @public
  */
 export const PLATFORM_PARAMETERS = [
@@ -168,7 +191,10 @@ export const PLATFORM_PARAMETERS = [
   'allowed_hosts',
 ] as const;
 
-/** Parameters that the portal fills from the workload's fields. Every pipeline may declare them. @public */
+/**
+ * The pipeline parameters that the controller fills from the workload's fields. Any pipeline may declare them.
+ * @public
+ */
 export const BUILT_IN_USER_PARAMETERS = [
   'job_id',
   'target_urls',
@@ -178,8 +204,11 @@ export const BUILT_IN_USER_PARAMETERS = [
   'continues',
 ] as const;
 
-/** The reason code of an action that a team rule would approve, but that people decide as a spot check. @public */
+/**
+ * The reason code of an action that matches an auto-approval rule, but is sent to approvers as a spot check.
+ * @public
+ */
 export const SPOT_CHECK_REASON_CODE = 'spot-check';
 
-/** The largest diff that an agent gets back as `previous.diff`. @public */
+/** The maximum size, in bytes, of the previous attempt's diff that an agent receives as `previous.diff`. @public */
 export const MAX_PREVIOUS_DIFF_BYTES = 512 * 1024;

@@ -1,10 +1,10 @@
 import { Cron } from 'croner';
 
-/** When something is due: a cron expression in a time zone. @public */
+/** A cron expression with its time zone. @public */
 export interface CronTimes {
-  /** Five fields, or a word like `@daily`. */
+  /** A cron expression with five fields, or a macro such as `@daily`. */
   schedule: string;
-  /** IANA name. Default: Etc/UTC. */
+  /** The IANA name of the time zone. Default: `Etc/UTC`. */
   timeZone?: string;
 }
 
@@ -64,11 +64,9 @@ export function validateTimeZone(value: string): string | undefined {
 }
 
 /**
- * The next times after a moment, earliest first. Fewer than `count` if there are no more. Throws if the expression or
- * the time zone is not valid.
- *
- * When clocks go forward, a daily time that does not exist is due right after the change. When clocks go back, it is due
- * once.
+ * Returns up to `count` scheduled times after `after`, earliest first. Throws if the expression or the time zone
+ * is invalid. A daily time that daylight saving skips is due right after the clock change, and one that it
+ * repeats is due once.
  * @public
  */
 export function listTimes(
@@ -79,8 +77,8 @@ export function listTimes(
 }
 
 /**
- * The newest time that is not after a moment. Undefined if there is none. Throws if the expression or the time zone is
- * not valid.
+ * Returns the latest scheduled time at or before `until`, or undefined if there is none. Throws if the
+ * expression or the time zone is invalid.
  * @public
  */
 export function lastTime(times: CronTimes, until: Date): Date | undefined {

@@ -1,6 +1,6 @@
 import type { NodeView } from './api';
 
-/** The tries of a step that failed, if it is tried again now. Empty otherwise. @public */
+/** Returns the failed tries of a step that is being retried, and an empty list for any other step. @public */
 export function failedTries({
   phase,
   tries = [],

@@ -10,20 +10,20 @@ export interface RunScope {
   jobId: string;
 }
 
-/** Prefix for workloads that set none. @public */
+/** The S3 key prefix for workloads that don't set one. @public */
 export const DEFAULT_PREFIX = 'runs';
 
-/** Key prefix of the job. It ends with a slash. @public */
+/** Returns the S3 key prefix that all attempts of a job share, with a trailing slash. @public */
 export function jobPrefix(scope: RunScope): string {
   return `${scope.prefix}/${scope.namespace}/${scope.workloadUid}/${scope.jobId}/`;
 }
 
-/** Key prefix of the artifacts of one Workflow. It ends with a slash. @public */
+/** Returns the S3 key prefix of one Workflow's artifacts, with a trailing slash. @public */
 export function runPrefix(scope: RunScope, workflowUid: string): string {
   return `${jobPrefix(scope)}${workflowUid}/`;
 }
 
-/** Key prefix of crawled pages, which stay after an attempt. It ends with a slash. @public */
+/** Returns the S3 key prefix of crawled pages, which are kept across attempts, with a trailing slash. @public */
 export function pagesPrefix(scope: RunScope): string {
   return `${jobPrefix(scope)}pages/`;
 }

@@ -1,18 +1,18 @@
 import { calcPrice, type PriceCalculation } from '@pydantic/genai-prices';
 import type { UsageEntry } from './usageSchema';
 
-/** What a response reports beyond the tokens of a {@link UsageEntry}. @public */
+/** Details of a model call that affect its price, in addition to the token counts of a {@link UsageEntry}. @public */
 export interface ListPriceOptions {
   /** Amounts by their name in `@pydantic/genai-prices`, such as `web_searches`. */
   details?: Readonly<Record<string, number | undefined>>;
   /** Settings that can change the rates, such as `service_tier`. */
   context?: Readonly<Record<string, string>>;
-  /** Names the provider, if the entry doesn't. */
+  /** The URL of the model API. It identifies the provider if the entry doesn't. */
   url?: string;
   at?: Date;
 }
 
-/** @public */
+/** The cost of model calls at the provider's list prices, in US dollars. @public */
 export interface ListPrice {
   usd: number;
   /** The details and settings that the price leaves out. */

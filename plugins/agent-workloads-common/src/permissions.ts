@@ -3,7 +3,7 @@ import { createPermission } from '@backstage/plugin-permission-common';
 /** Resource type of a workload in the permission framework. @public */
 export const RESOURCE_TYPE_AGENT_WORKLOAD = 'agent-workload';
 
-/** See workloads, their steps and gates. @public */
+/** Allows viewing workloads, with their steps and gates. @public */
 export const agentWorkloadReadPermission = createPermission({
   name: 'agentworkload.read',
   attributes: { action: 'read' },
@@ -11,8 +11,9 @@ export const agentWorkloadReadPermission = createPermission({
 });
 
 /**
- * Decide at a gate. The portal also checks that the person is an approver of that gate, whatever the permission policy
- * says. @public
+ * Allows deciding at a gate. The user must also be an approver of that gate, whatever the permission policy
+ * says.
+ * @public
  */
 export const agentWorkloadGateDecidePermission = createPermission({
   name: 'agentworkload.gate.decide',
@@ -20,35 +21,35 @@ export const agentWorkloadGateDecidePermission = createPermission({
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD,
 });
 
-/** Run a workload again, also with other inputs. @public */
+/** Allows running a workload again, with the same or different inputs. @public */
 export const agentWorkloadRerunPermission = createPermission({
   name: 'agentworkload.rerun',
   attributes: { action: 'update' },
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD,
 });
 
-/** Stop or terminate a workload's run. @public */
+/** Allows stopping or terminating a workload's run. @public */
 export const agentWorkloadStopPermission = createPermission({
   name: 'agentworkload.stop',
   attributes: { action: 'update' },
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD,
 });
 
-/** Delete a workload from its cluster. @public */
+/** Allows deleting a workload from its cluster. @public */
 export const agentWorkloadDeletePermission = createPermission({
   name: 'agentworkload.delete',
   attributes: { action: 'delete' },
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD,
 });
 
-/** Read the artifacts of a workload's runs. @public */
+/** Allows reading the artifacts of a workload's runs. @public */
 export const agentWorkloadArtifactReadPermission = createPermission({
   name: 'agentworkload.artifact.read',
   attributes: { action: 'read' },
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD,
 });
 
-/** Read the logs of a workload's steps. @public */
+/** Allows reading the logs of a workload's steps. @public */
 export const agentWorkloadLogReadPermission = createPermission({
   name: 'agentworkload.log.read',
   attributes: { action: 'read' },
@@ -59,63 +60,77 @@ export const agentWorkloadLogReadPermission = createPermission({
 export const RESOURCE_TYPE_AGENT_WORKLOAD_NAMESPACE =
   'agent-workload-namespace';
 
-/** See pipeline environments. @public */
+/** Allows viewing pipeline environments. @public */
 export const agentWorkloadEnvironmentReadPermission = createPermission({
   name: 'agentworkload.environment.read',
   attributes: { action: 'read' },
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD_NAMESPACE,
 });
 
-/** Launch workloads in a namespace. @public */
+/** Allows launching workloads in a namespace. @public */
 export const agentWorkloadCreatePermission = createPermission({
   name: 'agentworkload.create',
   attributes: { action: 'create' },
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD_NAMESPACE,
 });
 
-/** Create, change and delete schedules in a namespace. Whoever creates one also needs `agentworkload.create`. @public */
+/**
+ * Allows creating, changing and deleting schedules in a namespace. Creating one also requires
+ * `agentworkload.create`.
+ * @public
+ */
 export const agentWorkloadSchedulePermission = createPermission({
   name: 'agentworkload.schedule',
   attributes: { action: 'update' },
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD_NAMESPACE,
 });
 
-/** Remove a pipeline environment with everything in it. @public */
+/** Allows removing a pipeline environment with everything in it. @public */
 export const agentWorkloadEnvironmentDeletePermission = createPermission({
   name: 'agentworkload.environment.delete',
   attributes: { action: 'delete' },
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD_NAMESPACE,
 });
 
-/** Apply manifests in a namespace, or create that namespace, with the provisioner's account. @public */
+/**
+ * Allows applying manifests in a namespace, or creating that namespace, with the provisioner's service account.
+ * @public
+ */
 export const agentWorkloadManifestApplyPermission = createPermission({
   name: 'agentworkload.manifest.apply',
   attributes: { action: 'update' },
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD_NAMESPACE,
 });
 
-/** Apply WorkflowTemplates in a namespace. @public */
+/** Allows applying WorkflowTemplates in a namespace. @public */
 export const agentWorkloadPipelineApplyPermission = createPermission({
   name: 'agentworkload.pipeline.apply',
   attributes: { action: 'update' },
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD_NAMESPACE,
 });
 
-/** Change the approval floor or the gates of an existing pipeline, or delete the pipeline. @public */
+/**
+ * Allows changing the minimum approval rules or the gates of an existing pipeline, and deleting the pipeline.
+ * @public
+ */
 export const agentWorkloadPipelineGovernPermission = createPermission({
   name: 'agentworkload.pipeline.govern',
   attributes: { action: 'update' },
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD_NAMESPACE,
 });
 
-/** Start or release an emergency stop in a namespace. Stopping everything needs it without conditions. @public */
+/**
+ * Allows starting and releasing an emergency stop in a namespace. A stop of all environments requires this
+ * permission without conditions.
+ * @public
+ */
 export const agentWorkloadEmergencyStopPermission = createPermission({
   name: 'agentworkload.emergency-stop',
   attributes: { action: 'update' },
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD_NAMESPACE,
 });
 
-/** Permissions about namespaces. @public */
+/** All permissions whose resource is a namespace. @public */
 export const agentWorkloadNamespacePermissions = [
   agentWorkloadCreatePermission,
   agentWorkloadSchedulePermission,
@@ -127,7 +142,7 @@ export const agentWorkloadNamespacePermissions = [
   agentWorkloadEmergencyStopPermission,
 ];
 
-/** Permissions about workloads. @public */
+/** All permissions whose resource is a workload. @public */
 export const agentWorkloadPermissions = [
   agentWorkloadReadPermission,
   agentWorkloadGateDecidePermission,

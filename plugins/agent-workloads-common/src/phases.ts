@@ -1,4 +1,4 @@
-/** Phase of a workload. The reconciler derives it from the cluster. @public */
+/** The possible values of a workload's `status.phase`. @public */
 export const PHASES = [
   'Pending',
   'Running',
@@ -9,16 +9,10 @@ export const PHASES = [
 /** One of `PHASES`. @public */
 export type Phase = (typeof PHASES)[number];
 
-/**
- * States of a run, for people: the phases, and `Rejected` if a gate ended the run.
- * @public
- */
+/** The states of a workload in the API: its phases, and `Rejected` if a gate ended the run. @public */
 export const WORKLOAD_STATES = [...PHASES, 'Rejected'] as const;
 
-/**
- * The words that people see: the standing of a run, or else its state.
- * @public
- */
+/** The statuses that the UI shows: a workload's {@link Standing} if it has one, and otherwise its state. @public */
 export const SHOWN_STATES = [
   'Pending',
   'Running',
@@ -37,8 +31,8 @@ export const SHOWN_STATES = [
 export type ShownState = (typeof SHOWN_STATES)[number];
 
 /**
- * Which phase may follow which. The reconciler may miss a phase, so skipping ahead is allowed. Going back is not.
- * `Pending` after an end starts the next attempt.
+ * The allowed phase transitions: for each phase, those that can follow it. Phases can be skipped, because the
+ * controller may not observe each one. `Pending` after a final phase starts the next attempt.
  * @public
  */
 export const MAY_FOLLOW = {
@@ -64,5 +58,5 @@ export function isFinalPhase(phase: Phase | undefined): boolean {
   return phase === 'Completed' || phase === 'Failed';
 }
 
-/** The deadline of a gate that waits for as long as its run does. @public */
+/** The placeholder deadline of a gate that has no timeout of its own. @public */
 export const NO_DEADLINE = '9999-12-31T00:00:00Z';

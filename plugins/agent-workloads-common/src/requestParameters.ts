@@ -1,10 +1,10 @@
 import { isRecord } from './isRecord';
 
-/** Parameters of a workload that asks for an approval. @public */
+/** The names of the parameters that the backend sets on the workload of an approval request. @public */
 export const REQUEST_PARAMETERS = {
-  /** Digest of the request that the portal has stored. */
+  /** The digest of the stored request. */
   digest: 'portal_request',
-  /** Id of the task of a template that waits for the answer. */
+  /** The ID of the scaffolder task that waits for the decision. */
   task: 'portal_task',
 } as const;
 
@@ -13,7 +13,11 @@ export function isRequestId(name: string): boolean {
   return /^approval-[0-9a-f]{16}$/.test(name);
 }
 
-/** The request that a program has cut into the parameters `request_01` to `request_12`. Undefined if it has not. @public */
+/**
+ * Joins an approval request that a client has split across the parameters `request_01` to `request_12`. Returns
+ * undefined if `request_01` isn't set.
+ * @public
+ */
 export function requestInParts(
   parameters: Readonly<Record<string, string>> = {},
 ): string | undefined {
@@ -25,12 +29,16 @@ export function requestInParts(
     .join('');
 }
 
-/** The page of a template's task. It is a page of the portal, whatever the id is. @public */
+/** Returns the path of a scaffolder task's page. The ID is URL-encoded. @public */
 export function taskPath(task: string): string {
   return `/create/tasks/${encodeURIComponent(task)}`;
 }
 
-/** The task of the template that waits for the answer of a workload. Undefined if none does. @public */
+/**
+ * Returns the ID of the scaffolder task that waits for a workload's approval, given the workload's parameters.
+ * Undefined if there is none.
+ * @public
+ */
 export function waitingTaskOf(
   parameters: Readonly<Record<string, string>> = {},
 ): string | undefined {

@@ -5,7 +5,7 @@ import type {
   AgentWorkloadStatus,
 } from './crd.generated';
 
-/** The object metadata that the portal reads. @public */
+/** The fields of Kubernetes object metadata that the plugin reads. @public */
 export interface ObjectMeta {
   name: string;
   namespace: string;
@@ -27,7 +27,7 @@ export interface ObjectMeta {
   }>;
 }
 
-/** The custom resource as the API server returns it. @public */
+/** An AgentWorkload resource, as the Kubernetes API server returns it. @public */
 export interface AgentWorkload {
   apiVersion: string;
   kind: 'AgentWorkload';
@@ -42,27 +42,27 @@ export type WorkloadCondition = NonNullable<
 >[number];
 /** A gate in the status of a workload. @public */
 export type WorkloadGate = NonNullable<AgentWorkloadStatus['gates']>[number];
-/** The terms of a gate. They don't change after the attempt started. @public */
+/** The approval rules of a gate. They are fixed when the attempt starts. @public */
 export type GateTerms = WorkloadGate['terms'];
-/** The decision of a person. @public */
+/** An approver's decision, as recorded in a workload's status. @public */
 export type GateDecision = NonNullable<WorkloadGate['decisions']>[number];
 /** The verdict of the policy at a gate. @public */
 export type GatePolicyReport = NonNullable<WorkloadGate['policy']>;
-/** How a person asked the portal for another attempt. @public */
+/** A user's request for another attempt, as recorded in a workload's status. @public */
 export type RunRequest = NonNullable<
   AgentWorkloadStatus['runRequests']
 >[number];
 /** Values that replace those of the spec in one attempt. @public */
 export type RunChanges = NonNullable<RunRequest['changes']>;
-/** How a person asked the portal to end an attempt. @public */
+/** A user's request to stop an attempt, as recorded in a workload's status. @public */
 export type StopRequest = NonNullable<AgentWorkloadStatus['stopRequest']>;
-/** A schedule as the API server returns it. @public */
+/** An AgentWorkloadSchedule resource, as the Kubernetes API server returns it. @public */
 export interface AgentWorkloadSchedule {
   apiVersion: string;
   kind: 'AgentWorkloadSchedule';
   metadata: ObjectMeta;
   spec: Omit<AgentWorkloadScheduleSpec, 'workloadTemplate'> & {
-    /** The API server does not check it before a workload is created. */
+    /** The workload to launch. The API server validates its spec only when a workload is created from it. */
     workloadTemplate: { spec: AgentWorkloadSpec };
   };
   status?: AgentWorkloadScheduleStatus;

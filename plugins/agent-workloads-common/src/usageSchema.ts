@@ -27,7 +27,7 @@ const entrySchema = z.object({
   ),
 });
 
-/** The content of `out/usage.json`. @public */
+/** The Zod schema of `out/usage.json`, the file in which a step reports its model calls. @public */
 export const usageSchema = z
   .object({
     complete: z

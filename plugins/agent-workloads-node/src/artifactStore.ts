@@ -6,7 +6,7 @@ export interface ArtifactLocation {
   key: string;
 }
 
-/** A file, or the part of it that was asked for. @public */
+/** The content of a stored file, or of the requested byte range. @public */
 export interface ArtifactObject {
   body: Readable;
   /** Size of `body` in bytes. */
@@ -17,17 +17,17 @@ export interface ArtifactObject {
   contentRange?: string;
 }
 
-/** An object, as a listing shows it. @public */
+/** An entry in a listing of stored files. @public */
 export interface ListedArtifact {
   key: string;
   bytes: number;
-  /** Another text after every write of the object. */
+  /** An opaque value that changes whenever the object is written. */
   version: string;
 }
 
 /**
- * Reads artifacts from the object store of one environment. Rejects with NotFoundError if the object does not exist,
- * and with ServiceUnavailableError if the store does not answer.
+ * Reads artifacts from the S3 bucket of one environment. Rejects with NotFoundError if the object does not
+ * exist, and with ServiceUnavailableError if the server is unavailable.
  * @public
  */
 export interface ArtifactStore {

@@ -10,7 +10,7 @@ export interface GateAddress {
   resourceVersion?: string;
 }
 
-/** How a gate ends. @public */
+/** The result to write to a gate's suspend node in the Workflow. @public */
 export interface GateResolution {
   /**
    * `Succeeded` continues the run. `Failed` also stops it (`spec.shutdown: Stop`), since a failed node alone does not
@@ -26,10 +26,7 @@ export interface GateResolution {
   keepRunning?: boolean;
 }
 
-/**
- * Resolves gates of Workflows. The Kubernetes API alone can't do this safely.
- * @public
- */
+/** Ends the suspend node of a gate in an Argo Workflow, which resumes or fails the run. @public */
 export interface GateResolver {
   /**
    * Resolves exactly this gate. Idempotent. Returns `resolved` if this call did it, `already` if the node no longer

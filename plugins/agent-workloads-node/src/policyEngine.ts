@@ -1,23 +1,26 @@
 import { createExtensionPoint } from '@backstage/backend-plugin-api';
 import type { PolicyEvaluator } from './policyEvaluator';
 
-/** A policy engine that the portal opens and closes. @public */
+/** A policy evaluator with a lifecycle. The backend creates it at startup, and stops it at shutdown. @public */
 export interface PolicyEngine extends PolicyEvaluator {
-  /** Rejects if the engine can't answer now, and says what to do. Undefined if there is no server to reach. */
+  /**
+   * A health check. Rejects with an actionable message if the engine is unavailable. Omit it if the engine uses
+   * no server.
+   */
   probe?(options: { signal: AbortSignal }): Promise<void>;
   stop(): Promise<void>;
 }
 
-/** Opens a policy engine. Each evaluation must end within `timeoutMs`. @public */
+/** A factory for a policy engine. Each evaluation must end within `timeoutMs`. @public */
 export type OpenPolicyEngine = (options: { timeoutMs: number }) => PolicyEngine;
 
-/** Takes the policy engines of backend modules. @public */
+/** Lets backend modules register their own policy engines. @public */
 export interface PolicyEnginesExtensionPoint {
-  /** The portal opens the engine whose name is in `agentWorkloads.policy.engine` of its config. */
+  /** Registers an engine. The backend uses it if `agentWorkloads.policy.engine` is set to `name`. */
   addEngine(name: string, open: OpenPolicyEngine): void;
 }
 
-/** The policy engines of the portal. @public */
+/** The extension point for registering a custom policy engine. @public */
 export const policyEnginesExtensionPoint =
   createExtensionPoint<PolicyEnginesExtensionPoint>({
     id: 'agent-workloads.policy-engines',

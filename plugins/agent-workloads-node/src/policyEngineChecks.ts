@@ -9,7 +9,7 @@ export interface CheckedPolicyEngine {
   denied: PolicyInput;
 }
 
-/** A check of a policy engine. It rejects if the engine is wrong. @public */
+/** One conformance test for a policy engine. `check` rejects if the engine fails it. @public */
 export interface PolicyEngineCheck {
   name: string;
   check(checked: CheckedPolicyEngine): Promise<void>;
@@ -18,7 +18,7 @@ export interface PolicyEngineCheck {
 const { signal } = new AbortController();
 
 /**
- * What the portal expects of each policy engine. Works with every test runner, e.g.
+ * The conformance tests that every policy engine must pass. They work with any test runner, for example
  * `it.each(policyEngineChecks)('$name', ({ check }) => check(mine))`.
  * @public
  */

@@ -3,36 +3,47 @@ import type {
   ModelUsage,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
-/** An action, as the agent wrote it to `proposal.json`. @public */
+/**
+ * A proposed action as the policy sees it: the fields from `proposal.json`, and those that the backend adds.
+ * @public
+ */
 export interface PolicyAction {
   id: string;
   title: string;
   description?: string;
-  /** The agent's claim, such as the name of the tool that it called. */
+  /** The type of action according to the agent, such as the name of a tool. It isn't verified. */
   kind?: string;
-  /** What the acting step gets. */
+  /** The input with which the action runs if it is approved. */
   parameters?: Record<string, unknown>;
   /** The parameter `amount` as a number, with its currency. Absent if it has no currency, or if it is not readable. */
   amount?: { value: number; currency: string };
-  /** From 0 to 1. */
+  /** The agent's confidence in this action, from 0 to 1. */
   confidence?: number;
-  /** With `use`, the registry of Backstage says it. Otherwise the agent does. */
+  /**
+   * Whether the action can't be undone. It comes from Backstage's actions registry if `use` is set, and
+   * otherwise from the agent.
+   */
   destructive?: boolean;
-  /** The action of Backstage that the portal runs. The next three fields come with it, and not from the agent. */
+  /**
+   * The ID of the Backstage action that the backend runs. The backend derives `readOnly`, `idempotent` and
+   * `template` for it, so the agent can't set them.
+   */
   use?: string;
   readOnly?: boolean;
   idempotent?: boolean;
-  /** Entity ref of the template that it runs, in lower case. */
+  /** The entity ref of the software template that the action runs, in lowercase. */
   template?: string;
-  /** True if that template reads `user`. It then never runs without a person. */
+  /** True if the software template reads `user`. Such a template is never run without a person's approval. */
   readsUser?: boolean;
-  /** True if it needs no other action. The agent says it. */
+  /** True if the agent declares that this action depends on no other. */
   independent?: boolean;
   group?: string;
 }
 
 /**
- * Input of the policy. The portal stores its digest with the verdict, so that the evaluation can be repeated. @public
+ * The input document of a policy evaluation. The backend stores its digest with the verdict, so that the
+ * evaluation can be reproduced.
+ * @public
  */
 export interface PolicyInput {
   workload: {
@@ -59,7 +70,7 @@ export interface PolicyInput {
   /** Outputs by the display name of the step. Values are strings, as in Argo. */
   steps: Record<string, { outputs: Record<string, string> }>;
   artifacts: Array<{ step: string; name: string; uri: string; bytes?: number }>;
-  /** What the agent proposes. */
+  /** The actions that the agent proposes. */
   actions: PolicyAction[];
   /** The approvers' answers, by the ID of their question. Absent until somebody has answered. */
   answers?: Record<string, string | number | boolean>;
@@ -72,8 +83,8 @@ export interface PolicyInput {
   /** The model calls of the attempt so far. Absent if no step reports any. */
   usage?: ModelUsage;
   /**
-   * True if steps that ran before the gate reach a model and the internet. Then a page can have written all that the agent
-   * proposes, also `confidence` and `destructive`.
+   * True if steps before the gate can reach both a model and the internet. A web page could then have influenced
+   * the whole proposal through prompt injection, including `confidence` and `destructive`.
    */
   modelReadsInternet: boolean;
   requester?: string;
@@ -85,7 +96,7 @@ export interface PolicyInput {
 export interface PolicyReason {
   code: string;
   message: string;
-  /** What would change the verdict. */
+  /** A hint that says what would have to change for auto-approval. */
   wouldPass?: string;
 }
 
@@ -96,27 +107,30 @@ export interface ActionVerdict {
   reasons: PolicyReason[];
 }
 
-/** Which reasons of the platform's policy the rules of a team may overrule, and how much for each pipeline. @public */
+/** The limits that the platform's policy sets for teams' auto-approval rules, in each pipeline. @public */
 export interface TeamFrame {
-  /** Codes. */
+  /** The reason codes of the platform's policy that a team's rule may overrule. */
   reasons: string[];
-  /** By currency. No team rule passes an amount in another one. */
+  /**
+   * The maximum amount that team rules may approve per day, by currency. They approve no amount in an unlisted
+   * currency.
+   */
   amountPerDay?: Record<string, number>;
-  /** Without it, no team rule passes an action that has no amount. */
+  /** How many actions team rules may approve per day. If unset, they approve only actions with an amount. */
   actionsPerDay?: number;
 }
 
-/** The answer of the policy. @public */
+/** The result of a policy evaluation. @public */
 export interface PolicyVerdict {
   verdict: 'allow' | 'deny' | 'review';
   reasons: PolicyReason[];
-  /** Verdicts on single actions. The others get the verdict of the run. */
+  /** Verdicts on individual actions. An action that isn't listed gets the overall verdict. */
   actions?: ActionVerdict[];
-  /** Counts only in the platform's policy. */
+  /** The limits for teams' auto-approval rules. Only the platform's policy can set them. */
   teamsMayOverrule?: TeamFrame;
   /** How much a pipeline may auto-approve in a day, whichever policy or team rule allows it. */
   autoApprovalLimits?: {
-    /** By currency. No amount in another one is auto-approved. */
+    /** The maximum amount per day, by currency. Amounts in an unlisted currency are not auto-approved. */
     amountPerDay?: Record<string, number>;
     actionsPerDay?: number;
     /**
@@ -125,18 +139,24 @@ export interface PolicyVerdict {
      */
     costs?: Record<string, unknown>;
   };
-  /** What went wrong without ending the evaluation, such as a failed function. The gate shows it beside any verdict. */
+  /**
+   * Errors that didn't end the evaluation, such as a failed built-in function. The gate shows them with any
+   * verdict.
+   */
   errors?: PolicyReason[];
   /** Version of the policy's text. */
   revision?: string;
-  /** Version of the text without its settings, if it came with the portal. An update can change such a policy. */
+  /**
+   * For a policy that ships with the plugin, the version of its source without its settings. An upgrade can
+   * change it.
+   */
   shipped?: string;
   decisionId?: string;
 }
 
 /**
- * Asks a policy engine. Rejects if there is no usable answer (engine down, time-out, undefined, malformed). The caller
- * never treats that as `allow`.
+ * Evaluates a policy for a gate. `evaluate` rejects if the engine is unavailable or times out, or if its result
+ * is undefined or malformed. The backend never treats a rejection as `allow`.
  * @public
  */
 export interface PolicyEvaluator {
@@ -146,6 +166,6 @@ export interface PolicyEvaluator {
     input: PolicyInput,
     options: { signal: AbortSignal },
   ): Promise<PolicyVerdict>;
-  /** Where people can read the rules: their Rego text, or the server that has them. */
+  /** Returns the policy's Rego source, or the server that holds it, for display in the UI. */
   source?(): Promise<{ text: string } | { server: string }>;
 }

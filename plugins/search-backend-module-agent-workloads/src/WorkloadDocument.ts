@@ -10,10 +10,10 @@ export interface WorkloadDocument extends IndexableDocument {
   namespace: string;
   name: string;
   state: string;
-  /** What people should see instead of the state. */
+  /** A more specific status, such as `Blocked` or `Expired`, to show instead of `state`. */
   standing?: string;
   pipeline: string;
-  /** Entity ref; empty if there is no owner. */
+  /** The entity ref of the workload's owner. Empty if it has none. */
   owner: string;
 }
 

@@ -15,10 +15,7 @@ const DEFAULT_SCHEDULE: SchedulerServiceTaskScheduleDefinition = {
   initialDelay: { seconds: 30 },
 };
 
-/**
- * Adds workloads to the search index. Only people who may read a workload find it.
- * @public
- */
+/** Adds workloads to the search index. Users find only the workloads that they may read. @public */
 export const searchModuleAgentWorkloads = createBackendModule({
   pluginId: 'search',
   moduleId: 'agent-workloads-collator',

@@ -2,33 +2,40 @@ import type { components, operations } from './openapi.generated';
 
 type Schemas = components['schemas'];
 
-/** A cluster, and whether the portal can read it and run workloads there. @public */
+/** A configured cluster, and whether the backend can read it and run workloads in it. @public */
 export type ClusterView = Schemas['Cluster'];
-/** What works and what does not. @public */
+/** The results of the installation checks that the Setup page shows. @public */
 export type SetupReport = Schemas['SetupReport'];
-/** The checks of one cluster, or of the portal itself. @public */
+/** The installation checks of one cluster, or of Backstage itself. @public */
 export type SetupSection = Schemas['SetupSection'];
-/** One check, and how to repair what it found. @public */
+/** The result of one installation check, with instructions to fix a failure. @public */
 export type SetupLine = Schemas['SetupLine'];
-/** Something that the portal can't read now. Lists may miss objects because of it. @public */
+/** A data source that the backend can't read at the moment, so that a list may be incomplete. @public */
 export type Gap = Schemas['Gap'];
-/** A pipeline that people can launch. @public */
+/** A pipeline: an Argo workflow template from which users can launch workloads. @public */
 export type PipelineView = Schemas['Pipeline'];
-/** A parameter that people can set at launch. @public */
+/** A parameter of a pipeline, with its type and default. @public */
 export type PipelineParameter = Schemas['PipelineParameter'];
-/** Who approves a run, how many people, and until when. @public */
+/**
+ * The approval settings of a workload: who can approve, how many approvals are needed, and what happens on
+ * timeout.
+ * @public
+ */
 export type ApprovalRules = Schemas['ApprovalRules'];
 /** A workload as a row of a list. @public */
 export type WorkloadSummary = Schemas['WorkloadSummary'];
-/** State of a run in one word, for people. @public */
+/** The phase of a workload, or `Rejected` if a gate ended its run. @public */
 export type WorkloadState = Schemas['WorkloadState'];
-/** What people should see instead of the state. @public */
+/**
+ * A more specific status, such as `Blocked` or `Expired`, that the UI shows instead of the workload's state.
+ * @public
+ */
 export type Standing = Schemas['Standing'];
 /** The unfinished runs and last results of pipelines. @public */
 export type PipelineActivityList = Schemas['PipelineActivityList'];
-/** Filters of the workload list. @public */
+/** The values by which the workload list can be filtered. @public */
 export type WorkloadFilters = Schemas['WorkloadFilters'];
-/** What to launch, and for which catalog entities. @public */
+/** A request to launch one workload for each of several catalog entities. @public */
 export type BatchRequest = Schemas['BatchRequest'];
 /** Workloads that apply one change to many catalog entities. @public */
 export type Batch = Schemas['Batch'];
@@ -40,21 +47,21 @@ export type BatchPage = Schemas['BatchPage'];
 export type BatchTarget = Schemas['BatchTarget'];
 /** A pull request that a run opened. @public */
 export type PullRequest = Schemas['PullRequest'];
-/** A pull request of a catalog entity. @public */
+/** A pull request that a run opened for a catalog entity. @public */
 export type TargetPullRequest = Schemas['TargetPullRequest'];
-/** A stop of everything, one environment or one pipeline. @public */
+/** An emergency stop, which blocks work in all environments, one environment or one pipeline. @public */
 export type EmergencyStop = Schemas['EmergencyStop'];
-/** What to stop, and why. @public */
+/** A request to start an emergency stop, with its scope and reason. @public */
 export type EmergencyStopRequest = Schemas['EmergencyStopRequest'];
 /** A page of the approvals that an emergency stop holds. @public */
 export type HeldApprovalPage = Schemas['HeldApprovalPage'];
-/** Which held approvals to revoke. @public */
+/** A request to revoke approvals that an emergency stop holds. @public */
 export type RevocationRequest = Schemas['RevocationRequest'];
-/** What a revocation of held approvals did. @public */
+/** The result of revoking held approvals. @public */
 export type RevocationResult = Schemas['RevocationResult'];
 /** The emergency stops that concern the caller. @public */
 export type EmergencyStopList = Schemas['EmergencyStopList'];
-/** The tokens and cost of an attempt. @public */
+/** The model tokens that an attempt used, and their cost. @public */
 export type ModelUsage = Schemas['ModelUsage'];
 /** One page of the workload list. @public */
 export type WorkloadPage = Schemas['WorkloadPage'];
@@ -66,91 +73,91 @@ export type AttemptView = Schemas['Attempt'];
 export type AttemptSummary = Schemas['AttemptSummary'];
 /** One step of a run. @public */
 export type NodeView = Schemas['Node'];
-/** A gate with its terms, the policy's verdict and the decisions. @public */
+/** An approval gate, with its approval rules, the policy's verdict and the approvers' decisions. @public */
 export type GateView = Schemas['Gate'];
-/** A gate with what the agent proposes there. @public */
+/** A gate with the details that approvers review, including the agent's proposal. @public */
 export type GateDossier = Schemas['GateDossier'];
-/** What an agent proposes at a gate. @public */
+/** The actions and questions that an agent submits for approval at a gate. @public */
 export type Proposal = Schemas['Proposal'];
-/** An action in the proposal of an agent. @public */
+/** One action in a proposal. @public */
 export type ProposedAction = Schemas['ProposedAction'];
-/** What a step says that it has done. @public */
+/** A step's own report of the actions that it performed. @public */
 export type StepResult = Schemas['StepResult'];
-/** What people saw, decided and did at a gate, signed by the portal. @public */
+/** An audit record of a gate, signed by the backend: what was proposed, decided and executed. @public */
 export type SignedRecord = Schemas['SignedRecord'];
-/** A public key of signed records. @public */
+/** A public key that verifies signed audit records. @public */
 export type SigningKey = Schemas['SigningKey'];
 /** A decision that a person made at a gate. @public */
 export type DecisionView = Schemas['Decision'];
-/** What a person sends to approve or reject at a gate. @public */
+/** A request to record an approver's decision at a gate. @public */
 export type DecisionRequest = Schemas['DecisionRequest'];
-/** An ended gate in a list. @public */
+/** A summary of a gate that has ended. @public */
 export type DecidedGate = Schemas['DecidedGate'];
-/** How some gates ended. @public */
+/** Outcome statistics for a group of gates. @public */
 export type GateStatistics = Schemas['GateStatistics'];
-/** How gates ended, by pipeline, approvers and rule. @public */
+/** Gate outcome statistics, grouped by pipeline, approvers and rule. @public */
 export type GateReport = Schemas['GateReport'];
-/** Runs, cost and gate outcomes of seven days. @public */
+/** Run counts, model cost and gate outcomes for a seven-day period. @public */
 export type Insights = Schemas['Insights'];
-/** The figures of a week, day, pipeline or team. @public */
+/** The run, cost and gate statistics of one week, day, pipeline or team. @public */
 export type InsightFigures = Schemas['InsightFigures'];
-/** The gate that waited longest for people. @public */
+/** The gate that waited longest for approvers in the reported period. @public */
 export type LongestWait = Schemas['LongestWait'];
-/** The own policy of a pipeline. @public */
+/** A pipeline's own Rego policy, which applies in addition to the platform's policy. @public */
 export type PipelinePolicy = Schemas['PipelinePolicy'];
-/** The text of a policy and its tests. @public */
+/** The Rego source of a policy and its tests, to be saved or tested. @public */
 export type PolicyDraft = Schemas['PolicyDraft'];
-/** What a policy would do. @public */
+/** The result of testing a draft policy and replaying past gates with it. @public */
 export type PolicyTrial = Schemas['PolicyTrial'];
-/** The rules that count at the gates of a pipeline, in words. @public */
+/** A readable summary of the rules that apply at a pipeline's gates. @public */
 export type PipelineRules = Schemas['PipelineRules'];
-/** A rule of a pipeline that lets actions pass alone. @public */
+/** An auto-approval rule that a team has added to its pipeline. @public */
 export type TeamRule = Schemas['TeamRule'];
-/** A team rule that isn't saved yet, and what it would have done. @public */
+/** A draft auto-approval rule, with the result of replaying past gates with it. @public */
 export type RuleOffer = Schemas['RuleOffer'];
-/** What a person has changed in a rule before saving it. @public */
+/** A user's adjustments to a draft auto-approval rule. @public */
 export type RuleChoices = Schemas['RuleChoices'];
-/** Whether rules are suggested for a pipeline, and otherwise why not. @public */
+/** The auto-approval rules suggested for a pipeline, or the reason why there are none. @public */
 export type RuleSuggestions = Schemas['RuleSuggestions'];
-/** An action that people decided, and the changes to the rule for actions like it. @public */
+/** A request to draft an auto-approval rule from an action that approvers have decided. @public */
 export type RuleRequest =
   operations['previewRule']['requestBody']['content']['application/json'];
-/** A past gate of a pipeline. @public */
+/** A reference to a past gate of a pipeline. @public */
 export type GateLink = Schemas['GateLink'];
+/** An approver's objection to the same action at an earlier gate. @public */
+export type Objection = Schemas['Objection'];
+/** An approver's changes to a proposal, such as excluded actions and edited parameters. @public */
+export type Selection = Schemas['Selection'];
+/** A question that an agent asks the approvers. @public */
+export type AgentQuestion = Schemas['Question'];
+/** A request to launch a workload. @public */
+export type LaunchRequest = Schemas['LaunchRequest'];
 /**
- * An earlier objection of a person to the same action.
+ * The result of a dry-run launch: the workload that would be created, and any problems that would prevent it.
  * @public
  */
-export type Objection = Schemas['Objection'];
-/** What an approver changes about a proposal. @public */
-export type Selection = Schemas['Selection'];
-/** A question of an agent to the approvers. @public */
-export type AgentQuestion = Schemas['Question'];
-/** What a person sends to launch a workload. @public */
-export type LaunchRequest = Schemas['LaunchRequest'];
-/** What a launch would create, and why it would fail. @public */
 export type LaunchPreview = Schemas['LaunchPreview'];
-/** What the caller can do with a workload. @public */
+/** The operations that the caller can perform on a workload, such as stopping it or running it again. @public */
 export type RunControls = Schemas['RunControls'];
-/** What a person sends to run a workload again. @public */
+/** A request to start another attempt of a workload. @public */
 export type RunAgainRequest = Schemas['RunAgainRequest'];
-/** What a person sends to stop a run. @public */
+/** A request to stop a run. @public */
 export type StopRunRequest = Schemas['StopRequest'];
-/** Tells whether a request changed something. @public */
+/** The response to a command, which says whether it changed anything. @public */
 export type RequestResult = Schemas['RequestResult'];
-/** Something that Kubernetes or Argo reported about a run. @public */
+/** An event that Kubernetes or Argo reported about a run. @public */
 export type RunEvent = Schemas['RunEvent'];
-/** Why a step can't start, and what to do. @public */
+/** The reason why a step can't start, and how to fix it. @public */
 export type BlockedStep = Schemas['Blocked'];
 /** A schedule that launches workloads. @public */
 export type ScheduleView = Schemas['Schedule'];
 /** One page of the list of schedules. @public */
 export type SchedulePage = Schemas['SchedulePage'];
-/** When a schedule launches workloads. @public */
+/** The settings that determine when a schedule launches workloads. @public */
 export type ScheduleTiming = Schemas['ScheduleTiming'];
-/** What a person sends to create a schedule. @public */
+/** A request to create a schedule. @public */
 export type ScheduleRequest = Schemas['ScheduleRequest'];
-/** What a person sends to change a schedule. @public */
+/** A request to update a schedule. @public */
 export type ScheduleChange = Schemas['ScheduleChange'];
 /** A file that a step stored. @public */
 export type ArtifactView = Schemas['Artifact'];
@@ -158,27 +165,27 @@ export type ArtifactView = Schemas['Artifact'];
 export type ObjectKey = Schemas['ObjectKey'];
 /** Manifests to plan or apply in a namespace. @public */
 export type ManifestRequest = Schemas['ManifestRequest'];
-/** What happened to all objects of the manifests. @public */
+/** The result of planning or applying manifests, with an outcome for each object. @public */
 export type ManifestResult = Schemas['ManifestResult'];
-/** What happened to one object of the manifests. @public */
+/** The result of planning or applying one object. @public */
 export type ManifestOutcome = Schemas['ManifestOutcome'];
-/** Whether an applied object is ready, and why not. @public */
+/** The readiness of an applied object, with the reason if it isn't ready. @public */
 export type ObjectReadiness = Schemas['ObjectReadiness'];
-/** A problem of a pipeline, and where it is. @public */
+/** An error or warning from linting a pipeline, with the path of the field. @public */
 export type LintProblem = Schemas['LintProblem'];
-/** An environment with its owner. @public */
+/** A summary of an environment: a namespace that is set up to run pipelines. @public */
 export type EnvironmentView = Schemas['Environment'];
-/** An environment as it is in its cluster. @public */
+/** The current configuration and health checks of an environment. @public */
 export type EnvironmentDetail = Schemas['EnvironmentDetail'];
-/** @public */
+/** The state and results of a trial run, which tests an environment's services and network rules. @public */
 export type EnvironmentTrial = Schemas['EnvironmentTrial'];
-/** @public */
+/** The network settings that an environment would get, with warnings about them. @public */
 export type NetworkPreview = Schemas['NetworkPreview'];
-/** What a change of an environment can disturb, and a removal ends. @public */
+/** The unfinished workloads and active schedules that changing or removing an environment would affect. @public */
 export type EnvironmentContent = Schemas['EnvironmentContent'];
-/** What exists, as answers of the template that makes it. @public */
+/** An existing environment or pipeline, expressed as form values of the software template that creates it. @public */
 export type TemplateForm = Schemas['TemplateForm'];
-/** How far the removal of an environment is, and what is still there. @public */
+/** The progress of an environment's removal, with the objects that remain. @public */
 export type EnvironmentRemoval = Schemas['EnvironmentRemoval'];
 /** What removing a pipeline affects, and what prevents it. @public */
 export type PipelineRemoval = Schemas['PipelineRemoval'];
@@ -191,26 +198,26 @@ export type ListSchedulesQuery = NonNullable<
   operations['listSchedules']['parameters']['query']
 >;
 
-/** Backstage signals channel. A signal says that a workload changed; it carries no data. @public */
+/** The Backstage signals channel on which the backend announces that a workload has changed. @public */
 export const SIGNAL_CHANNEL = 'agent-workloads';
 /**
- * Every signed-in user gets this signal. So it has a uid, not a name: a name would reveal a workload to people who may
- * not read it.
+ * The signal that a workload has changed. Every signed-in user receives it, so it contains only the UID: a name
+ * would reveal the workload to users who may not read it.
  * @public
  */
 export type WorkloadSignal = {
   /** `metadata.uid` of the workload. */
   uid: string;
 };
-/** What a program asks people or the policy. @public */
+/** A request for approval from a client, such as a script, an agent or a software template. @public */
 export type ApprovalRequest = Schemas['ApprovalRequest'];
-/** Where a request waits. @public */
+/** A reference to an approval request: its ID, the URL of its gate and its workload. @public */
 export type AskedApproval = Schemas['AskedApproval'];
-/** The answer to a call that asks. @public */
+/** The response to creating an approval request. @public */
 export type ApprovalReceipt = Schemas['ApprovalReceipt'];
-/** How a request stands, with what is approved. @public */
+/** The current state of an approval request, with the approved actions and the answers. @public */
 export type Approval = Schemas['Approval'];
-/** What the portal runs for an action with `use`. @public */
+/** The Backstage action or software template that the backend runs for a proposed action with `use`. @public */
 export type PortalAction = Schemas['PortalAction'];
-/** How far the portal is with an approved action. @public */
+/** The progress and result of an approved action that the backend runs. @public */
 export type PortalResult = Schemas['PortalResult'];

@@ -74,7 +74,10 @@ import {
   type Path,
 } from './operation';
 
-/** A list, and what the portal can't read now. The list may miss objects because of it. @public */
+/**
+ * A list response. `incomplete` names the sources that the backend couldn't read, whose items may be missing.
+ * @public
+ */
 export interface Listed<T> {
   items: T[];
   incomplete: Gap[];
@@ -83,7 +86,7 @@ export interface Listed<T> {
 /** Identifies an environment. @public */
 export type EnvironmentRef = { cluster: string; namespace: string };
 
-/** Identifies a workload. Without `uid`, it is the newest one of this name. @public */
+/** Identifies a workload. Without `uid`, it refers to the newest workload with this name. @public */
 export type WorkloadRef = EnvironmentRef & { name: string; uid?: string };
 
 /** Identifies a schedule. @public */
@@ -105,36 +108,40 @@ export interface ArtifactRef {
 export interface LogRef {
   workload: WorkloadRef;
   attempt: number;
-  /** A step, or one of its tries. */
+  /** The Argo node ID of a step, or of one of its retries. */
   nodeId: string;
-  /** Default: `main`. */
+  /** The container whose log is read. Default: `main`. */
   container?: string;
 }
 
-/** Options of every call. @public */
+/** Options that every client method accepts. @public */
 export interface RequestOptions {
   /** Cancels the request. */
   signal?: AbortSignal;
-  /** For backends: the caller's token. In browsers, `fetchApi` adds it. */
+  /** The caller's Backstage token, for calls from a backend. In a browser, `fetchApi` adds it. */
   token?: string;
 }
 
-/** For requests that must take effect only once. @public */
+/** Options for requests that must take effect only once, even if they are retried. @public */
 export interface OnceOptions extends RequestOptions {
-  /** The same for every retry of one click or one step. */
+  /** Identifies the operation. Send the same key with every retry. */
   idempotencyKey: string;
 }
 
-/** Backstage's services for plugins and backends fit. @public */
+/**
+ * Options for {@link AgentWorkloadsClient}. Both Backstage's frontend APIs and its backend services can be
+ * passed.
+ * @public
+ */
 export interface ClientOptions {
   discoveryApi: { getBaseUrl(pluginId: string): Promise<string> };
-  /** Default: the global `fetch`. */
+  /** Sends the HTTP requests. Default: the global `fetch`. */
   fetchApi?: { fetch: typeof fetch };
 }
 
 /**
- * The REST API of Agent Workloads, for browsers and backends. Every method rejects with an `ApiError`, unless its signal
- * cancels it.
+ * A client for the Agent Workloads REST API, for browsers and backends. A failed request rejects with an
+ * {@link ApiError}, and a cancelled one with its signal's reason.
  * @public
  */
 export class AgentWorkloadsClient {
@@ -144,20 +151,22 @@ export class AgentWorkloadsClient {
     this.#options = options;
   }
 
+  /** Lists the configured clusters. */
   async listClusters(options?: RequestOptions): Promise<ClusterView[]> {
     return (await this.#json('get', '/clusters', {}, options)).items;
   }
 
-  /** What works and what does not, with the repair. */
+  /** Returns the results of the installation checks, with instructions to fix failures. */
   getSetup(options?: RequestOptions): Promise<SetupReport> {
     return this.#json('get', '/setup', {}, options);
   }
 
+  /** Lists the pipelines that the caller can see. */
   listPipelines(options?: RequestOptions): Promise<Listed<PipelineView>> {
     return this.#json('get', '/pipelines', {}, options);
   }
 
-  /** The unfinished runs and last results of up to 30 pipelines. */
+  /** Lists the unfinished runs and latest results of up to 30 pipelines. */
   listPipelineActivity(
     refs: readonly PipelineRef[],
     options?: RequestOptions,
@@ -169,13 +178,14 @@ export class AgentWorkloadsClient {
     return this.#json('get', '/pipelines/activity', { query }, options);
   }
 
+  /** Lists the environments that the caller can see. */
   listEnvironments(
     options?: RequestOptions,
   ): Promise<Listed<EnvironmentView> & { mayCreate?: boolean }> {
     return this.#json('get', '/environments', {}, options);
   }
 
-  /** One environment as it is in its cluster. */
+  /** Returns the current configuration and health checks of an environment. */
   getEnvironment(
     path: EnvironmentRef,
     options?: RequestOptions,
@@ -184,7 +194,7 @@ export class AgentWorkloadsClient {
     return this.#json('get', route, { path }, options);
   }
 
-  /** Checks and prepares the bucket and the database again. */
+  /** Repeats the preparation of an environment's S3 bucket and database. */
   prepareEnvironment(
     path: EnvironmentRef,
     options?: RequestOptions,
@@ -221,7 +231,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', route, { path }, options);
   }
 
-  /** The answers with which the template "New pipeline" would make a pipeline. */
+  /** Returns an existing pipeline as form values of the "New pipeline" template. */
   getPipelineForm(
     path: PipelineRef,
     options?: RequestOptions,
@@ -254,7 +264,7 @@ export class AgentWorkloadsClient {
     return this.#json('delete', route, input, options);
   }
 
-  /** A dry run: what applying the manifests would do. */
+  /** Reports what applying the manifests would change, without changing anything. */
   planManifests(
     cluster: string,
     body: ManifestRequest,
@@ -265,6 +275,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', route, input, options);
   }
 
+  /** Applies manifests with server-side apply. `complete` is false in the result if an object failed. */
   applyManifests(
     cluster: string,
     body: ManifestRequest,
@@ -275,7 +286,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', route, input, options);
   }
 
-  /** Whether objects are ready. */
+  /** Returns the readiness of applied objects. */
   async readManifestStatus(
     cluster: string,
     objects: ObjectKey[],
@@ -286,7 +297,7 @@ export class AgentWorkloadsClient {
     return (await this.#json('post', route, input, options)).items;
   }
 
-  /** Problems of a WorkflowTemplate. */
+  /** Lints a WorkflowTemplate, and returns its errors and warnings. */
   async lintPipeline(
     cluster: string,
     body: { manifest: Record<string, unknown>; namespace?: string },
@@ -297,7 +308,7 @@ export class AgentWorkloadsClient {
     return (await this.#json('post', route, input, options)).problems;
   }
 
-  /** A page of the gates that ended, the newest first. */
+  /** Lists the gates that have ended, newest first. */
   listDecidedGates(
     query: {
       cursor?: string;
@@ -310,7 +321,7 @@ export class AgentWorkloadsClient {
     return this.#json('get', '/gates/decided', { query }, options);
   }
 
-  /** How the gates of the last days ended. */
+  /** Returns gate outcome statistics for the given number of past days. */
   getGateReport(
     query: { days: number },
     options?: RequestOptions,
@@ -318,7 +329,7 @@ export class AgentWorkloadsClient {
     return this.#json('get', '/gates/report', { query }, options);
   }
 
-  /** Runs, cost and gate outcomes of seven days. */
+  /** Returns run counts, model cost and gate outcomes for a seven-day period. */
   getInsights(
     query: { weeksAgo?: number } = {},
     options?: RequestOptions,
@@ -326,7 +337,7 @@ export class AgentWorkloadsClient {
     return this.#json('get', '/insights', { query }, options);
   }
 
-  /** The own policy of a pipeline. */
+  /** Returns a pipeline's own Rego policy. */
   getPolicy(
     path: PipelineRef,
     options?: RequestOptions,
@@ -335,7 +346,7 @@ export class AgentWorkloadsClient {
     return this.#json('get', route, { path }, options);
   }
 
-  /** Fails if the policy has another `version` now. */
+  /** Saves a pipeline's policy. Fails if it has changed since `version` was read. */
   putPolicy(
     path: PipelineRef,
     body: PolicyDraft & Pick<PipelinePolicy, 'version'>,
@@ -345,7 +356,7 @@ export class AgentWorkloadsClient {
     return this.#json('put', route, { path, body }, options);
   }
 
-  /** Lets a policy with an `upgradeReview` auto-approve again. */
+  /** Confirms a policy that needs a review after an upgrade (`upgradeReview`), so that it can auto-approve again. */
   confirmPolicy(
     path: PipelineRef,
     body: Pick<PipelinePolicy, 'version'>,
@@ -356,7 +367,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', route, { path, body }, options);
   }
 
-  /** Tests a policy and judges past gates with it. Changes nothing. */
+  /** Runs a draft policy's tests and replays past gates with it, without saving it. */
   tryPolicy(
     path: PipelineRef,
     body: PolicyDraft & { proposal?: string; gates?: number },
@@ -366,7 +377,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', route, { path, body }, options);
   }
 
-  /** The rules that count at the gates of a pipeline, in words. */
+  /** Returns a readable summary of the rules that apply at a pipeline's gates. */
   getRules(
     path: PipelineRef,
     options?: RequestOptions,
@@ -375,7 +386,7 @@ export class AgentWorkloadsClient {
     return this.#json('get', route, { path }, options);
   }
 
-  /** A rule that agrees with what people decided, for somebody who approved at this gate. */
+  /** Suggests an auto-approval rule, based on past decisions, to a user who approved at this gate. */
   getOffer(
     path: PipelineRef,
     query: { workflowUid: string; nodeId: string },
@@ -395,6 +406,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', route, { path, body }, options);
   }
 
+  /** Lists the auto-approval rules suggested for a pipeline. */
   listRuleSuggestions(
     path: PipelineRef,
     options?: RequestOptions,
@@ -403,7 +415,10 @@ export class AgentWorkloadsClient {
     return this.#json('get', route, { path }, options);
   }
 
-  /** Adds a suggested or previewed rule to the policy, or asks those who may. */
+  /**
+   * Adds a suggested or previewed rule to the policy. If the caller may not govern the pipeline, requests
+   * approval for the rule instead.
+   */
   takeOffer(
     path: PipelineRef,
     body: Omit<RuleRequest, 'actionId'> & { id: string; actionId?: string },
@@ -413,7 +428,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', route, { path, body }, options);
   }
 
-  /** Renews, removes, resumes or keeps a team rule. */
+  /** Renews, removes, resumes or keeps an auto-approval rule. */
   changeRule(
     path: PipelineRef,
     body: { rule: string; change: 'renew' | 'remove' | 'resume' | 'keep' },
@@ -423,6 +438,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', route, { path, body }, options);
   }
 
+  /** Returns one page of the workloads that the caller may read. */
   listWorkloads(
     query: ListWorkloadsQuery,
     options?: RequestOptions,
@@ -430,7 +446,7 @@ export class AgentWorkloadsClient {
     return this.#json('get', '/workloads', { query }, options);
   }
 
-  /** Values to filter the list by. */
+  /** Returns the values by which the workload list can be filtered. */
   listWorkloadFilters(
     query: Pick<ListWorkloadsQuery, 'archived'>,
     options?: RequestOptions,
@@ -438,7 +454,7 @@ export class AgentWorkloadsClient {
     return this.#json('get', '/workloads/filters', { query }, options);
   }
 
-  /** Without `attempt`, the current one. */
+  /** Returns the details of a workload for the given attempt, by default the current one. */
   getWorkload(
     path: WorkloadRef,
     { attempt, ...options }: RequestOptions & { attempt?: number } = {},
@@ -447,6 +463,7 @@ export class AgentWorkloadsClient {
     return this.#json('get', route, { path, query: { attempt } }, options);
   }
 
+  /** Returns one attempt of a workload, with its steps. */
   getAttempt(
     workload: WorkloadRef,
     attempt: number,
@@ -457,6 +474,7 @@ export class AgentWorkloadsClient {
     return this.#json('get', route, input, options);
   }
 
+  /** Lists the files that the steps of an attempt stored. */
   async listArtifacts(
     workload: WorkloadRef,
     attempt: number,
@@ -468,6 +486,7 @@ export class AgentWorkloadsClient {
     return (await this.#json('get', route, input, options)).items;
   }
 
+  /** Downloads a file that a step stored. */
   async readArtifact(
     { workload, file, ...rest }: ArtifactRef,
     options?: RequestOptions,
@@ -488,7 +507,7 @@ export class AgentWorkloadsClient {
     }
   }
 
-  /** The log of a step, in parts as they come. With `follow`, it ends with the step. */
+  /** Streams a step's log in chunks. With `follow`, the stream stays open until the step ends. */
   async *readLog(
     ref: LogRef,
     query: { tail?: number; follow?: boolean },
@@ -506,12 +525,12 @@ export class AgentWorkloadsClient {
     }
   }
 
-  /** A whole log as a file. */
+  /** Downloads a step's complete log. */
   async downloadLog(ref: LogRef, options?: RequestOptions): Promise<Blob> {
     return (await this.#openLog(ref, { download: true }, options)).blob();
   }
 
-  /** A dry run: what `launch` would create, and why it would fail. */
+  /** Performs a dry run of `launch`, and returns any problems that would prevent it. */
   async previewLaunch(
     body: LaunchRequest,
     options: OnceOptions,
@@ -521,6 +540,7 @@ export class AgentWorkloadsClient {
     return answer as LaunchPreview;
   }
 
+  /** Launches a workload, and returns without waiting for its run. */
   async launch(
     body: LaunchRequest,
     options: OnceOptions,
@@ -529,7 +549,7 @@ export class AgentWorkloadsClient {
     return answer as WorkloadDetail;
   }
 
-  /** Everything about one gate. */
+  /** Returns a gate with the details that approvers review, including the proposal. */
   getGate(
     workload: WorkloadRef,
     { attempt, nodeId }: { attempt: number; nodeId: string },
@@ -541,7 +561,7 @@ export class AgentWorkloadsClient {
     return this.#json('get', route, input, options);
   }
 
-  /** What the agent proposed when a gate opened. `digest` is the gate's `proposalDigest`. */
+  /** Returns the proposal as it was when a gate opened. `digest` is the gate's `proposalDigest`. */
   getProposal(
     workload: WorkloadRef,
     { attempt, digest }: { attempt: number; digest: string },
@@ -553,7 +573,7 @@ export class AgentWorkloadsClient {
     return this.#json('get', route, input, options);
   }
 
-  /** What the steps of an attempt say that they have done. */
+  /** Lists the results that the steps of an attempt reported. */
   async listResults(
     workload: WorkloadRef,
     attempt: number,
@@ -565,7 +585,7 @@ export class AgentWorkloadsClient {
     return (await this.#json('get', route, input, options)).items;
   }
 
-  /** The signed record of a decided gate, as a file for auditors. */
+  /** Downloads the signed audit record of a decided gate. */
   async downloadAttestation(
     workload: WorkloadRef,
     { attempt, nodeId }: { attempt: number; nodeId: string },
@@ -577,7 +597,7 @@ export class AgentWorkloadsClient {
     return (await this.#send('get', route, input, options)).blob();
   }
 
-  /** The public keys of signed records, the current one first. Empty if the portal signs none. */
+  /** Lists the public keys that verify audit records, the current one first. Empty if signing isn't configured. */
   async listSigningKeys(options?: RequestOptions): Promise<SigningKey[]> {
     return (await this.#json('get', '/signing-keys', {}, options)).items;
   }
@@ -595,7 +615,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', route, input, options);
   }
 
-  /** Lets the portal run the approved actions that wait, with the rights of the caller. */
+  /** Continues a gate's paused Backstage actions with the caller's permissions. */
   continueActions(
     workload: WorkloadRef,
     nodeId: string,
@@ -607,7 +627,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', route, { path }, options);
   }
 
-  /** Asks people or the policy. */
+  /** Creates an approval request, which the policy or approvers decide. */
   async requestApproval(
     body: ApprovalRequest,
     options: OnceOptions,
@@ -616,7 +636,7 @@ export class AgentWorkloadsClient {
     return answer as ApprovalReceipt;
   }
 
-  /** A dry run: who would decide, and why the request would fail. */
+  /** Performs a dry run of `requestApproval`, and returns who would decide and any problems. */
   async previewApproval(
     body: ApprovalRequest,
     options: OnceOptions,
@@ -626,7 +646,7 @@ export class AgentWorkloadsClient {
     return answer as LaunchPreview;
   }
 
-  /** How a request stands, by its id or by its workload. */
+  /** Returns the current state of an approval request, given its ID or its workload. */
   getApproval(
     asked: string | WorkloadRef,
     options?: RequestOptions,
@@ -647,12 +667,12 @@ export class AgentWorkloadsClient {
     return this.#json('get', '/approvals/{id}', input, options);
   }
 
-  /** Withdraws a request. `isStopped` is false in the answer if it had already ended. */
+  /** Withdraws an approval request. `isStopped` is false in the response if it had already ended. */
   withdrawApproval(id: string, options?: RequestOptions): Promise<Approval> {
     return this.#json('delete', '/approvals/{id}', { path: { id } }, options);
   }
 
-  /** Reminds those who can decide at a gate. Only the requester of the run may. */
+  /** Sends a reminder to a gate's approvers. Only the run's requester may call it. */
   remindApprovers(
     workload: WorkloadRef,
     nodeId: string,
@@ -668,7 +688,7 @@ export class AgentWorkloadsClient {
     );
   }
 
-  /** Asks for another attempt. */
+  /** Requests another attempt of a workload. */
   runAgain(
     path: WorkloadRef,
     body: RunAgainRequest,
@@ -678,6 +698,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', route, { path, body }, options);
   }
 
+  /** Requests that a workload's run be stopped. */
   stopRun(
     path: WorkloadRef,
     body: StopRunRequest,
@@ -697,7 +718,7 @@ export class AgentWorkloadsClient {
     return this.#json('delete', route, { path, query: { uid } }, options);
   }
 
-  /** What Kubernetes and Argo reported about an attempt, newest first. */
+  /** Lists the Kubernetes and Argo events of an attempt, newest first. */
   async listEvents(
     workload: WorkloadRef,
     attempt: number,
@@ -709,6 +730,7 @@ export class AgentWorkloadsClient {
     return (await this.#json('get', route, input, options)).items;
   }
 
+  /** Returns one page of schedules. */
   listSchedules(
     query: ListSchedulesQuery,
     options?: RequestOptions,
@@ -716,6 +738,7 @@ export class AgentWorkloadsClient {
     return this.#json('get', '/schedules', { query }, options);
   }
 
+  /** Returns one schedule. */
   getSchedule(
     path: ScheduleRef,
     options?: RequestOptions,
@@ -724,6 +747,7 @@ export class AgentWorkloadsClient {
     return this.#json('get', route, { path }, options);
   }
 
+  /** Creates a schedule that launches workloads at set times. */
   createSchedule(
     body: ScheduleRequest,
     options?: RequestOptions & { idempotencyKey?: string },
@@ -731,6 +755,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', '/schedules', { body }, options);
   }
 
+  /** Updates a schedule. */
   changeSchedule(
     path: ScheduleRef,
     body: ScheduleChange,
@@ -740,7 +765,7 @@ export class AgentWorkloadsClient {
     return this.#json('patch', route, { path, body }, options);
   }
 
-  /** Launches the workload of a schedule now. Fails if the schedule has another `generation` now. */
+  /** Launches a schedule's workload immediately. Fails if the schedule has changed since `generation` was read. */
   runSchedule(
     path: ScheduleRef,
     body: Pick<ScheduleChange, 'generation'>,
@@ -773,6 +798,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', '/batches', { body }, options);
   }
 
+  /** Returns a batch with the state of its targets. */
   getBatch(id: string, options?: RequestOptions): Promise<Batch> {
     return this.#json('get', '/batches/{id}', { path: { id } }, options);
   }
@@ -797,6 +823,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', '/batches/{id}/targets/run', request, options);
   }
 
+  /** Sends a reminder to the approvers of a batch's waiting gates. */
   remindBatchApprovers(
     id: string,
     options?: RequestOptions,
@@ -830,12 +857,12 @@ export class AgentWorkloadsClient {
     );
   }
 
-  /** The stops in force that concern the caller, and those released in the last 7 days. */
+  /** Lists the emergency stops that affect the caller: active ones, and those released in the last 7 days. */
   listEmergencyStops(options?: RequestOptions): Promise<EmergencyStopList> {
     return this.#json('get', '/emergency-stops', {}, options);
   }
 
-  /** When it resolves, nothing starts in the scope any more. */
+  /** Starts an emergency stop. Once the promise resolves, no new work starts in its scope. */
   createEmergencyStop(
     body: EmergencyStopRequest,
     options?: RequestOptions,
@@ -843,7 +870,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', '/emergency-stops', { body }, options);
   }
 
-  /** Restarts nothing. */
+  /** Releases an emergency stop. The runs that it ended are not restarted. */
   releaseEmergencyStop(
     id: string,
     options?: RequestOptions,
@@ -933,7 +960,7 @@ export class AgentWorkloadsClient {
   }
 }
 
-/** What pages and tests need of the client. Fakes implement it. @public */
+/** The public methods of {@link AgentWorkloadsClient}, as a type that mocks can implement. @public */
 export type AgentWorkloadsApi = Pick<
   AgentWorkloadsClient,
   keyof AgentWorkloadsClient

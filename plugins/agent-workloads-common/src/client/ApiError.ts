@@ -1,12 +1,9 @@
-/**
- * The portal's backend refused a request or did not answer.
- * @public
- */
+/** Thrown when the backend returns an error or can't be reached. @public */
 export class ApiError extends Error {
   constructor(
-    /** HTTP status; 0 if there was no complete answer. */
+    /** The HTTP status, or 0 if no complete response was received. */
     readonly status: number,
-    /** The backend's own message, for people. */
+    /** The error message, suitable for display. */
     message: string,
     /** Name of the backend's error, e.g. `NotFoundError`. */
     readonly code: string = 'ApiError',

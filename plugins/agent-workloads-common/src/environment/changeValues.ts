@@ -7,7 +7,7 @@ export const CHANGE_PIPELINE = 'change-component';
 export interface ChangeEnvironmentValues {
   gitProvider: string;
   gitApiUrl: string;
-  /** URLs of repositories or organizations, with commas between them. */
+  /** Comma-separated URLs of the repositories or organizations that the pipeline may change. */
   allowedRepositories: string;
   changeImage: string;
   codingAgentImage: string;
@@ -18,11 +18,11 @@ export interface ChangeEnvironmentValues {
   commitAuthorEmail: string;
   branchPrefix: string;
   signOff: boolean;
-  /** With the SSH key in the Secret `agent-workloads-git-signing`. */
+  /** Whether to sign commits with the SSH key in the Secret `agent-workloads-git-signing`. */
   signCommits: boolean;
-  /** Empty for static tokens. */
+  /** The ID of the GitHub App that issues Git tokens. Empty if static tokens are used. */
   githubAppId: string;
-  /** Without lockfiles and generated files. */
+  /** The maximum size of a diff in KiB, not counting lockfiles and generated files. */
   maxDiffKib: string;
 }
 

@@ -30,7 +30,7 @@ import {
 } from './valueSchemas';
 import { TEMPLATE_VERSION } from './templateVersion.generated';
 
-/** The value `pipeline` of an environment for a team's own agents. @public */
+/** The `pipeline` value for an environment that starts without a pipeline, so that a team can add its own. @public */
 export const NO_PIPELINE = 'none';
 
 /** Services that an environment can install. @public */
@@ -67,14 +67,14 @@ export interface EnvironmentValues
   agentImage: string;
   modelName: string;
   allowedHosts: string;
-  /** The company's proxy, and what steps reach without it, as people wrote it. */
+  /** The URL of the HTTP proxy that steps use. `noProxy` lists the hosts that bypass it. */
   proxyUrl?: string;
   noProxy?: string;
-  /** What the manifests say about the proxy. Absent without one. */
+  /** The proxy settings derived for the manifests. Absent if there is no proxy. */
   proxy?: { port: number; noProxy: string; isForModel: boolean };
   bucket: string;
   installS3: boolean;
-  /** What `installS3` installs. MinIO gets no updates any more: it is for environments that have it. */
+  /** The server that `installS3` installs. MinIO is no longer updated, and is supported for existing environments. */
   s3Server?: 'minio' | 'versitygw';
   installPostgres: boolean;
   installBrowserless: boolean;
@@ -114,7 +114,7 @@ export interface EnvironmentValues
     loadBalancers?: string;
     nodePorts?: string;
   };
-  /** Secrets that steps may have before a gate, with commas between them. */
+  /** Comma-separated names of the Secrets that steps may use before a gate. */
   secretsBeforeGate?: string;
   storage: { postgres: string; s3: string };
   storageClass: string;
@@ -122,16 +122,20 @@ export interface EnvironmentValues
     'postgres' | 'pgbouncer' | 'minio' | 'browserless' | 'litellm' | 'opa',
     string
   > & { versitygw?: string };
-  /** Names of the entities in `catalog-info.yaml`. The portal's entity provider uses the same names. */
+  /** The name of the environment's entity in `catalog-info.yaml`. The catalog module uses the same name. */
   environmentEntity: string;
   pipelineEntity: string;
-  /** Changes with each file of the skeleton. */
+  /** The version of the skeleton. It changes whenever one of its files does. */
   templateVersion: string;
   /** Part of the prepare Job's name. It changes with the Job's inputs, because a Job's template is immutable. */
   prepareRevision: string;
 }
 
-/** Public images. The skeleton relies on their entrypoints, variables and paths. @public */
+/**
+ * The default images of the services that an environment can install. A replacement must have the same
+ * entrypoint, variables and paths.
+ * @public
+ */
 export const ENVIRONMENT_IMAGES: Required<EnvironmentValues['images']> = {
   postgres: 'docker.io/library/postgres:15.20-bookworm',
   pgbouncer: 'docker.io/edoburu/pgbouncer:v1.26.1-p0',

@@ -1,9 +1,6 @@
 import type { PipelineView } from '../api';
 
-/**
- * Short digest of a text: FNV-1a, 8 hexadecimal digits. It tells versions apart. It is not for security.
- * @public
- */
+/** Returns the FNV-1a hash of a string as 8 hexadecimal digits. It is not a cryptographic hash. @public */
 export function shortDigest(text: string): string {
   let hash = 0x811c9dc5;
   for (const byte of new TextEncoder().encode(text)) {

@@ -20,5 +20,5 @@ export type { PlatformValues } from './platformValues';
 /** @internal */
 export { PLATFORM_KEYS } from './platformValues';
 export { isInNoProxy } from './noProxy';
-/** The name in earlier versions. @public */
+/** An alias of `TEMPLATE_VERSION`, kept for compatibility with earlier releases. @public */
 export const PREPARE_JOB = TEMPLATE_VERSION;

@@ -5,7 +5,7 @@ const QUANTITY =
   /^([-+]?(?:\d+\.?\d*|\.\d+))(?:[eE]([-+]?\d+)|([numkMGTPE])|([KMGTPE]i))?$/;
 
 /**
- * The number that a quantity of Kubernetes stands for, e.g. 0.5 for `500m`. Undefined if it is none.
+ * Parses a Kubernetes quantity, for example `500m` to 0.5. Returns undefined if it is invalid.
  * @see https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/
  * @public
  */
@@ -25,7 +25,8 @@ const RUN_NEEDS = {
 };
 
 /**
- * What is wrong with a limit of an environment. Runs may work with it, but slowly.
+ * Checks an environment's CPU or memory quota. Returns a message if it is invalid, or too small for a run's
+ * steps to run in parallel, and otherwise undefined.
  * @public
  */
 export function limitProblem(

@@ -20,7 +20,8 @@ const moreKeys = (name: string, answers: Readonly<Record<string, unknown>>) => [
 ];
 
 /**
- * The Secrets that people must create themselves for these answers of the template "Pipeline environment".
+ * Lists the Secrets that users must create themselves, given the form values of the "Pipeline environment"
+ * template.
  * @public
  */
 export function neededSecrets(
@@ -57,13 +58,17 @@ const FILE_KEYS = ['cacert', 'private-key', 'ssh-privatekey'];
 const NAME = /^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/;
 const KEY = /^[-._a-zA-Z0-9]+$/;
 
-/** Works also if the object exists, and with the embedded cluster, which does not speak protobuf. @public */
+/**
+ * Builds a shell command that pipes `kubectl create` into `kubectl apply`. It also works if the object exists,
+ * and with the embedded cluster, which doesn't support protobuf.
+ * @public
+ */
 export const createCommand = (namespace: string, what: string): string =>
   `kubectl -n ${namespace} create ${what} --dry-run=client -o yaml | kubectl apply -f -`;
 
 /**
- * The command that creates a Secret, or adds keys to one that exists. People replace each `…` by a value. Undefined if
- * Kubernetes has no such names: a shell could run something else.
+ * Builds a shell command that creates a Secret, or adds keys to an existing one, with `…` as a placeholder for
+ * each value. Returns undefined if a name or key is invalid, to prevent shell injection.
  * @public
  */
 export function secretCommand(

@@ -8,7 +8,7 @@ export interface NetworkValues {
   apiServerPorts: number[];
   /** The API server's endpoints when the template ran. `apiServerCidrs` and `apiServerPorts` take precedence. */
   discoveredApiServer: { cidrs: string[]; ports: number[] };
-  /** Names of presets, or resolvers. */
+  /** The DNS resolvers that pods may reach, each as a preset name, a CIDR or a namespace. */
   dnsPeers: Array<
     | string
     | { cidr: string; port: number }

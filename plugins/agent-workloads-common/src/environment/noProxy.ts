@@ -52,7 +52,7 @@ export function noProxyOf(values: Places): string {
     .join(',');
 }
 
-/** Whether NO_PROXY names the host or its domain. Address ranges are for callers that know addresses. @public */
+/** Returns whether a `NO_PROXY` value lists the host or a parent domain. CIDR ranges are not evaluated. @public */
 export function isInNoProxy(host: string, noProxy: string): boolean {
   return listed(noProxy).some(entry => {
     const domain = entry.replace(/^\./, '').toLowerCase();

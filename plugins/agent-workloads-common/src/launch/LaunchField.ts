@@ -19,22 +19,22 @@ export type LaunchField = {
   /** Asks for at least one item. With `minItems`, the scaffolder would add an item without a value. */
   contains?: { type: 'string' };
   items?: { type: 'string'; maxLength?: number; pattern: string };
-  /** What the scaffolder says about a wrong value, for all rules or by rule. */
+  /** The validation message that the scaffolder shows: one for all errors, or one for each schema keyword. */
   errorMessage?: string | Partial<Record<'pattern' | 'contains', string>>;
   'ui:widget'?: 'textarea';
   /** What the scaffolder sends for a cleared field. Without it, the default applies. */
   'ui:emptyValue'?: '';
   'ui:autofocus'?: boolean;
-  /** A field of the scaffolder, or of our plugin. Portals without it draw the field by its type. */
+  /** The name of a scaffolder field extension. If it isn't installed, the default field for the type is used. */
   'ui:field'?: string;
-  /** For fields that show their errors themselves. */
+  /** Hides the form's validation message, for fields that show their own. */
   'ui:hideError'?: boolean;
   'ui:options'?: {
     allowArbitraryValues?: boolean;
     catalogFilter?: { kind: string[] };
-    /** Lines of a text field. */
+    /** The number of rows of a text area. */
     rows?: number;
-    /** What our pages say about a text that does not fit the pattern. */
+    /** The key of the message that the plugin's UI shows if the value doesn't match `pattern`. */
     problem?: keyof typeof LAUNCH_PROBLEMS;
   };
 };

@@ -135,8 +135,8 @@ const approvalPage = ({
 });
 
 /**
- * The pages of a pipeline's launch form. Texts of the pipeline become only titles, descriptions, defaults or choices.
- * They never become keys that a form or the scaffolder acts on.
+ * Builds the JSON Schemas for the pages of a pipeline's launch form. Text from the pipeline is used only in
+ * titles, descriptions, defaults and choices, never as a keyword that the form or the scaffolder interprets.
  * @public
  */
 export function launchForm(

@@ -24,7 +24,11 @@ const BY_TYPE: Partial<Record<string, Partial<LaunchField>>> = {
   },
 };
 
-/** Parameters that people set. The others come from the form's own fields or from the portal. @public */
+/**
+ * Returns the pipeline parameters that need their own form field, leaving out those that are filled from the
+ * workload's fields.
+ * @public
+ */
 export function ownParameters({
   parameters,
   connected,
@@ -35,7 +39,7 @@ export function ownParameters({
   );
 }
 
-/** The parameters that people set, each with its field and a label in words. @public */
+/** Returns a form field with a readable label for each parameter from {@link ownParameters}. @public */
 export function parameterFields(
   pipeline: Pick<PipelineView, 'parameters' | 'connected'>,
 ): Array<{ parameter: PipelineParameter; field: LaunchField }> {
@@ -55,7 +59,11 @@ export function takesField(
   return parameters.some(({ filledFrom }) => filledFrom === field);
 }
 
-/** The field for a parameter. Argo passes texts, so every field is a text, whatever its type. @public */
+/**
+ * Builds the form field for a pipeline parameter. Its schema type is always `string`, because Argo parameters
+ * are strings.
+ * @public
+ */
 export function parameterField({
   name,
   description,

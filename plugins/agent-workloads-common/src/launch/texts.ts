@@ -1,8 +1,9 @@
-/** How many URLs a launch can have. @public */
+/** The maximum number of target URLs of a workload. @public */
 export const MAX_TARGET_URLS = 50;
 
 /**
- * English titles and descriptions of the launch form's pages and fields. The plugin's translations start with them.
+ * The English titles and descriptions of the launch form's pages and fields. They are the defaults for the
+ * plugin's translations.
  * @public
  */
 export const LAUNCH_TEXTS = {
@@ -84,7 +85,7 @@ export const LAUNCH_CHOICES = {
   false: 'No',
 };
 
-/** English texts about wrong values. @public */
+/** The English validation messages of the launch form. @public */
 export const LAUNCH_PROBLEMS = {
   integer: 'Enter a whole number.',
   point: 'Enter a number with a decimal point, for example 0.5.',

@@ -1,6 +1,6 @@
 import type { AgentQuestion } from '../api';
 
-/** The default of a question. Undefined if it is none of the choices. @public */
+/** Returns a question's default answer, or undefined if it has none or the default isn't among its choices. @public */
 export function defaultAnswer({
   enum: choices,
   default: preset,

@@ -5,9 +5,8 @@ type Reviver = (
 ) => unknown;
 
 /**
- * Parses JSON. Throws if JavaScript would change a number, because people would approve another value. Agents that cut a
- * text can leave half an emoji. It becomes the sign � that people see, because no digest can have it.
- *
+ * Parses JSON, and throws if a number would lose precision, because approvers would then see a different value.
+ * Replaces lone surrogates in string values with U+FFFD, so that the result can be hashed.
  * @public
  */
 export function exactNumbers(text: string): unknown {

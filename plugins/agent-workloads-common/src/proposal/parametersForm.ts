@@ -1,11 +1,7 @@
 import { isRecord } from '../isRecord';
 import { withoutOwnNulls } from './withoutNulls';
 
-/**
- * A JSON Schema that has only keywords which the form and the check of an edit understand.
- *
- * @public
- */
+/** The subset of JSON Schema that is supported for editing an action's parameters. @public */
 export interface FormSchema {
   type: 'string' | 'number' | 'integer' | 'boolean' | 'array' | 'object';
   /** True if the value can be `null`. */
@@ -16,11 +12,14 @@ export interface FormSchema {
   [keyword: string]: unknown;
 }
 
-/** What people can edit of an action's parameters. @public */
+/** Describes which of an action's parameters approvers can edit. @public */
 export interface ParametersForm {
-  /** Undefined if they can edit nothing. */
+  /** The schema of the editable parameters. Undefined if there are none. */
   schema?: FormSchema;
-  /** What stays as it is, and the keyword that is the reason. An empty name means all parameters. */
+  /**
+   * The read-only parameters, each with the unsupported keyword that makes it so. An empty name means all
+   * parameters.
+   */
   fixed: Array<{ name: string; keyword: string }>;
 }
 
@@ -78,9 +77,8 @@ const nothing = (keyword: string): ParametersForm => ({
 });
 
 /**
- * Finds what a form can offer of the schema that an agent gave for the parameters of an action. The schema only helps
- * people to edit, so nothing in it is an error.
- *
+ * Derives an edit form from the JSON Schema of an action's parameters. An unsupported keyword is not an error:
+ * it makes its parameter read-only.
  * @public
  */
 export function parametersForm(schema: unknown): ParametersForm {

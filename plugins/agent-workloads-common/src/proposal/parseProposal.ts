@@ -4,20 +4,19 @@ import { problemOf } from './problemOf';
 import { proposalSchema } from './proposalSchema';
 import { withoutNulls } from './withoutNulls';
 
-/** A larger proposal is invalid. @public */
+/** The maximum size of a proposal, in bytes. @public */
 export const MAX_PROPOSAL_BYTES = 256 * 1024;
 
 /** Far more levels than people can read. With thousands, the functions that check and show a proposal would fail. */
 const MAX_LEVELS = 64;
 
-/** A proposal, or why the portal can't show all of it. @public */
+/** The result of {@link parseProposal}: the proposal, or the reason why it is invalid. @public */
 export type ProposalReading = { proposal: Proposal } | { problem: string };
 
 /**
- * Reads the text of a proposal. Accepts it only as a whole: what people can't see, nobody may approve.
- *
- * Gates seal the result, and wait for weeks. So a later version must read an accepted text in the same way.
- *
+ * Parses and validates a proposal's JSON. Any invalid part rejects the whole proposal, so that nobody approves
+ * something that can't be displayed. Gates seal the result and can wait for weeks, so later releases must parse
+ * an accepted text in the same way.
  * @public
  */
 export function parseProposal(text: string): ProposalReading {

@@ -9,7 +9,7 @@ export const fieldOf = (path: readonly PropertyKey[]): string =>
     .join('')
     .replace(/^\./, '');
 
-/** Says which field of a file is wrong, e.g. `actions[1].title is missing`. @public */
+/** Formats a Zod error as a message about its first invalid field, such as `actions[1].title is missing`. @public */
 export function problemOf({ issues }: ZodError): string {
   const [first, ...others] = issues;
   const more = others.length > 0 ? `, and ${others.length} more problems` : '';

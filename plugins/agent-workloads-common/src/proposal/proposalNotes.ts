@@ -4,9 +4,8 @@ import { parametersForm } from './parametersForm';
 import { parseProposal } from './parseProposal';
 
 /**
- * Says what the author of a valid proposal should correct. People can approve it, but the portal can't use all that should
- * help them.
- *
+ * Returns warnings for the author of a valid proposal: parameters that approvers can't edit, and default answers
+ * that are ignored. The warnings don't prevent approval.
  * @public
  */
 export function proposalNotes(text: string): string[] {

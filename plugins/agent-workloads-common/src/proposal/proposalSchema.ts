@@ -13,7 +13,7 @@ const anySchema = z.preprocess(
   z.union([sealedSchema, z.record(z.string(), z.json())]),
 );
 
-/** The largest evidence file that an action can name. @public */
+/** The maximum size, in bytes, of the evidence file that an action refers to. @public */
 export const MAX_BOUND_FILE_BYTES = 8 * 1024 * 1024;
 /** The backend reads each of them whenever it checks the gate. */
 const MAX_BOUND_FILES = 20;
@@ -76,36 +76,48 @@ const evidenceSchema = z
       .describe('If the file is a diff: paths in it that the gate marks.'),
   })
   .describe(
-    'An evidence file that the acting step uses. Nobody can approve unless the file has this SHA-256.',
+    'An evidence file that the action uses, such as a diff. Approval is only possible while the file matches the given SHA-256.',
   );
 
-/** An action that an agent proposes. @public */
+/** The Zod schema of one action in a proposal. @public */
 export const actionSchema: z.ZodType<ProposedAction> = z.strictObject({
-  id: z.string().min(1).max(128).describe('The same in every try of the step.'),
-  title: z.string().min(1).max(256).describe('What happens, in a few words.'),
+  id: z
+    .string()
+    .min(1)
+    .max(128)
+    .describe(
+      'The ID of the action. Must be unique in the proposal, and stay the same if the step is retried.',
+    ),
+  title: z
+    .string()
+    .min(1)
+    .max(256)
+    .describe('A short summary of what the action does, shown to approvers.'),
   description: z
     .string()
     .max(4096)
     .optional()
-    .describe('What else people should know about it.'),
+    .describe('More details about the action, shown to approvers.'),
   kind: z
     .string()
     .min(1)
     .max(128)
     .optional()
-    .describe('Such as the name of a tool. It selects what the step executes.'),
+    .describe(
+      'The type of action, such as the name of a tool. Policies can match it, and the step after the gate uses it to select what to run.',
+    ),
   use: z
     .string()
     .min(1)
     .max(256)
     .optional()
     .describe(
-      'An action of Backstage that the portal runs, e.g. scaffolder:execute-template. The parameters are its input. No step gets such an action.',
+      'The ID of a Backstage action, such as scaffolder:execute-template. If set, the backend runs that action with `parameters` as its input, instead of passing it to a pipeline step.',
     ),
   parameters: z
     .record(z.string(), z.json())
     .optional()
-    .describe('What the acting step needs. It gets them unchanged.'),
+    .describe('The input with which the action runs if it is approved.'),
   schema: anySchema
     .optional()
     .describe(
@@ -118,28 +130,38 @@ export const actionSchema: z.ZodType<ProposedAction> = z.strictObject({
   destructive: z
     .boolean()
     .optional()
-    .describe('True if nobody can undo it, false if somebody can.'),
+    .describe(
+      'True if the action is irreversible, and false if it can be undone.',
+    ),
   independent: z
     .boolean()
     .optional()
     .describe(
-      'True if it needs no other action. If it has `use` and the rules allow it, the portal runs it while people decide about the others.',
+      'True if the action depends on no other. If it has `use` and the policy allows it, the backend runs it while the others still wait for approval.',
     ),
   group: z
     .string()
     .max(128)
     .optional()
-    .describe('Actions with the same group stand together.'),
+    .describe('A group name. Actions in the same group are shown together.'),
 });
 
 const question = {
-  id: z.string().min(1).max(128).describe('The answers have it as their key.'),
-  text: z.string().min(1).max(1024).describe('The question, as people see it.'),
+  id: z
+    .string()
+    .min(1)
+    .max(128)
+    .describe('The unique ID of the question, used as the key of its answer.'),
+  text: z
+    .string()
+    .min(1)
+    .max(1024)
+    .describe('The question, as shown to approvers.'),
 };
 
 const TYPE = 'The type of the answer: string, number or boolean.';
 const CHOICES = 'The possible answers.';
-const DEFAULT = 'The answer that people start with.';
+const DEFAULT = 'The answer that is prefilled for approvers.';
 
 /** Templates and tools also write numbers as texts. */
 const choice = z
@@ -179,7 +201,7 @@ const questionSchema = z.discriminatedUnion('type', [
   }),
 ]);
 
-/** The content of `out/proposal.json`. @public */
+/** The Zod schema of `out/proposal.json`, the file in which an agent proposes actions. @public */
 export const proposalSchema: z.ZodType<Proposal> = z
   .strictObject({
     summary: z.string().max(4096).optional(),

@@ -14,9 +14,8 @@ export const withoutOwnNulls = (
     : value;
 
 /**
- * Leaves out fields that are `null`, as Pydantic and other libraries write fields without a value. Only those of the
- * file itself and of the items in its lists: in the parameters of an action, `null` is a value.
- *
+ * Removes `null` fields, which libraries such as Pydantic write for unset values, from an object and from the
+ * items of its lists. Deeper fields are kept, because `null` is a valid value in an action's parameters.
  * @public
  */
 export function withoutNulls(file: unknown): unknown {

@@ -8,9 +8,8 @@ const NODE_ERROR =
 const MAX_LINES = 20;
 
 /**
- * Finds what went wrong in a text with a traceback of Python or Node, e.g. in the end of a log. Undefined if there is no
- * traceback. Python writes the cause after the calls, and Node before them.
- *
+ * Extracts the error message of the last Python or Node.js stack trace in a text, such as a log. Returns
+ * undefined if there is no stack trace.
  * @public
  */
 export function errorCause(text: string): string | undefined {

@@ -1,21 +1,19 @@
-/**
- * How a gate ended, as its record and the API say it.
- * @public
- */
+/** The fields of an ended gate that {@link gateEndText} needs. @public */
 export interface GateEnd {
   state: string;
-  /** For programs. */
+  /** The recorded reason why the gate ended. Used if there is no `outcome`. */
   reason?: string;
   deadline: string;
   evidenceChanged?: boolean;
-  /** Whose approvals count. */
+  /** The entity refs of the users whose approvals count. */
   given: readonly string[];
-  /** Absent if the portal did not end the gate. */
+  /** Who decided, with their comment. Absent if the controller did not end the gate. */
   outcome?: { by: readonly string[]; comment?: string; sentBack?: boolean };
 }
 
 /**
- * Says how a gate ended, for people. The comment keeps its lines.
+ * Describes how a gate ended, for example "Approved by Petra". `say` formats users and times. Line breaks in the
+ * comment are kept.
  * @public
  */
 export function gateEndText(

@@ -2,9 +2,8 @@
 const PROGRAM_NAME = /^[a-z][a-z0-9]*(?:[_-][a-z0-9]+|[A-Z][a-z0-9]+)*$/;
 
 /**
- * Labels for the names of parameters, e.g. "Max pages" for `max_pages`. Other names stay as they are, and so do names that
- * would get the same label.
- *
+ * Returns a function that turns a parameter name into a label, such as "Max pages" for `max_pages`. A name is
+ * left unchanged if it isn't in snake, kebab or camel case, or if its label would be ambiguous among `names`.
  * @public
  */
 export function labelsOf(names: readonly string[]): (name: string) => string {

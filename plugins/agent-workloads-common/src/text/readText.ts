@@ -1,14 +1,11 @@
 import { analyse } from 'chardet';
 
-/**
- * The text of a file.
- * @public
- */
+/** The decoded text of a file, with its encoding. @public */
 export interface TextReading {
   text: string;
-  /** E.g. `utf-8` or `windows-1252`. */
+  /** The encoding, such as `utf-8` or `windows-1252`. */
   encoding: string;
-  /** True if the bytes only look like this encoding. Some letters may be wrong then. */
+  /** True if the encoding was guessed, in which case some characters may be wrong. */
   guessed: boolean;
 }
 
@@ -22,8 +19,8 @@ const LIKE_WINDOWS_1252 = /^(ascii|iso-8859-(1|9)|windows-1257)$/;
 const UNSURE = 10;
 
 /**
- * Reads the bytes of a file as people and their programs save them: with or without a byte-order mark, in UTF-8, UTF-16
- * or an older encoding.
+ * Decodes a text file in UTF-8 or UTF-16, with or without a byte-order mark. Guesses the encoding of any other
+ * file.
  * @public
  */
 export function readText(bytes: Uint8Array): TextReading {
@@ -39,8 +36,8 @@ export function readText(bytes: Uint8Array): TextReading {
 }
 
 /**
- * Reads a file whose content must be exact, because people approve it or programs run it.
- * @returns the text, or why it has no certain meaning
+ * Decodes a text file without guessing its encoding, for content that is approved or executed.
+ * @returns the text, or a problem if the file is not valid UTF-8 or UTF-16
  * @public
  */
 export function readExactText(

@@ -1,7 +1,4 @@
-/**
- * A time with its time zone for people, e.g. `22 Dec, 20:11 UTC`.
- * @public
- */
+/** Formats a time for display in the given time zone, for example `22 Dec, 20:11 UTC`. @public */
 export function timeText(time: Date | string, timeZone: string): string {
   return new Intl.DateTimeFormat('en-GB', {
     timeZone,

@@ -1,8 +1,8 @@
 import { Document, type Node } from 'yaml';
 
 /**
- * Writes a value as YAML that `kubectl`, GitOps tools and the portal read alike. So a text like `yes` or `1_000` gets
- * quotes: for YAML 1.1, which Kubernetes uses, it would be a boolean or a number.
+ * Serializes a value as YAML that has the same meaning in YAML 1.1, which Kubernetes uses, and in YAML 1.2. For
+ * example, the strings `yes` and `1_000` are quoted.
  * @param change - changes the style of the document before it is written
  * @public
  */

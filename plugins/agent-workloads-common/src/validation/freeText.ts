@@ -1,16 +1,13 @@
 /**
- * Encodes people's text as a workflow parameter: a JSON string with `\u007b` for `{`. Argo substitutes `{{…}}` and
- * `{{=…}}` in parameter values. The encoded text has no opening brace, so Argo substitutes nothing.
+ * Encodes user input as a workflow parameter: a JSON string in which `{` is written as `\u007b`. This keeps Argo
+ * from evaluating `{{…}}` and `{{=…}}` in it.
  * @public
  */
 export function encodeFreeText(text: string): string {
   return JSON.stringify(text).replace(/\{/g, '\\u007b');
 }
 
-/**
- * Decodes a text of `encodeFreeText`; undefined if the value is not a JSON string.
- * @public
- */
+/** Reverses {@link encodeFreeText}. Returns undefined if the value is not a JSON string. @public */
 export function decodeFreeText(encoded: string): string | undefined {
   try {
     const value: unknown = JSON.parse(encoded);

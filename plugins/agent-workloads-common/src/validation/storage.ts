@@ -66,9 +66,9 @@ const LIKE_SLASH = /[\u2044\u2215]/g;
 const MAX_KEY_BYTES = 1024;
 
 /**
- * Whether an object key is under `prefix` and has only one reading: no invisible characters, no empty, "." or ".."
- * segments, no backslash, no encoded dots or slashes, not absolute. Programs that replace look-alikes read it alike.
- * `prefix` is a folder, with or without "/" at its end. With an empty prefix no key is safe.
+ * Returns whether an S3 key is inside the folder `prefix`, and stays there after URL decoding or Unicode
+ * normalization. Rejects absolute keys, invisible characters, backslashes, encoded dots or slashes, and empty,
+ * "." or ".." segments. The trailing slash of `prefix` is optional, and an empty prefix matches no key.
  * @public
  */
 export function isSafeKey(key: string, prefix: string): boolean {

@@ -4,7 +4,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { createPermissionResourceRef } from '@backstage/plugin-permission-node';
 
-/** Identifies a namespace in all clusters. It need not exist yet. @public */
+/** Identifies a namespace by its cluster and name. The namespace need not exist yet. @public */
 export interface NamespaceRef {
   cluster: string;
   namespace: string;
@@ -16,7 +16,7 @@ export interface NamespaceResource extends NamespaceRef {
   owner?: string;
 }
 
-/** Namespaces whose property has one of the values. @public */
+/** A permission filter that matches namespaces whose `property` has one of the `values`. @public */
 export interface NamespaceFilter {
   property: keyof NamespaceResource;
   values: string[];

@@ -9,10 +9,7 @@ const { conditions, createConditionalDecision } = createConditionExports({
   rules: agentWorkloadRules,
 });
 
-/**
- * Conditions for permission policies.
- * @public
- */
+/** Conditions on workloads, for use in a permission policy. @public */
 export const agentWorkloadConditions = conditions;
 
 /**

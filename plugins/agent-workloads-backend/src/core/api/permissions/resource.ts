@@ -5,20 +5,20 @@ import {
 import { createPermissionResourceRef } from '@backstage/plugin-permission-node';
 import type { HistoryFilter } from '../../storage/history/History';
 
-/** Identifies a workload in all clusters. @public */
+/** Identifies a workload by its cluster, namespace and name. @public */
 export interface WorkloadRef {
   cluster: string;
   namespace: string;
   name: string;
-  /** Without it, the newest one of this name. */
+  /** Selects one of several workloads that have had this name. Default: the newest. */
   uid?: string;
 }
 
 /** A workload, live or archived, with the facts that permission rules can check. @public */
 export interface WorkloadResource extends WorkloadRef {
-  /** Entity ref. */
+  /** The entity ref of the workload's owner. */
   owner?: string;
-  /** Entity ref. Absent if unknown. */
+  /** The entity ref of the user who launched the workload. Absent if unknown. */
   requester?: string;
 }
 

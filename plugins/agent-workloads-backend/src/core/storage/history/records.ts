@@ -60,7 +60,7 @@ export interface AttemptRecord extends AttemptKey {
   trace?: RunTrace;
 }
 
-/** Columns that a filter can name. @public */
+/** The workload properties that a {@link HistoryFilter} can match. @public */
 export type HistoryColumn =
   | 'cluster'
   | 'namespace'
@@ -74,7 +74,8 @@ export type HistoryColumn =
   | 'shown';
 
 /**
- * A boolean expression over columns, e.g. from permission conditions. Owners and requesters must be in lower case.
+ * A filter on workloads, such as the one that permission conditions produce. Owner and requester refs must be in
+ * lowercase.
  * @public
  */
 export type HistoryFilter =
