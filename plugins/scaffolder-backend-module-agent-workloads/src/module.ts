@@ -24,7 +24,7 @@ import { keepsFiles, readEarlierRuns, repeatsSteps } from './approval';
 import { readSharedServices } from './environment/sharedServices';
 
 /**
- * Adds the actions for pipeline environments and workloads to the scaffolder.
+ * Adds scaffolder actions that request approvals, launch workloads, and manage pipelines and their environments.
  * @public
  */
 export const scaffolderModuleAgentWorkloads = createBackendModule({
@@ -51,17 +51,17 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
         scaffolder,
       }) {
         const api = new AgentWorkloadsClient({ discoveryApi: discovery });
-        const portal = { api, auth };
+        const backend = { api, auth };
         const shared = readSharedServices(config);
         actions.addActions(
-          createApplyAction(portal),
-          createApplyTemplateAction({ ...portal, catalog }),
+          createApplyAction(backend),
+          createApplyTemplateAction({ ...backend, catalog }),
           createApprovalAction({
-            ...portal,
+            ...backend,
             catalog,
             discovery,
             scaffolder,
-            place: Object.fromEntries(
+            defaults: Object.fromEntries(
               ['cluster', 'namespace', 'pipeline'].map(key => [
                 key,
                 config.getOptionalString(`agentWorkloads.approvals.${key}`),
@@ -71,16 +71,16 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
             repeatsSteps: repeatsSteps(config),
             readEarlierRuns: taskId => readEarlierRuns(database, taskId),
           }),
-          createDeleteEnvironmentAction(portal),
+          createDeleteEnvironmentAction(backend),
           createEnvironmentValuesAction({
-            ...portal,
+            ...backend,
             shared,
           }),
-          createLaunchAction(portal),
+          createLaunchAction(backend),
           createPipelineValuesAction({ shared }),
           createShowManifestsAction(),
-          createTestEnvironmentAction({ ...portal, catalog }),
-          createWaitAction({ ...portal, catalog }),
+          createTestEnvironmentAction({ ...backend, catalog }),
+          createWaitAction({ ...backend, catalog }),
         );
       },
     });

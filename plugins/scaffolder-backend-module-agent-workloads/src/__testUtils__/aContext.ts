@@ -8,16 +8,16 @@ import {
 import { createMockActionContext } from '@backstage/plugin-scaffolder-node-test-utils';
 import type { JsonValue } from '@backstage/types';
 import { AgentWorkloadsClient } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Portal } from '../support';
+import type { BackendOptions } from '../support';
 
 /** URL of the backend in the mocked discovery. */
 export const BASE = 'http://localhost:0/api/agent-workloads';
 
 /** Short pauses, for fast tests. */
-export const QUICK = { first: 1, most: 5 };
+export const QUICK = { initialMs: 1, maxMs: 5 };
 
 /** The API's client with mocked services. */
-export const portal: Portal = {
+export const portal: BackendOptions = {
   api: new AgentWorkloadsClient({ discoveryApi: mockServices.discovery() }),
   auth: mockServices.auth(),
 };

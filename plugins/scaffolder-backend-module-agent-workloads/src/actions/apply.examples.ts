@@ -1,24 +1,24 @@
-import { examplesOf } from '../support';
+import { createExamples } from '../support';
 
 import { stringify } from 'yaml';
 
-export const examples = examplesOf(
+export const examples = createExamples(
   { id: 'apply', name: 'Apply the manifests', action: 'kubernetes:apply' },
   {
-    'Apply a folder that an earlier step rendered, and wait for it': {
+    'Apply a rendered directory, and wait until its objects are ready': {
       cluster: 'embedded',
       namespace: 'team-a',
       path: 'environment',
       wait: { timeout: 600 },
     },
-    'Apply some files, and delete what earlier versions had': {
+    'Apply several files, and prune objects that are no longer in them': {
       cluster: 'embedded',
       namespace: 'team-a',
       paths: ['quota.yaml', 'services/*.yaml'],
       prune: { labelSelector: 'app.kubernetes.io/part-of=team-a' },
       wait: false,
     },
-    'Apply a manifest that stands in the template': {
+    'Apply an inline YAML manifest': {
       clusterRef: 'resource:default/embedded',
       manifest: stringify({
         apiVersion: 'v1',
@@ -27,7 +27,7 @@ export const examples = examplesOf(
         data: { colour: 'blue' },
       }),
     },
-    'Apply objects': {
+    'Apply a list of inline objects': {
       cluster: 'embedded',
       namespace: 'team-a',
       manifests: [
@@ -39,7 +39,7 @@ export const examples = examplesOf(
         },
       ],
     },
-    'Only report what would change': {
+    'Preview the changes with a dry run': {
       cluster: 'embedded',
       namespace: 'team-a',
       path: 'environment',

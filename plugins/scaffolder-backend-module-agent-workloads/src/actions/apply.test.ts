@@ -18,7 +18,7 @@ const server = setupServer();
 registerMswTestHooks(server);
 const workspace = aWorkspace();
 
-const action = createApplyAction({ ...portal, pace: QUICK });
+const action = createApplyAction({ ...portal, backoff: QUICK });
 type Context = Parameters<typeof action.handler>[0];
 type Input = Context['input'];
 
@@ -292,7 +292,7 @@ describe('kubernetes:apply', () => {
     const controller = new AbortController();
     const slow = createApplyAction({
       ...portal,
-      pace: { first: 300_000, most: 300_000 },
+      backoff: { initialMs: 300_000, maxMs: 300_000 },
     });
     const { context, log } = aContext<Context>({
       input: INPUT,

@@ -8,34 +8,40 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   MAX_OBJECTS,
-  objectsOf,
+  toManifests,
   parseManifests,
   readWorkspace,
   type WorkspaceObjects,
 } from '../manifests';
-import { readPresent } from '../environment/presentEnvironment';
+import { readExistingEnvironment } from '../environment/existingEnvironment';
 import {
-  asInitiator,
+  getInitiatorOptions,
   clusterInput,
-  clusterOf,
-  plainly,
-  type Pace,
-  type Portal,
+  resolveClusterName,
+  withReadableErrors,
+  type Backoff,
+  type BackendOptions,
 } from '../support';
 import { toJsonObject } from '../support/jsonObject';
 import { examples } from './apply.examples';
-import { applyManifests, keyOf, type ApplyContext } from './applyManifests';
+import {
+  applyManifests,
+  toObjectKey,
+  type ApplyContext,
+} from './applyManifests';
 import { checkBasis } from './checkBasis';
-import { applyFailure, countsOf, listWarnings } from './outcomes';
+import { createApplyError, countOutcomes, listWarnings } from './outcomes';
 
-const DEFAULT_WAIT = 300;
+const DEFAULT_WAIT_SECONDS = 300;
 
-/** Applies manifests on behalf of the user who runs the template. The portal's config limits the namespaces. */
-export const createApplyAction = (options: Portal & { pace?: Pace }) =>
+/** Applies manifests on behalf of the user who runs the template. The backend's config limits the namespaces. */
+export const createApplyAction = (
+  options: BackendOptions & { backoff?: Backoff },
+) =>
   createTemplateAction({
     id: 'kubernetes:apply',
     description:
-      'Applies Kubernetes manifests server-side, after a dry run of all of them, and waits until they are ready',
+      'Applies Kubernetes manifests with server-side apply, and waits until the objects are ready. Nothing is applied unless a dry run of all objects succeeds.',
     supportsDryRun: true,
     examples,
     schema: {
@@ -45,33 +51,57 @@ export const createApplyAction = (options: Portal & { pace?: Pace }) =>
           z
             .string()
             .max(63)
-            .describe('For namespaced objects that name none')
+            .describe(
+              "The namespace for namespaced objects that don't specify one. If a kustomization sets a namespace, the two must match.",
+            )
             .optional(),
         path: z =>
           z
             .string()
             .describe(
-              'File, folder (with or without kustomization.yaml) or glob in the workspace',
+              'A file, directory or glob in the workspace. If a directory has a `kustomization.yaml`, its resources are applied. Set exactly one of `path`, `paths`, `manifest` and `manifests`.',
             )
             .optional(),
-        paths: z => z.array(z.string()).describe('Several of them').optional(),
+        paths: z =>
+          z
+            .array(z.string())
+            .describe(
+              'Several files, directories or globs in the workspace to apply, instead of `path`.',
+            )
+            .optional(),
         manifest: z =>
-          z.string().describe('YAML with one or more objects').optional(),
+          z
+            .string()
+            .describe(
+              'A YAML string with one or more Kubernetes objects to apply, instead of `path`.',
+            )
+            .optional(),
         manifests: z =>
-          z.array(z.record(z.any())).describe('Objects').optional(),
+          z
+            .array(z.record(z.any()))
+            .describe(
+              'A list of Kubernetes objects to apply, instead of `path`.',
+            )
+            .optional(),
         prune: z =>
           z
             .object({
-              labelSelector: z.string().min(1).max(512),
+              labelSelector: z
+                .string()
+                .min(1)
+                .max(512)
+                .describe(
+                  'Only objects that match this Kubernetes label selector are deleted.',
+                ),
               data: z
                 .enum(['keep', 'delete'])
                 .describe(
-                  'keep: StatefulSets stay, with all objects of their names. delete: their volumes go too. Default: they go, and their volumes stay',
+                  'How StatefulSets are pruned. `keep` keeps them, and all objects with the same name. `delete` deletes them with their volumes. By default, they are deleted and their volumes are kept.',
                 )
                 .optional(),
             })
             .describe(
-              'Deletes what you, or the platform, applied earlier with these labels and no longer ask for',
+              'Deletes objects that you or the platform applied earlier in the same namespaces, and that are no longer in the manifests. By default, nothing is deleted.',
             )
             .optional(),
         basis: z =>
@@ -79,54 +109,100 @@ export const createApplyAction = (options: Portal & { pace?: Pace }) =>
             .string()
             .min(1)
             .describe(
-              'The version of the environment that the author saw, from agent-workload:environment:values. Another one is not changed. Edits with kubectl are replaced',
+              'The expected version of the environment, from the `basis` output of `agent-workload:environment:values`. If set, the step fails if the environment has changed since, and otherwise overwrites edits made with kubectl.',
             )
             .optional(),
         wait: z =>
           z
             .union([
               z.boolean(),
-              z.object({ timeout: z.number().min(1).max(86_400).optional() }),
+              z.object({
+                timeout: z
+                  .number()
+                  .min(1)
+                  .max(86_400)
+                  .describe(
+                    'How many seconds to wait before the step fails. Default: 300.',
+                  )
+                  .optional(),
+              }),
             ])
             .describe(
-              'Seconds to wait until everything is ready; default 300, false: do not wait',
+              'Whether to wait until all objects are ready. Use an object to set the timeout. Default: `true`.',
             )
             .optional(),
         dryRun: z =>
-          z.boolean().describe('Only report what would change').optional(),
+          z
+            .boolean()
+            .describe(
+              'If true, reports what would change without applying anything. Default: `false`.',
+            )
+            .optional(),
       },
       output: {
         objects: z =>
           z
             .array(
               z.object({
-                apiVersion: z.string(),
-                kind: z.string(),
-                namespace: z.string().optional(),
-                name: z.string(),
-                outcome: z.string(),
+                apiVersion: z
+                  .string()
+                  .describe('The API version of the object.'),
+                kind: z.string().describe('The kind of the object.'),
+                namespace: z
+                  .string()
+                  .describe(
+                    'The namespace of the object. Absent for cluster-scoped objects.',
+                  )
+                  .optional(),
+                name: z.string().describe('The name of the object.'),
+                outcome: z
+                  .string()
+                  .describe(
+                    'What happened to the object, such as `created`, `configured` (updated), `unchanged` or `pruned` (deleted).',
+                  ),
               }),
             )
-            .describe('In the order in which they were applied'),
+            .describe(
+              'The result for each object, in the order in which they were applied.',
+            ),
         lacking: z =>
           z
-            .array(z.object({ reason: z.string(), command: z.string() }))
-            .describe('What runs lack in the environment, if basis is set')
+            .array(
+              z.object({
+                reason: z.string().describe('A description of the problem.'),
+                command: z
+                  .string()
+                  .describe(
+                    'The shell commands that fix the problem. Empty if there are none.',
+                  ),
+              }),
+            )
+            .describe(
+              'Problems that remain in the environment after applying, such as a missing Secret. Only returned if `basis` is set, and not in a dry run.',
+            )
             .optional(),
-        created: z => z.number(),
-        configured: z => z.number(),
-        unchanged: z => z.number(),
-        pruned: z => z.number(),
+        created: z =>
+          z.number().describe('The number of objects that were created.'),
+        configured: z =>
+          z
+            .number()
+            .describe('The number of existing objects that were updated.'),
+        unchanged: z =>
+          z
+            .number()
+            .describe('The number of objects that were already up to date.'),
+        pruned: z =>
+          z.number().describe('The number of objects that `prune` deleted.'),
       },
     },
     handler: ctx =>
-      plainly(
+      withReadableErrors(
         ctx.signal,
         'What was applied until then stays; start the task again to continue.',
         async () => {
           const { input } = ctx;
-          const cluster = clusterOf(input);
-          const { request, sources } = await requestOf(
+          const cluster = resolveClusterName(input);
+          const { request, sources } = await buildManifestRequest(
             ctx.workspacePath,
             input,
           );
@@ -135,37 +211,45 @@ export const createApplyAction = (options: Portal & { pace?: Pace }) =>
           );
           const isDryRun = Boolean(ctx.isDryRun || input.dryRun);
           const { basis } = input;
-          const place = { cluster, namespace: request.namespace ?? '' };
+          const environmentRef = {
+            cluster,
+            namespace: request.namespace ?? '',
+          };
           if (basis && !isDryRun)
             await checkBasis(
               ctx,
               { basis },
-              `the environment ${place.namespace}`,
-              () => readPresent(options, ctx, place),
+              `the environment ${environmentRef.namespace}`,
+              () => readExistingEnvironment(options, ctx, environmentRef),
               () =>
-                claim(ctx, options, cluster, request).catch(error => {
-                  throw located(error, sources);
-                }),
+                claimEnvironment(ctx, options, cluster, request).catch(
+                  error => {
+                    throw withSourceLocations(error, sources);
+                  },
+                ),
             );
           const objects = await applyManifests(ctx, {
             ...options,
             cluster,
             request,
             dryRun: isDryRun,
-            wait: secondsOf(input.wait),
+            wait: getWaitSeconds(input.wait),
           }).catch(error => {
-            throw located(error, sources);
+            throw withSourceLocations(error, sources);
           });
-          const counts = countsOf(objects);
+          const counts = countOutcomes(objects);
           ctx.output(
             'objects',
             objects.map(object => ({
-              ...keyOf(object),
+              ...toObjectKey(object),
               outcome: object.outcome,
             })),
           );
           if (basis && !isDryRun)
-            ctx.output('lacking', await lackingIn(ctx, options, place));
+            ctx.output(
+              'lacking',
+              await listEnvironmentProblems(ctx, options, environmentRef),
+            );
           ctx.output('created', counts.created);
           ctx.output('configured', counts.configured);
           ctx.output('unchanged', counts.unchanged);
@@ -175,20 +259,20 @@ export const createApplyAction = (options: Portal & { pace?: Pace }) =>
   });
 
 /**
- * Makes the object that says whose environment it is, with what it needs. The cluster lets only one of several tasks make
- * it, so no task replaces what another one makes at the same time.
+ * Creates the ConfigMap that records an environment's owner, with the Namespace and RoleBindings that it needs.
+ * Only one task can create it, so concurrent tasks can't overwrite each other's environment.
  */
-async function claim(
+async function claimEnvironment(
   ctx: ApplyContext,
-  portal: Portal,
+  backend: BackendOptions,
   cluster: string,
   { namespace, manifests }: ManifestRequest,
 ): Promise<void> {
-  // Throws if the rest is refused, so that no half-made environment stays.
-  const plan = await portal.api.planManifests(
+  // Throws if any other object is refused, so that no partial environment is left behind.
+  const plan = await backend.api.planManifests(
     cluster,
     { namespace, manifests },
-    await asInitiator(portal, ctx),
+    await getInitiatorOptions(backend, ctx),
   );
   for (const warning of listWarnings(plan)) ctx.logger.warn(warning);
   const needed = manifests.filter(({ kind, metadata }) =>
@@ -196,23 +280,23 @@ async function claim(
       ? toJsonObject(metadata).name === ENVIRONMENT_CONFIGMAP
       : kind === 'Namespace' || kind === 'RoleBinding',
   );
-  const result = await portal.api.applyManifests(
+  const result = await backend.api.applyManifests(
     cluster,
     { namespace, manifests: needed },
-    await asInitiator(portal, ctx),
+    await getInitiatorOptions(backend, ctx),
   );
-  if (!result.complete) throw applyFailure(result, cluster);
+  if (!result.complete) throw createApplyError(result, cluster);
 }
 
-/** What runs still lack, although all objects are ready. A warning counts if a command resolves it. */
-async function lackingIn(
-  ctx: Parameters<typeof asInitiator>[1],
-  portal: Portal,
+/** Lists the environment's failed checks, and the warnings that a command can fix. */
+async function listEnvironmentProblems(
+  ctx: Parameters<typeof getInitiatorOptions>[1],
+  backend: BackendOptions,
   environment: EnvironmentRef,
 ): Promise<Array<{ reason: string; command: string }>> {
-  const { checks } = await portal.api.getEnvironment(
+  const { checks } = await backend.api.getEnvironment(
     environment,
-    await asInitiator(portal, ctx),
+    await getInitiatorOptions(backend, ctx),
   );
   return checks
     .filter(({ healthy, unchecked, warning, cure }) =>
@@ -225,19 +309,22 @@ async function lackingIn(
 }
 
 /** Inputs that say what to apply. */
-interface Source {
+interface ManifestInput {
   path?: string;
   paths?: string[];
   manifest?: string;
   manifests?: Array<Record<string, unknown>>;
 }
 
-async function requestOf(
+async function buildManifestRequest(
   workspacePath: string,
-  input: Source &
+  input: ManifestInput &
     Pick<ManifestRequest, 'namespace' | 'prune'> & { basis?: string },
 ): Promise<{ request: ManifestRequest; sources: string[] }> {
-  const { manifests, namespace: kustomized } = await find(workspacePath, input);
+  const { manifests, namespace: kustomizeNamespace } = await loadManifests(
+    workspacePath,
+    input,
+  );
   if (manifests.length === 0)
     throw new InputError(
       'There is nothing to apply: no object was found; look at path, and at the steps before',
@@ -246,14 +333,18 @@ async function requestOf(
     throw new InputError(
       `There are ${manifests.length} objects; apply at most ${MAX_OBJECTS} in one step`,
     );
-  if (kustomized && input.namespace && kustomized !== input.namespace)
+  if (
+    kustomizeNamespace &&
+    input.namespace &&
+    kustomizeNamespace !== input.namespace
+  )
     throw new InputError(
-      `namespace is "${input.namespace}", but the kustomization says "${kustomized}"; leave one of them out`,
+      `namespace is "${input.namespace}", but the kustomization says "${kustomizeNamespace}"; leave one of them out`,
     );
-  const namespace = kustomized ?? input.namespace;
-  if (kustomized)
+  const namespace = kustomizeNamespace ?? input.namespace;
+  if (kustomizeNamespace)
     for (const { object, source } of manifests)
-      assertNamespace(object, kustomized, source);
+      assertNamespace(object, kustomizeNamespace, source);
   const request: ManifestRequest = {
     manifests: manifests.map(({ object }) => object),
     ...(namespace && { namespace }),
@@ -264,21 +355,24 @@ async function requestOf(
 }
 
 /** Replaces `manifests[0]` in the backend's message by the file and line. */
-function located(error: unknown, sources: readonly string[]): unknown {
+function withSourceLocations(
+  error: unknown,
+  sources: readonly string[],
+): unknown {
   if (isError(error))
     error.message = error.message.replace(
       /\bmanifests\[(\d+)\]\.?/g,
-      (counted, index) => {
+      (match, index) => {
         const source = sources[Number(index)];
-        return source === undefined ? counted : `${source}: `;
+        return source === undefined ? match : `${source}: `;
       },
     );
   return error;
 }
 
-async function find(
+async function loadManifests(
   workspacePath: string,
-  input: Source,
+  input: ManifestInput,
 ): Promise<WorkspaceObjects> {
   const { path, paths, manifest, manifests } = input;
   const given = Object.entries({ path, paths, manifest, manifests }).filter(
@@ -297,31 +391,31 @@ async function find(
   if (manifests !== undefined)
     return {
       manifests: manifests.flatMap((object, index) =>
-        objectsOf(object, `manifests[${index}]`),
+        toManifests(object, `manifests[${index}]`),
       ),
     };
   return readWorkspace(workspacePath, paths ?? [path ?? '']);
 }
 
 /**
- * kustomize would move the object to its namespace. The portal refuses instead, so that no object ends up in an
- * unexpected place.
+ * Kustomize would move the object to its namespace. This action refuses it instead, so that no object ends up in
+ * an unexpected namespace.
  */
 function assertNamespace(
   { kind, metadata }: JsonObject,
   namespace: string,
   source: string,
 ): void {
-  const own = toJsonObject(metadata).namespace;
-  if (own !== undefined && own !== namespace)
+  const objectNamespace = toJsonObject(metadata).namespace;
+  if (objectNamespace !== undefined && objectNamespace !== namespace)
     throw new InputError(
-      `${source}: ${kind} names the namespace ${own}, but the kustomization says ${namespace}; correct one of them`,
+      `${source}: ${kind} names the namespace ${objectNamespace}, but the kustomization says ${namespace}; correct one of them`,
     );
 }
 
-function secondsOf(
+function getWaitSeconds(
   wait: boolean | { timeout?: number } | undefined,
 ): number | false {
   if (wait === false) return false;
-  return (typeof wait === 'object' && wait.timeout) || DEFAULT_WAIT;
+  return (typeof wait === 'object' && wait.timeout) || DEFAULT_WAIT_SECONDS;
 }

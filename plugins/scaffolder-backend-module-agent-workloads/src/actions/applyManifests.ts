@@ -9,21 +9,21 @@ import type {
   ObjectReadiness,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  asInitiator,
-  asInitiatorInPerson,
+  getInitiatorOptions,
+  getDirectUserOptions,
   poll,
   TimedOutError,
-  type Pace,
-  type Portal,
+  type Backoff,
+  type BackendOptions,
 } from '../support';
 import {
-  applyFailure,
+  createApplyError,
   ManifestsFailedError,
-  nameOfObject,
-  planFailure,
-  remarksOf,
-  summaryOf,
-  tableOf,
+  formatObjectName,
+  createPlanError,
+  listMessages,
+  summarizeOutcomes,
+  formatOutcomeTable,
 } from './outcomes';
 
 /** The parts of the action context that `applyManifests` uses. */
@@ -32,13 +32,13 @@ export type ApplyContext = Pick<
   'logger' | 'signal' | 'checkpoint' | 'getInitiatorCredentials'
 >;
 
-export interface ApplyOptions extends Portal {
-  pace?: Pace;
+export interface ApplyOptions extends BackendOptions {
+  backoff?: Backoff;
   cluster: string;
   request: ManifestRequest;
   /** Plan only, change nothing. */
   dryRun: boolean;
-  /** Seconds to wait until all objects are ready; false: don't wait. */
+  /** Seconds to wait until all objects are ready, or false to skip waiting. */
   wait: number | false;
 }
 
@@ -48,20 +48,20 @@ export async function applyManifests(
   options: ApplyOptions,
 ): Promise<ManifestOutcome[]> {
   const { cluster, request, api } = options;
-  if (options.dryRun) return plan(ctx, options);
+  if (options.dryRun) return planManifests(ctx, options);
 
-  const id = digestOf(cluster, request);
+  const id = hashRequest(cluster, request);
   const objects = await ctx.checkpoint<ManifestOutcome[]>({
     key: `apply.${id}`,
     fn: async () => {
-      await plan(ctx, options);
+      await planManifests(ctx, options);
       const result = await api.applyManifests(
         cluster,
         request,
-        await asInitiatorInPerson(options, ctx),
+        await getDirectUserOptions(options, ctx),
       );
-      report(ctx, `Applied in ${cluster}`, result);
-      if (!result.complete) throw applyFailure(result, cluster);
+      logResult(ctx, `Applied in ${cluster}`, result);
+      if (!result.complete) throw createApplyError(result, cluster);
       return result.objects;
     },
   });
@@ -74,29 +74,29 @@ export async function applyManifests(
   return objects;
 }
 
-async function plan(
+async function planManifests(
   ctx: ApplyContext,
   options: ApplyOptions,
 ): Promise<ManifestOutcome[]> {
   const { api, cluster, request } = options;
-  const call = await asInitiatorInPerson(options, ctx);
-  const result = await api.planManifests(cluster, request, call);
-  report(ctx, `Plan for ${cluster}, nothing is changed yet`, result);
-  if (!result.complete) throw planFailure(result);
+  const requestOptions = await getDirectUserOptions(options, ctx);
+  const result = await api.planManifests(cluster, request, requestOptions);
+  logResult(ctx, `Plan for ${cluster}, nothing is changed yet`, result);
+  if (!result.complete) throw createPlanError(result);
   return result.objects;
 }
 
-/** One log entry: the task's log does not keep the order of lines with the same time. */
-function report(
+/** Writes a single entry, because the task log can reorder entries with the same timestamp. */
+function logResult(
   { logger }: ApplyContext,
   title: string,
   { objects }: ManifestResult,
 ): void {
   logger.info(
     [
-      `${title}: ${summaryOf(objects)}`,
-      ...tableOf(objects),
-      ...remarksOf(objects),
+      `${title}: ${summarizeOutcomes(objects)}`,
+      ...formatOutcomeTable(objects),
+      ...listMessages(objects),
     ].join('\n'),
   );
 }
@@ -107,58 +107,58 @@ async function waitForReady(
   outcomes: readonly ManifestOutcome[],
 ): Promise<void> {
   const { logger } = ctx;
-  const { api, pace, cluster, request, wait } = options;
+  const { api, backoff, cluster, request, wait } = options;
   const keys = outcomes
     .filter(({ outcome }) => outcome !== 'pruned')
-    .map(keyOf);
+    .map(toObjectKey);
   let lastStatus = '';
-  let last: ObjectReadiness[] = [];
+  let statuses: ObjectReadiness[] = [];
   const readStatus = async () => {
-    const call = await asInitiator(options, ctx);
-    const isFirst = last.length === 0;
-    last = await api.readManifestStatus(cluster, keys, call);
-    const gone = last.find(
+    const requestOptions = await getInitiatorOptions(options, ctx);
+    const isFirst = statuses.length === 0;
+    statuses = await api.readManifestStatus(cluster, keys, requestOptions);
+    const deletedNamespace = statuses.find(
       ({ kind, state }) => kind === 'Namespace' && state === 'Missing',
     );
-    if (gone)
+    if (deletedNamespace)
       throw new ManifestsFailedError(
-        `Someone removed the environment ${gone.name}. To recreate it, open the form again.`,
+        `Someone removed the environment ${deletedNamespace.name}. To recreate it, open the form again.`,
       );
-    const failed = last.filter(({ state }) => state === 'Failed');
-    const isMissing = last.some(({ state }) => state === 'Missing');
+    const failed = statuses.filter(({ state }) => state === 'Failed');
+    const isMissing = statuses.some(({ state }) => state === 'Missing');
     if (isFirst && (failed.length > 0 || isMissing)) {
-      // Something failed or went away before this try of the task. Applying makes it anew.
-      const result = await api.applyManifests(cluster, request, call);
-      if (!result.complete) throw applyFailure(result, cluster);
+      // An object failed or was deleted before this run of the task. Applying again recreates it.
+      const result = await api.applyManifests(cluster, request, requestOptions);
+      if (!result.complete) throw createApplyError(result, cluster);
       return undefined;
     }
     // A Job can fail because a service still waits, such as for its volume.
-    const waiting = last.filter(({ state }) => state === 'Waiting');
+    const waiting = statuses.filter(({ state }) => state === 'Waiting');
     if (failed.length > 0)
       throw new ManifestsFailedError(
         `Everything is applied, but not everything runs.\n${[
           ...failed,
           ...waiting,
         ]
-          .map(describe)
+          .map(formatReadiness)
           .join(
             '\n',
           )}\nCorrect the reason and start the task again, or remove what was applied.`,
       );
-    const unready = last.filter(({ state }) => state !== 'Ready');
+    const unready = statuses.filter(({ state }) => state !== 'Ready');
     if (unready.length === 0) return true;
-    const status = unready.map(describe).join('; ');
+    const status = unready.map(formatReadiness).join('; ');
     if (status !== lastStatus)
       logger.info(`Waiting for ${unready.length}: ${status}`);
     lastStatus = status;
     return undefined;
   };
-  const ready = await poll(readStatus, ctx, { seconds: wait, pace });
+  const ready = await poll(readStatus, ctx, { seconds: wait, backoff });
   if (!ready)
     throw new TimedOutError(
-      `Everything is applied, but after ${wait} seconds not everything is ready.\n${last
+      `Everything is applied, but after ${wait} seconds not everything is ready.\n${statuses
         .filter(({ state }) => state !== 'Ready')
-        .map(describe)
+        .map(formatReadiness)
         .join(
           '\n',
         )}\nStart the task again to wait longer, or look at these objects.`,
@@ -166,16 +166,16 @@ async function waitForReady(
   logger.info('Everything is ready');
 }
 
-function describe(object: ObjectReadiness): string {
+function formatReadiness(object: ObjectReadiness): string {
   const { state, message } = object;
   const reason = message ? `: ${message}` : '';
-  return `${nameOfObject(object)} is ${
+  return `${formatObjectName(object)} is ${
     state === 'Missing' ? 'not there' : state.toLowerCase()
   }${reason}`;
 }
 
 /** Removes all fields that are not part of the key. */
-export function keyOf({
+export function toObjectKey({
   apiVersion,
   kind,
   namespace,
@@ -185,7 +185,7 @@ export function keyOf({
 }
 
 /** Part of the checkpoint key. With `each`, a step sends several requests, and each needs its own checkpoints. */
-function digestOf(cluster: string, request: ManifestRequest): string {
+function hashRequest(cluster: string, request: ManifestRequest): string {
   const text = JSON.stringify([cluster, request]);
   return createHash('sha256').update(text).digest('hex').slice(0, 16);
 }

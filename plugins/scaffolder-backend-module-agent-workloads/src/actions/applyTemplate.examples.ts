@@ -1,6 +1,6 @@
-import { examplesOf } from '../support';
+import { createExamples } from '../support';
 
-export const examples = examplesOf(
+export const examples = createExamples(
   {
     id: 'pipeline',
     name: 'Apply the pipeline',
@@ -12,7 +12,7 @@ export const examples = examplesOf(
       namespace: 'team-a',
       path: 'pipeline/workflowtemplate.yaml',
     },
-    'Take no advice lightly, and add labels': {
+    'Add labels, and fail on lint warnings': {
       cluster: 'embedded',
       namespace: 'team-a',
       path: 'pipeline/workflowtemplate.yaml',

@@ -3,20 +3,20 @@ import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import type { LintProblem } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   parseManifests,
-  readableYaml,
+  formatYaml,
   readLabels,
   readWorkspace,
   withLabels,
   type Manifest,
 } from '../manifests';
 import {
-  asInitiator,
+  getInitiatorOptions,
   clusterInput,
-  clusterOf,
-  plainly,
-  type Portal,
+  resolveClusterName,
+  withReadableErrors,
+  type BackendOptions,
 } from '../support';
-import type { People } from '../support/people';
+import type { CatalogOptions } from '../support/displayNames';
 import { toJsonObject } from '../support/jsonObject';
 import { examples } from './applyTemplate.examples';
 import { applyManifests } from './applyManifests';
@@ -24,121 +24,181 @@ import { checkBasis } from './checkBasis';
 import { readAccess } from './readAccess';
 
 /** Lints a WorkflowTemplate and applies it if there are no errors. */
-export const createApplyTemplateAction = (portal: Portal & Partial<People>) =>
+export const createApplyTemplateAction = (
+  backend: BackendOptions & Partial<CatalogOptions>,
+) =>
   createTemplateAction({
     id: 'argo:workflow-template:apply',
     description:
-      'Validates a WorkflowTemplate as the controller and Argo would, then applies it so that it can be launched',
+      'Lints an Argo WorkflowTemplate and, if it has no errors, applies it to an environment as a pipeline.',
     supportsDryRun: true,
     examples,
     schema: {
       input: {
         ...clusterInput,
         namespace: z =>
-          z.string().min(1).max(63).describe('Environment to apply it in'),
+          z
+            .string()
+            .min(1)
+            .max(63)
+            .describe(
+              'The namespace of the environment to which the pipeline is applied.',
+            ),
         path: z =>
-          z.string().describe('File with the WorkflowTemplate').optional(),
+          z
+            .string()
+            .describe(
+              'The workspace file that contains the WorkflowTemplate. Set either `path` or `manifest`.',
+            )
+            .optional(),
         manifest: z =>
-          z.string().describe('Instead: the WorkflowTemplate').optional(),
+          z
+            .string()
+            .describe(
+              'The WorkflowTemplate as a YAML string. Set either `path` or `manifest`.',
+            )
+            .optional(),
         labels: z =>
           z
             .union([z.string(), z.record(z.string())])
-            .describe('To add: an object, or "name=value; name=value"')
+            .describe(
+              'Labels to add to the WorkflowTemplate, as an object or as a string such as `team=a; tier=b`.',
+            )
             .optional(),
         failOnWarnings: z =>
           z
             .boolean()
-            .describe('Treat lint warnings as errors, except approval-mode')
+            .describe(
+              'If true, lint warnings also fail the step, except those of the rule `approval-mode`. Default: `false`.',
+            )
             .optional(),
         dryRun: z =>
-          z.boolean().describe('Only report what would change').optional(),
+          z
+            .boolean()
+            .describe(
+              'If true, reports what would change without applying anything. Default: `false`.',
+            )
+            .optional(),
         basis: z =>
           z
             .string()
             .describe(
-              'Answer of the form field AgentWorkloadChanges: refuses to replace anything else',
+              'The version of the pipeline that the user reviewed, from the form field `AgentWorkloadChanges`, or `new` if it must not exist yet. The step fails if the pipeline was created, changed or removed since.',
             )
             .optional(),
         owner: z =>
           z
             .string()
             .describe(
-              'Without a basis: refuses to replace a pipeline of another owner',
+              'The entity ref of the expected owner. The step fails if the pipeline already exists with a different owner. Ignored if `basis` is set.',
             )
             .optional(),
       },
       output: {
-        cluster: z => z.string(),
-        namespace: z => z.string(),
-        name: z => z.string(),
-        outcome: z => z.string().describe('created, configured or unchanged'),
+        cluster: z =>
+          z.string().describe("The name of the pipeline's cluster."),
+        namespace: z => z.string().describe('The namespace of the pipeline.'),
+        name: z => z.string().describe('The name of the WorkflowTemplate.'),
+        outcome: z =>
+          z
+            .string()
+            .describe(
+              'What happened to the WorkflowTemplate: `created`, `configured` (updated) or `unchanged`.',
+            ),
         problems: z =>
           z
             .array(
               z.object({
-                severity: z.string(),
-                path: z.string(),
-                rule: z.string().optional(),
-                message: z.string(),
+                severity: z
+                  .string()
+                  .describe(
+                    'The severity of the problem: `error` or `warning`.',
+                  ),
+                path: z
+                  .string()
+                  .describe(
+                    'The path of the affected field, such as `spec.templates[0].name`.',
+                  ),
+                rule: z
+                  .string()
+                  .describe(
+                    'The name of the lint rule that reported the problem.',
+                  )
+                  .optional(),
+                message: z.string().describe('A description of the problem.'),
               }),
             )
-            .describe('What the lint found'),
-        url: z => z.string().describe('Path of the page that launches it'),
+            .describe('The errors and warnings that the linter found.'),
+        url: z =>
+          z
+            .string()
+            .describe("The path of the pipeline's launch page in Backstage."),
         mayLaunch: z =>
           z
             .boolean()
-            .describe('False if the user may not launch in the environment'),
+            .describe(
+              'False if the user lacks permission to launch workloads in the environment.',
+            ),
         environmentOwner: z =>
           z
             .string()
-            .describe("The name of the environment's owner, as Markdown"),
-        manifest: z => z.string().describe('The WorkflowTemplate as YAML'),
+            .describe(
+              "The display name of the environment's owner, escaped for Markdown.",
+            ),
+        manifest: z =>
+          z
+            .string()
+            .describe(
+              'The WorkflowTemplate as YAML, including the added labels.',
+            ),
         managers: z =>
           z
             .string()
-            .describe('Who owns it, so that it was not applied. Else empty'),
+            .describe(
+              'The external tools, such as Argo CD, that manage the existing pipeline. If not empty, the step applied nothing. Only checked if `basis` is set.',
+            ),
       },
     },
     handler: ctx =>
-      plainly(
+      withReadableErrors(
         ctx.signal,
         'If the WorkflowTemplate was applied already, it stays.',
         async () => {
           const { input } = ctx;
-          const cluster = clusterOf(input);
+          const cluster = resolveClusterName(input);
           const manifest = withLabels(
             await findTemplate(ctx.workspacePath, input),
             readLabels(input.labels),
           );
           const { name } = assertTemplate(manifest, input.namespace);
-          const problems = await portal.api.lintPipeline(
+          const problems = await backend.api.lintPipeline(
             cluster,
             { manifest: manifest.object, namespace: input.namespace },
-            await asInitiator(portal, ctx),
+            await getInitiatorOptions(backend, ctx),
           );
           ctx.output('problems', problems);
-          // One log entry: the task's log does not keep the order of lines with the same time.
+          // A single entry, because the task log can reorder entries with the same timestamp.
           ctx.logger.info(
             [
               `${name}: ${problems.length || 'no'} problems found`,
-              ...problems.map(lineOf),
+              ...problems.map(formatLintProblem),
             ].join('\n'),
           );
-          assertClean(name, problems, input.failOnWarnings ?? false);
+          assertNoLintErrors(name, problems, input.failOnWarnings ?? false);
           ctx.output('cluster', cluster);
           ctx.output('namespace', input.namespace);
           ctx.output('name', name);
-          ctx.output('manifest', readableYaml(manifest.object));
-          ctx.output('url', launchPath(cluster, input.namespace, name));
+          ctx.output('manifest', formatYaml(manifest.object));
+          ctx.output('url', buildLaunchPath(cluster, input.namespace, name));
           const { namespace } = input;
-          const access = await readAccess(portal, ctx, { cluster, namespace });
+          const access = await readAccess(backend, ctx, { cluster, namespace });
           ctx.output('mayLaunch', access.mayLaunch);
           ctx.output('environmentOwner', access.environmentOwner);
-          const what = `the pipeline ${name}`;
-          const tools = await checkBasis(ctx, input, what, async () =>
-            portal.api.getPipelineForm(
+          const subject = `the pipeline ${name}`;
+          const tools = await checkBasis(ctx, input, subject, async () =>
+            backend.api.getPipelineForm(
               { cluster, namespace, name },
-              await asInitiator(portal, ctx),
+              await getInitiatorOptions(backend, ctx),
             ),
           );
           const managers = tools.join(' and ');
@@ -149,12 +209,12 @@ export const createApplyTemplateAction = (portal: Portal & Partial<People>) =>
             return;
           }
           const [applied] = await applyManifests(ctx, {
-            ...portal,
+            ...backend,
             cluster,
             request: {
               manifests: [manifest.object],
               namespace,
-              // The form began with these edits.
+              // The form was prefilled with any kubectl edits, so the user has seen them.
               ...(input.basis && { replaceEdits: true }),
             },
             dryRun: Boolean(ctx.isDryRun || input.dryRun),
@@ -191,7 +251,7 @@ async function findTemplate(
 
 function assertTemplate(
   { object, source }: Manifest,
-  wanted: string,
+  expectedNamespace: string,
 ): { name: string } {
   if (object.kind !== 'WorkflowTemplate')
     throw new InputError(
@@ -202,20 +262,20 @@ function assertTemplate(
     throw new InputError(
       `${source}: metadata.name is missing; name the pipeline`,
     );
-  if (namespace !== undefined && namespace !== wanted)
+  if (namespace !== undefined && namespace !== expectedNamespace)
     throw new InputError(
-      `${source}: metadata.namespace is ${namespace}, but the step's namespace is ${wanted}; leave one of them out`,
+      `${source}: metadata.namespace is ${namespace}, but the step's namespace is ${expectedNamespace}; leave one of them out`,
     );
   return { name };
 }
 
-function assertClean(
+function assertNoLintErrors(
   name: string,
   problems: readonly LintProblem[],
   strict: boolean,
 ): void {
   const errors = problems.filter(
-    // Requiring several approvers only when the policy asks people can be intended, and nothing silences that warning.
+    // The approval-mode warning can describe an intended setup, and authors have no way to silence it.
     ({ severity, rule }) =>
       severity === 'error' || (strict && rule !== 'approval-mode'),
   );
@@ -223,16 +283,27 @@ function assertClean(
   throw new InputError(
     `${name} is not applied: ${errors.length} of its ${
       problems.length
-    } problems must be corrected first.\n${errors.map(lineOf).join('\n')}`,
+    } problems must be corrected first.\n${errors
+      .map(formatLintProblem)
+      .join('\n')}`,
   );
 }
 
-function lineOf({ severity, path, rule, message }: LintProblem): string {
+function formatLintProblem({
+  severity,
+  path,
+  rule,
+  message,
+}: LintProblem): string {
   const where = path === '' ? '' : `${path}: `;
   return `${severity}: ${where}${message}${rule ? ` (${rule})` : ''}`;
 }
 
-function launchPath(cluster: string, namespace: string, name: string): string {
+function buildLaunchPath(
+  cluster: string,
+  namespace: string,
+  name: string,
+): string {
   const pipeline = [cluster, namespace, 'WorkflowTemplate', name].join('/');
   return `/agent-workloads/launch?${new URLSearchParams({ pipeline })}`;
 }

@@ -61,11 +61,11 @@ function anAction(options: object = {}) {
     catalog,
     discovery: mockServices.discovery(),
     scaffolder: taskWith({ EXPERIMENTAL_recovery: RETRYABLE }),
-    place: { cluster: 'embedded', namespace: 'demo' },
+    defaults: { cluster: 'embedded', namespace: 'demo' },
     keepsFiles: false,
     readEarlierRuns: async () => [],
-    pace: QUICK,
-    patience: 1,
+    backoff: QUICK,
+    policyTimeoutSeconds: 1,
     ...options,
   });
 }

@@ -1,9 +1,9 @@
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import {
-  decide,
+  obtainApproval,
   holdLaterSteps,
   proposalInput,
-  rehearse,
+  simulateApproval,
   withRepeatWarning,
   withSingleUse,
   type ApprovalOptions,
@@ -12,15 +12,16 @@ import {
 } from '../approval';
 import {
   ApprovalUsedError,
-  namesOf,
-  plainly,
+  loadDisplayNames,
+  withReadableErrors,
   UndecidedError,
 } from '../support';
 import { examples } from './approval.examples';
 
 /**
- * Asks for a decision and ends the task. After the decision, a person continues the task with Retry: it has the steps and
- * answers that it started with, and the sign-in of this person. So nothing waits, and no sign-in is stored.
+ * Requests an approval, and ends the task if a person must decide. After the decision, a user selects Retry, and
+ * the task continues with its original steps and parameters and that user's credentials. So no worker is
+ * blocked, and no credentials are stored.
  */
 export const createApprovalAction = (
   options: ApprovalOptions & HoldOptions & SingleUseOptions,
@@ -28,31 +29,55 @@ export const createApprovalAction = (
   createTemplateAction({
     id: 'agent-workload:approval',
     description:
-      'Requests an approval. The next steps run only once it is approved',
+      'Requests approval for the steps that follow. Unless the policy auto-approves, the task stops at this step, and a user continues it with Retry once the request is approved.',
     supportsDryRun: true,
     examples,
     schema: {
       input: {
         title: z =>
-          z.string().min(1).max(1024).describe('Title of the request'),
-        description: z => z.string().max(4096).optional(),
+          z
+            .string()
+            .min(1)
+            .max(1024)
+            .describe('The title of the request, shown to approvers.'),
+        description: z =>
+          z
+            .string()
+            .max(4096)
+            .describe(
+              'A longer explanation of the request, shown to approvers.',
+            )
+            .optional(),
         ...proposalInput,
         approvers: z =>
           z
             .array(z.string())
-            .describe("Users and groups; default: the pipeline's")
+            .describe(
+              'The entity refs of the users and groups who can approve. Default: the approvers of the approval pipeline.',
+            )
             .optional(),
-        requiredApprovals: z => z.number().int().min(1).max(10).optional(),
+        requiredApprovals: z =>
+          z
+            .number()
+            .int()
+            .min(1)
+            .max(10)
+            .describe(
+              "How many different users must approve. Default: the pipeline's setting, or 1.",
+            )
+            .optional(),
         mustInclude: z =>
           z
             .array(z.string())
-            .describe('Groups from each of which a member must approve')
+            .describe(
+              'The entity refs of required groups. At least one member of each must approve.',
+            )
             .optional(),
         mode: z =>
           z
             .enum(['Manual', 'PolicyThenManual'])
             .describe(
-              'PolicyThenManual lets the policy auto-approve. Default: Manual, which always needs approval',
+              "`Manual` always requires a person's approval. `PolicyThenManual` lets the policy auto-approve, and asks approvers if it requires a review. Default: `Manual`.",
             )
             .optional(),
         timeout: z =>
@@ -61,53 +86,92 @@ export const createApprovalAction = (
             .int()
             .min(30)
             .max(604_800)
-            .describe('Approval timeout in seconds. Default: three days')
+            .describe(
+              'How many seconds approvers have to decide. Default: 259200 (three days).',
+            )
             .optional(),
         parameters: z =>
           z
             .record(z.any())
             .describe(
-              'Form values that approvers and the policy see. Default: all except secrets',
+              "The form values to show to approvers and pass to the policy. Default: all of the task's parameters, which don't include secrets.",
             )
             .optional(),
         cluster: z =>
           z
             .string()
             .describe(
-              'Where the request is created. Default: from app-config.yaml',
+              'The cluster in which the request is created. Default: `agentWorkloads.approvals.cluster` in app-config.',
             )
             .optional(),
-        namespace: z => z.string().optional(),
-        pipeline: z => z.string().optional(),
+        namespace: z =>
+          z
+            .string()
+            .describe(
+              'The namespace in which the request is created. Default: `agentWorkloads.approvals.namespace` in app-config.',
+            )
+            .optional(),
+        pipeline: z =>
+          z
+            .string()
+            .describe(
+              'The pipeline whose approval rules and policy apply. Default: `agentWorkloads.approvals.pipeline` in app-config, or `approvals`.',
+            )
+            .optional(),
       },
       output: {
-        decision: z => z.literal('approve'),
-        by: z => z.array(z.string()).describe('Users, or the policy'),
-        names: z => z.array(z.string()).describe('Their names, for people'),
-        comment: z => z.string(),
+        decision: z =>
+          z
+            .literal('approve')
+            .describe(
+              'Always `approve`, because any other decision fails the step.',
+            ),
+        by: z =>
+          z
+            .array(z.string())
+            .describe(
+              'The entity refs of the users who approved, or `policy` for an auto-approval.',
+            ),
+        names: z =>
+          z
+            .array(z.string())
+            .describe(
+              'The display names of the approvers, in the same order as `by`.',
+            ),
+        comment: z =>
+          z
+            .string()
+            .describe(
+              'The comment given with the approval. Empty if there is none.',
+            ),
         actions: z =>
           z
             .record(z.any())
             .describe(
-              'Approved actions by id, with the parameters as approvers changed them',
+              "The approved actions by ID, including the approvers' edits to their parameters. Excluded and denied actions are absent.",
             ),
         answers: z =>
           z
             .record(z.union([z.string(), z.number(), z.boolean()]))
-            .describe('Answers by the id of the question'),
-        url: z => z.string().describe("Path of the decision's page"),
+            .describe("The approvers' answers to `questions`, by question ID."),
+        url: z =>
+          z
+            .string()
+            .describe("The path of the request's approval page in Backstage."),
       },
     },
     handler: ctx =>
-      plainly(
+      withReadableErrors(
         ctx.signal,
         'If the approval was already requested, it stays open.',
         async () => {
           const { url, approved } = ctx.isDryRun
-            ? await rehearse(options, ctx)
-            : await withSingleUse(options, ctx, () => decide(options, ctx));
+            ? await simulateApproval(options, ctx)
+            : await withSingleUse(options, ctx, () =>
+                obtainApproval(options, ctx),
+              );
           const { by, comment = '', actions, answers } = approved;
-          const names = by.map(await namesOf(options, ctx, by));
+          const names = by.map(await loadDisplayNames(options, ctx, by));
           ctx.logger.info(`Approved by ${names.join(', ') || 'nobody'}`);
           ctx.output('decision', 'approve');
           ctx.output('by', by);

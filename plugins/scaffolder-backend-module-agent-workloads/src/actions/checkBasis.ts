@@ -5,63 +5,66 @@ import {
   type TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
-/** What the form field `AgentWorkloadChanges` answers if nothing exists. */
-export const NEW = 'new';
+/** The value of the form field `AgentWorkloadChanges` if the environment or pipeline doesn't exist yet. */
+export const NEW_BASIS = 'new';
 
-/** What the user knew. Programs may send no basis. Then whatever exists must have the same owner. */
+/**
+ * `basis` is the version that the user saw in the form. API clients may omit it, and an existing object must
+ * then have the same `owner`.
+ */
 export interface Basis {
   basis?: string;
   owner?: string;
 }
 
 /**
- * Refuses to replace what the user did not see. Checks once: a task that runs again finds its own changes. Returns the
- * tools that own what exists.
+ * Refuses to replace a version that the user did not see. The check is a checkpoint, because a retried task
+ * would otherwise conflict with its own changes. Returns the external tools that manage the existing object.
  */
 export async function checkBasis(
   ctx: Pick<ActionContext<{}>, 'checkpoint'>,
   { basis, owner }: Basis,
   /** For messages, e.g. "the pipeline refunds". */
-  what: string,
+  subject: string,
   read: () => Promise<TemplateForm | undefined>,
-  /** Makes something new, so that nobody else can make it at the same time. */
+  /** Reserves a new object, so that no concurrent task can create it. */
   claim?: () => Promise<void>,
 ): Promise<string[]> {
   if (!basis && !owner) return [];
   return ctx.checkpoint({
-    key: `basis.${what}`,
+    key: `basis.${subject}`,
     async fn() {
       const form = await read().catch(error => {
         if (error instanceof ApiError && error.status === 404) return undefined;
         throw error;
       });
-      if (basis) assertSeen(form, basis, what);
+      if (basis) assertUnchanged(form, basis, subject);
       else if (form && form.answers.owner !== owner)
         throw new ConflictError(
-          `There is already ${what}, and it belongs to ${
+          `There is already ${subject}, and it belongs to ${
             form.answers.owner ?? 'nobody'
           }. Choose another name, or change it from its page`,
         );
       if (basis && form?.locked)
         throw new NotAllowedError(
-          `You can't change ${what}, so nothing was changed. Ask its author, a member of its owner or your platform team`,
+          `You can't change ${subject}, so nothing was changed. Ask its author, a member of its owner or your platform team`,
         );
-      if (basis === NEW) await claim?.();
+      if (basis === NEW_BASIS) await claim?.();
       return basis && form ? form.managers : [];
     },
   });
 }
 
-function assertSeen(
+function assertUnchanged(
   form: TemplateForm | undefined,
   basis: string,
-  what: string,
+  subject: string,
 ): void {
-  if ((form?.basis ?? NEW) === basis) return;
-  const done = basis === NEW ? 'made' : 'changed';
+  if ((form?.basis ?? NEW_BASIS) === basis) return;
+  const verb = basis === NEW_BASIS ? 'made' : 'changed';
   throw new ConflictError(
     `Somebody ${
-      form ? done : 'removed'
-    } ${what} after you opened the form, so nothing is changed. Select “Start over”: the form shows the difference`,
+      form ? verb : 'removed'
+    } ${subject} after you opened the form, so nothing is changed. Select “Start over”: the form shows the difference`,
   );
 }

@@ -9,7 +9,7 @@ import { examples } from './deleteEnvironment.examples';
 
 const server = setupServer();
 registerMswTestHooks(server);
-const action = createDeleteEnvironmentAction({ ...portal, pace: QUICK });
+const action = createDeleteEnvironmentAction({ ...portal, backoff: QUICK });
 type Context = Parameters<typeof action.handler>[0];
 type Input = Context['input'];
 const INPUT: Input = { cluster: 'embedded', namespace: 'team-a' };
@@ -64,7 +64,7 @@ const removing: EnvironmentRemoval = {
 const removed: EnvironmentRemoval = { state: 'Removed', remaining: [] };
 
 /** A test that waited for it would take too long. */
-const ENDLESS = { first: 300_000, most: 300_000 };
+const ENDLESS = { initialMs: 300_000, maxMs: 300_000 };
 
 describe('agent-workload:environment:delete', () => {
   it('asks until nothing is left, and tells what remains', async () => {
@@ -149,7 +149,7 @@ describe('agent-workload:environment:delete', () => {
   it('ends in a pause when the task is cancelled', async () => {
     backend(removing);
     const controller = new AbortController();
-    const slow = createDeleteEnvironmentAction({ ...portal, pace: ENDLESS });
+    const slow = createDeleteEnvironmentAction({ ...portal, backoff: ENDLESS });
     const { context } = aContext<Context>({
       input: INPUT,
       signal: controller.signal,

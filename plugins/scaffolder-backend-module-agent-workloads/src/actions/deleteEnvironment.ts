@@ -2,61 +2,89 @@ import { InputError, NotFoundError } from '@backstage/errors';
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import type { EnvironmentRemoval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  asInitiator,
+  getInitiatorOptions,
   clusterInput,
-  clusterOf,
-  plainly,
+  resolveClusterName,
+  withReadableErrors,
   poll,
   TimedOutError,
-  type Pace,
-  type Portal,
+  type Backoff,
+  type BackendOptions,
 } from '../support';
 import { examples } from './deleteEnvironment.examples';
-import { nameOfObject } from './outcomes';
+import { formatObjectName } from './outcomes';
 
-const DEFAULT_TIMEOUT = 600;
+const DEFAULT_TIMEOUT_SECONDS = 600;
 
 /** Deletes an environment and waits until nothing of it is left. */
 export const createDeleteEnvironmentAction = (
-  options: Portal & { pace?: Pace },
+  options: BackendOptions & { backoff?: Backoff },
 ) =>
   createTemplateAction({
     id: 'agent-workload:environment:delete',
     description:
-      'Removes a pipeline environment with everything in its namespace, including the data of an installed S3 server or database; its workloads are archived first',
+      'Deletes a pipeline environment and everything in its namespace, including the data of an S3 server or database that is installed there. Its workloads are archived first.',
     supportsDryRun: true,
     examples,
     schema: {
       input: {
         ...clusterInput,
-        namespace: z => z.string().min(1).max(63),
+        namespace: z =>
+          z
+            .string()
+            .min(1)
+            .max(63)
+            .describe('The namespace of the environment to delete.'),
         confirmation: z =>
           z
             .string()
-            .describe('The namespace as the user typed it. Must match')
+            .describe(
+              'The name that the user typed to confirm the deletion. If it is set and differs from `namespace`, the step fails and deletes nothing.',
+            )
             .optional(),
         timeout: z =>
           z
             .number()
             .min(1)
             .max(86_400)
-            .describe('Seconds to wait until nothing is left; default: 600')
+            .describe(
+              'How many seconds to wait for the deletion before the step fails. Default: 600.',
+            )
             .optional(),
       },
       output: {
-        cluster: z => z.string(),
-        namespace: z => z.string(),
-        state: z => z.string().describe('Removed, or Planned in a dry run'),
-        bucket: z => z.string().describe('The bucket that it used').optional(),
+        cluster: z =>
+          z
+            .string()
+            .describe(
+              'The name of the cluster from which the environment was deleted.',
+            ),
+        namespace: z =>
+          z.string().describe('The namespace of the deleted environment.'),
+        state: z =>
+          z
+            .string()
+            .describe(
+              'The state of the deletion: `Removed`, or `Planned` in a dry run.',
+            ),
+        bucket: z =>
+          z
+            .string()
+            .describe(
+              'The S3 bucket that the environment used. Absent in a dry run, or if it is unknown.',
+            )
+            .optional(),
         dataLoss: z =>
           z
             .string()
-            .describe('Which stored data is deleted, and which is kept')
+            .describe(
+              'A message for the user that says which stored data is deleted and which is kept.',
+            )
             .optional(),
       },
     },
     handler: ctx =>
-      plainly(
+      withReadableErrors(
         ctx.signal,
         'What is deleted stays deleted, and the environment stays closed to launches; start the task again to continue, or set the environment up again to open it.',
         async () => {
@@ -67,7 +95,7 @@ export const createDeleteEnvironmentAction = (
               `Nothing was removed: you typed "${confirmation}", but the namespace is "${namespace}". Start over, and type its name`,
             );
           const environment = {
-            cluster: clusterOf(input),
+            cluster: resolveClusterName(input),
             namespace,
           };
           ctx.output('cluster', environment.cluster);
@@ -79,20 +107,24 @@ export const createDeleteEnvironmentAction = (
           };
           if (ctx.isDryRun) {
             const planned = await options.api.deleteEnvironment(environment, {
-              ...(await asInitiator(options, ctx)),
+              ...(await getInitiatorOptions(options, ctx)),
               dryRun: true,
             });
-            ctx.logger.info(`Nothing is changed. ${describe(planned)}`);
+            ctx.logger.info(`Nothing is changed. ${formatRemoval(planned)}`);
             reportDataLoss(planned.dataLoss);
             ctx.output('state', planned.state);
             return;
           }
-          // A recovered task can't read this any more. A failed read blocks no removal.
+          // A recovered task can't read an environment that is already deleted. A failed read must not block the
+          // removal.
           const { bucket, dataLoss } = await ctx.checkpoint({
             key: `storage.${environment.cluster}.${environment.namespace}`,
             fn: async () => {
               const detail = await options.api
-                .getEnvironment(environment, await asInitiator(options, ctx))
+                .getEnvironment(
+                  environment,
+                  await getInitiatorOptions(options, ctx),
+                )
                 .catch(() => undefined);
               return {
                 bucket: detail?.bucket ?? '',
@@ -105,22 +137,22 @@ export const createDeleteEnvironmentAction = (
           await ctx.checkpoint({
             key: `removed.${environment.cluster}.${environment.namespace}`,
             fn: async () => {
-              const seconds = input.timeout ?? DEFAULT_TIMEOUT;
+              const seconds = input.timeout ?? DEFAULT_TIMEOUT_SECONDS;
               let lastStatus = '';
-              let isKnown = false;
+              let hasStarted = false;
               const continueRemoval = async () => {
                 const removal = await options.api
                   .deleteEnvironment(
                     environment,
-                    await asInitiator(options, ctx),
+                    await getInitiatorOptions(options, ctx),
                   )
                   .catch((error): EnvironmentRemoval => {
-                    if (isKnown && NotFoundError.is(error))
+                    if (hasStarted && NotFoundError.is(error))
                       return { state: 'Removed', remaining: [] };
                     throw error;
                   });
-                isKnown = true;
-                const status = describe(removal);
+                hasStarted = true;
+                const status = formatRemoval(removal);
                 if (status !== lastStatus) ctx.logger.info(status);
                 lastStatus = status;
                 return removal.state === 'Removed' ? removal : undefined;
@@ -140,13 +172,17 @@ export const createDeleteEnvironmentAction = (
       ),
   });
 
-function describe({ state, message, remaining }: EnvironmentRemoval): string {
+function formatRemoval({
+  state,
+  message,
+  remaining,
+}: EnvironmentRemoval): string {
   const parts = [
     state,
     message,
     remaining.length > 0 &&
       `${state === 'Planned' ? 'that is' : 'still there'}: ${remaining
-        .map(nameOfObject)
+        .map(formatObjectName)
         .join(', ')}`,
   ];
   return parts.filter(Boolean).join('; ');

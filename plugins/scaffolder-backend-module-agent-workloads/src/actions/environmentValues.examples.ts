@@ -1,4 +1,4 @@
-import { examplesOf } from '../support';
+import { createExamples } from '../support';
 
 const values = {
   namespace: 'team-market',
@@ -7,14 +7,14 @@ const values = {
   bucket: 'team-market-artifacts',
 };
 
-export const examples = examplesOf(
+export const examples = createExamples(
   {
     id: 'values',
     name: 'Complete the values',
     action: 'agent-workload:environment:values',
   },
   {
-    'An environment that uses what the platform shares': {
+    'Render an environment that uses only shared services': {
       cluster: 'embedded',
       values,
       services: {
@@ -24,7 +24,7 @@ export const examples = examplesOf(
         litellm: 'shared',
       },
     },
-    'An environment with a database and its own S3 server': {
+    'Render an environment that installs its own S3 server and database': {
       cluster: 'embedded',
       values: {
         ...values,

@@ -6,7 +6,7 @@ import {
   listValueProblems,
   type EnvironmentValues,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { markdownText } from '../approval/markdownText';
+import { escapeMarkdown } from '../approval/escapeMarkdown';
 import {
   chooseNetwork,
   withoutReplacedLists,
@@ -14,17 +14,21 @@ import {
 import { chooseServices, withoutEmpty } from '../environment/chooseServices';
 import {
   assertSamePipeline,
-  assertStays,
-  readPresent,
-  withPresent,
-} from '../environment/presentEnvironment';
+  assertSameOwnerAndStorage,
+  readExistingEnvironment,
+  withExistingValues,
+} from '../environment/existingEnvironment';
 import type { SharedServices } from '../environment/sharedServices';
-import { clusterOf, plainly, type Portal } from '../support';
-import { NEW } from './checkBasis';
+import {
+  resolveClusterName,
+  withReadableErrors,
+  type BackendOptions,
+} from '../support';
+import { NEW_BASIS } from './checkBasis';
 import { examples } from './environmentValues.examples';
 
-function completeOrThrow(given: JsonObject): EnvironmentValues {
-  const completed = completeEnvironmentValues(given);
+function completeOrThrow(formValues: JsonObject): EnvironmentValues {
+  const completed = completeEnvironmentValues(formValues);
   if ('values' in completed) return completed.values;
   throw new InputError(
     `These values are not valid for an environment. ${completed.problems.join(
@@ -33,35 +37,58 @@ function completeOrThrow(given: JsonObject): EnvironmentValues {
   );
 }
 
-/** Makes the values for the skeleton of an environment from the user's answers and the shared services. */
+/** Builds the values for an environment's skeleton from the form values and the shared services. */
 export const createEnvironmentValuesAction = (
-  options: Portal & { shared: SharedServices },
+  options: BackendOptions & { shared: SharedServices },
 ) =>
   createTemplateAction({
     id: 'agent-workload:environment:values',
     description:
-      'Completes and checks the values of a pipeline environment, with the services that the platform shares in its cluster',
+      "Builds the values for rendering a pipeline environment's manifests. Combines the form values with the platform's shared services and the defaults, and validates the result. Changes nothing in the cluster.",
     supportsDryRun: true,
     examples,
     schema: {
       input: {
         cluster: z =>
-          z.string().min(1).describe('Name of the cluster in app-config.yaml'),
+          z
+            .string()
+            .min(1)
+            .describe(
+              "The name of the environment's cluster, as listed in `agentWorkloads.clusters` in app-config.",
+            ),
         values: z =>
           z
             .record(z.unknown())
-            .describe('The form values. Optional ones may be empty'),
+            .describe(
+              "The environment's settings from the form, such as `namespace`, `title`, `owner` and `bucket`. Empty values are treated as unset.",
+            ),
         services: z => {
           const source = z.enum(['shared', 'bring', 'install', 'none']);
           return z
             .object({
-              s3: source.optional(),
-              postgres: source.optional(),
-              browserless: source.optional(),
-              litellm: source.optional(),
+              s3: source
+                .describe(
+                  'The source of the S3 server that stores artifacts. Default: `bring`, which uses `values.s3Endpoint`.',
+                )
+                .optional(),
+              postgres: source
+                .describe(
+                  'The source of the PostgreSQL database for agent checkpoints. Default: `bring`, which uses `values.postgresDsn`.',
+                )
+                .optional(),
+              browserless: source
+                .describe(
+                  'The source of the headless browser. Default: `bring`, which uses `values.browserlessUrl`.',
+                )
+                .optional(),
+              litellm: source
+                .describe(
+                  'The source of the model gateway. Default: `bring`, which uses `values.litellmUrl`.',
+                )
+                .optional(),
             })
             .describe(
-              'Where each service comes from: shared by the platform, your own (with its URL in values), installed, or none. Default: bring',
+              "The source of each service: `shared` uses the platform's, `bring` uses your own at the address in `values`, `install` installs it in the environment, and `none` omits it.",
             )
             .optional();
         },
@@ -69,54 +96,69 @@ export const createEnvironmentValuesAction = (
           z
             .string()
             .describe(
-              "If set, existing settings that the form doesn't show are kept. The version that the user saw in the form, or empty for API clients, which can't change the owner or where files and checkpoints are stored",
+              "The version of the environment that the user reviewed, from the form field `AgentWorkloadChanges`. If set, an existing environment keeps the settings that the form doesn't show. API clients can pass an empty string, but then can't change the owner, bucket, S3 endpoint or database.",
             )
             .optional(),
       },
       output: {
-        values: z => z.record(z.unknown()).describe('For fetch:template'),
+        values: z =>
+          z
+            .record(z.unknown())
+            .describe(
+              "The complete values, to pass to `fetch:template` with the environment's skeleton.",
+            ),
         warnings: z =>
           z
             .array(z.string())
             .describe(
-              'What the network rules would block or leave open, and unknown values in app-config, as Markdown',
+              'Warnings, escaped for Markdown, about traffic that the network rules would block or leave open, and about problems with the shared values in app-config.',
             ),
         basis: z =>
           z
             .string()
-            .describe('For kubernetes:apply, if basis is set')
+            .describe(
+              'The expected version of the environment, to pass to `kubernetes:apply`. Only returned if the input `basis` is set.',
+            )
             .optional(),
       },
     },
     handler: ctx =>
-      plainly(ctx.signal, 'Nothing was changed.', async () => {
-        const cluster = clusterOf(ctx.input);
+      withReadableErrors(ctx.signal, 'Nothing was changed.', async () => {
+        const cluster = resolveClusterName(ctx.input);
         const { services: sources = {}, basis } = ctx.input;
-        const given = withoutEmpty(ctx.input.values as JsonObject);
-        const place = { cluster, namespace: String(given.namespace) };
-        const present =
+        const formValues = withoutEmpty(ctx.input.values as JsonObject);
+        const environmentRef = {
+          cluster,
+          namespace: String(formValues.namespace),
+        };
+        const existing =
           basis === undefined
             ? undefined
-            : await readPresent(options, ctx, place).catch(error => {
-                // A pull request needs no account. Whoever applies is refused by the next step.
-                if (!InputError.is(error)) throw error;
-                ctx.logger.warn(
-                  `${error.message}. So the manifests have only what you answered`,
-                );
-                return undefined;
-              });
-        if (present) assertSamePipeline(given, present);
+            : await readExistingEnvironment(options, ctx, environmentRef).catch(
+                error => {
+                  // Opening a pull request needs no cluster access. If the template applies the manifests, that step
+                  // refuses.
+                  if (!InputError.is(error)) throw error;
+                  ctx.logger.warn(
+                    `${error.message}. So the manifests have only what you answered`,
+                  );
+                  return undefined;
+                },
+              );
+        if (existing) assertSamePipeline(formValues, existing);
         const shared = options.shared.get(cluster);
         const chosen = chooseServices({
           cluster,
-          answers: present ? withPresent(given, present) : given,
+          answers: existing
+            ? withExistingValues(formValues, existing)
+            : formValues,
           sources,
-          shared: withoutReplacedLists(shared, given, present),
+          shared: withoutReplacedLists(shared, formValues, existing),
         });
         const network = await chooseNetwork(options, ctx, {
           values: completeOrThrow(chosen),
-          wantsStrictRules: given.networkRules === 'strict',
-          present,
+          wantsStrictRules: formValues.networkRules === 'strict',
+          existing,
         });
         const values = completeOrThrow({ ...chosen, ...network.values });
         const warnings = [
@@ -127,10 +169,10 @@ export const createEnvironmentValuesAction = (
           ...network.warnings,
         ];
         for (const warning of warnings) ctx.logger.warn(warning);
-        ctx.output('warnings', warnings.map(markdownText));
-        if (present && !basis) assertStays(values, present);
+        ctx.output('warnings', warnings.map(escapeMarkdown));
+        if (existing && !basis) assertSameOwnerAndStorage(values, existing);
         if (basis !== undefined)
-          ctx.output('basis', basis || (present?.basis ?? NEW));
+          ctx.output('basis', basis || (existing?.basis ?? NEW_BASIS));
         ctx.logger.info(
           `Environment ${values.namespace} in ${cluster}: artifacts in bucket ${
             values.bucket

@@ -1,13 +1,13 @@
-import { examplesOf } from '../support';
+import { createExamples } from '../support';
 
-export const examples = examplesOf(
+export const examples = createExamples(
   {
     id: 'launch',
     name: 'Launch the workload',
     action: 'agent-workload:launch',
   },
   {
-    'Let an agent compare two shops': {
+    'Launch a workload that compares two shops': {
       cluster: 'embedded',
       namespace: 'agent-workloads-demo',
       pipeline: 'visual-analysis-template',
@@ -15,7 +15,7 @@ export const examples = examplesOf(
       targetUrls: ['https://shop-a.example/', 'https://shop-b.example/'],
       owner: 'group:default/market-research',
     },
-    'Always ask two people of the risk group, and set a parameter': {
+    'Set a pipeline parameter, and require two approvals from the risk group': {
       cluster: 'embedded',
       namespace: 'agent-workloads-demo',
       name: 'risky-analysis',

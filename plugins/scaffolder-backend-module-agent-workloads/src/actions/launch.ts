@@ -11,7 +11,11 @@ import type {
   OnceOptions,
   WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { asInitiator, plainly, type Portal } from '../support';
+import {
+  getInitiatorOptions,
+  withReadableErrors,
+  type BackendOptions,
+} from '../support';
 import { examples } from './launch.examples';
 
 /** Input of the action, as in its schema. */
@@ -21,92 +25,199 @@ type Input = Omit<LaunchRequest, 'pipeline'> & {
 };
 
 /** Launches a workload on behalf of the user who runs the template. That user is the requester. */
-export const createLaunchAction = (portal: Portal) =>
+export const createLaunchAction = (backend: BackendOptions) =>
   createTemplateAction({
     id: 'agent-workload:launch',
     description:
-      'Launches an AI agent workload. It runs in the background and may wait for approval at its gates',
+      "Launches a workload from a pipeline, on behalf of the user who runs the template. The step doesn't wait for the run: use `agent-workload:wait` for that.",
     supportsDryRun: true,
     examples,
     schema: {
       input: {
         cluster: z =>
-          z.string().describe('Name of the cluster in app-config.yaml'),
-        namespace: z => z.string().describe('Environment to run in'),
+          z
+            .string()
+            .describe(
+              'The name of the cluster to run in, as listed in `agentWorkloads.clusters` in app-config.',
+            ),
+        namespace: z =>
+          z.string().describe('The namespace of the environment to run in.'),
         name: z =>
           z
             .string()
             .max(52)
-            .describe("Workload's name; default: made from the pipeline's")
+            .describe(
+              "The name of the workload. Default: the pipeline's name with a generated suffix.",
+            )
             .optional(),
-        pipeline: z => z.string().describe('Name of the WorkflowTemplate'),
+        pipeline: z =>
+          z
+            .string()
+            .describe(
+              "The name of the pipeline's WorkflowTemplate or ClusterWorkflowTemplate.",
+            ),
         pipelineKind: z =>
-          z.enum(['WorkflowTemplate', 'ClusterWorkflowTemplate']).optional(),
-        objective: z => z.string().min(1).describe('What the agent should do'),
+          z
+            .enum(['WorkflowTemplate', 'ClusterWorkflowTemplate'])
+            .describe(
+              'The kind of Argo template that `pipeline` names. Default: `WorkflowTemplate`.',
+            )
+            .optional(),
+        objective: z =>
+          z
+            .string()
+            .min(1)
+            .describe('The task for the agent, in plain language.'),
         targetUrls: z =>
-          z.array(z.string()).max(50).describe('URLs to visit').optional(),
+          z
+            .array(z.string())
+            .max(50)
+            .describe(
+              'The URLs for the agent to visit, if the pipeline takes any.',
+            )
+            .optional(),
         owner: z =>
           z
             .string()
-            .describe('Entity ref of the owner; default: you')
+            .describe(
+              'The entity ref of the user or group that owns the workload. Must be the user who runs the template, which is the default, or one of their groups.',
+            )
             .optional(),
-        jobId: z => z.string().optional(),
-        targetBucket: z => z.string().optional(),
-        targetPrefix: z => z.string().optional(),
+        jobId: z =>
+          z
+            .string()
+            .describe(
+              "An ID that all attempts of the workload share. It is part of the S3 keys of their artifacts. Default: the workload's name.",
+            )
+            .optional(),
+        targetBucket: z =>
+          z
+            .string()
+            .describe(
+              "The S3 bucket for artifacts. Must be the environment's bucket, which is the default.",
+            )
+            .optional(),
+        targetPrefix: z =>
+          z
+            .string()
+            .describe("The prefix of the artifacts' S3 keys. Default: `runs`.")
+            .optional(),
         parameters: z =>
           z
             .record(z.string())
-            .describe("Values of the pipeline's own parameters")
+            .describe("Values for the pipeline's user parameters, by name.")
             .optional(),
         autoApproveThreshold: z =>
           z
             .string()
             .describe(
-              'Confidence from "0.00" to "1.00" needed for auto-approval',
+              "The minimum confidence that the agent must report for auto-approval, as a string from `0.00` to `1.00`. Default: the pipeline's setting, or `0.95`.",
             )
             .optional(),
-        opaPolicy: z => z.enum(['strict', 'permissive']).optional(),
+        opaPolicy: z =>
+          z
+            .enum(['strict', 'permissive'])
+            .describe(
+              "The strictness that is passed to the policy. The built-in policy requires approval if more than 20% (`strict`) or 50% (`permissive`) of the crawled pages failed. Default: the pipeline's setting, or `strict`.",
+            )
+            .optional(),
         approval: z =>
           z
             .object({
-              mode: z.enum(['Policy', 'PolicyThenManual', 'Manual']).optional(),
-              approvers: z.array(z.string()).optional(),
-              requiredApprovals: z.number().int().min(1).max(10).optional(),
+              mode: z
+                .enum(['Policy', 'PolicyThenManual', 'Manual'])
+                .describe(
+                  "Who decides at a gate: only the policy (`Policy`), approvers if the policy requires a review (`PolicyThenManual`), or always approvers (`Manual`). Default: the pipeline's setting, or `PolicyThenManual`.",
+                )
+                .optional(),
+              approvers: z
+                .array(z.string())
+                .describe(
+                  "The entity refs of the users and groups who can approve. Default: the pipeline's approvers.",
+                )
+                .optional(),
+              requiredApprovals: z
+                .number()
+                .int()
+                .min(1)
+                .max(10)
+                .describe(
+                  "How many different users must approve. Default: the pipeline's setting, or 1.",
+                )
+                .optional(),
               mustInclude: z
                 .array(z.string())
-                .describe('Groups from each of which a member must approve')
+                .describe(
+                  'The entity refs of required groups. At least one member of each must approve.',
+                )
                 .optional(),
-              allowSelfApproval: z.boolean().optional(),
-              onTimeout: z.enum(['Reject', 'Hold', 'Escalate']).optional(),
+              allowSelfApproval: z
+                .boolean()
+                .describe(
+                  "Whether the user who launches the workload may also approve it. Default: the pipeline's setting, or `false`.",
+                )
+                .optional(),
+              onTimeout: z
+                .enum(['Reject', 'Hold', 'Escalate'])
+                .describe(
+                  "What happens if nobody decides in time: `Reject` ends the run, `Hold` keeps waiting, and `Escalate` adds the approvers in `escalateTo` until a second deadline. Default: the pipeline's setting, or `Reject`.",
+                )
+                .optional(),
               escalateTo: z
                 .array(z.string())
-                .describe('Who can also approve after the timeout')
+                .describe(
+                  'The entity refs of the users and groups who can also approve after the timeout, if `onTimeout` is `Escalate`.',
+                )
                 .optional(),
-              threshold: z.string().optional(),
-              opaPolicy: z.enum(['strict', 'permissive']).optional(),
+              threshold: z
+                .string()
+                .describe(
+                  'The minimum confidence for auto-approval. An alias of `autoApproveThreshold`, which takes precedence.',
+                )
+                .optional(),
+              opaPolicy: z
+                .enum(['strict', 'permissive'])
+                .describe(
+                  'The strictness that is passed to the policy. An alias of the top-level `opaPolicy`, which takes precedence.',
+                )
+                .optional(),
             })
-            .describe("Approval rules for the workload's gates")
+            .describe(
+              "The approval rules for the workload's gates. They can't weaken the minimum rules of the pipeline or the platform.",
+            )
             .optional(),
         timeouts: z =>
           z
             .object({
-              execution: z.number().int().optional(),
-              suspendGate: z.number().int().optional(),
+              execution: z
+                .number()
+                .int()
+                .describe(
+                  "How many seconds the run may take, not counting time at gates. Default: the pipeline's run timeout, or 1800.",
+                )
+                .optional(),
+              suspendGate: z
+                .number()
+                .int()
+                .describe(
+                  "How many seconds approvers have to decide at each gate. Default: the pipeline's approval timeout.",
+                )
+                .optional(),
             })
-            .describe(
-              "Run timeout (default: 1800) and approval timeout (default: the pipeline's), in seconds",
-            )
+            .describe('Time limits for the run and its approvals.')
             .optional(),
       },
       output: {
-        cluster: z => z.string(),
-        namespace: z => z.string(),
-        name: z => z.string(),
-        url: z => z.string().describe("Path of the workload's page"),
+        cluster: z =>
+          z.string().describe("The name of the workload's cluster."),
+        namespace: z => z.string().describe('The namespace of the workload.'),
+        name: z => z.string().describe('The name of the launched workload.'),
+        url: z =>
+          z.string().describe("The path of the workload's page in Backstage."),
       },
     },
     handler: ctx =>
-      plainly(
+      withReadableErrors(
         ctx.signal,
         'If the workload was already launched, it keeps running.',
         async () => {
@@ -118,21 +229,28 @@ export const createLaunchAction = (portal: Portal) =>
               ...(pipelineKind && { kind: pipelineKind }),
             },
           };
-          const idempotencyKey = keyOf(draft, ctx);
-          const call = { ...(await asInitiator(portal, ctx)), idempotencyKey };
-          const complete = () => withGateTime(portal.api, draft, call);
+          const idempotencyKey = createIdempotencyKey(draft, ctx);
+          const requestOptions = {
+            ...(await getInitiatorOptions(backend, ctx)),
+            idempotencyKey,
+          };
+          const buildRequest = () =>
+            withDefaultGateTimeout(backend.api, draft, requestOptions);
           const logWarnings = <T extends { warnings?: string[] }>(
-            answer: T,
+            response: T,
           ) => {
-            answer.warnings?.forEach(warning => ctx.logger.warn(warning));
-            return answer;
+            response.warnings?.forEach(warning => ctx.logger.warn(warning));
+            return response;
           };
           const launched = ctx.isDryRun
-            ? refOf({
+            ? toWorkloadRef({
                 ...draft,
-                name: withoutProblems(
+                name: requireValidPreview(
                   logWarnings(
-                    await portal.api.previewLaunch(await complete(), call),
+                    await backend.api.previewLaunch(
+                      await buildRequest(),
+                      requestOptions,
+                    ),
                   ),
                 ).name,
               })
@@ -142,11 +260,16 @@ export const createLaunchAction = (portal: Portal) =>
                   // The key is valid only for the same request, and the pipeline's default can change before a Retry.
                   const { timeouts } = await ctx.checkpoint({
                     key: `timeouts.${idempotencyKey}`,
-                    fn: async () => ({ timeouts: (await complete()).timeouts }),
+                    fn: async () => ({
+                      timeouts: (await buildRequest()).timeouts,
+                    }),
                   });
-                  return refOf(
+                  return toWorkloadRef(
                     logWarnings(
-                      await portal.api.launch({ ...draft, timeouts }, call),
+                      await backend.api.launch(
+                        { ...draft, timeouts },
+                        requestOptions,
+                      ),
                     ),
                   );
                 },
@@ -154,7 +277,7 @@ export const createLaunchAction = (portal: Portal) =>
           ctx.output('cluster', launched.cluster);
           ctx.output('namespace', launched.namespace);
           ctx.output('name', launched.name);
-          ctx.output('url', workloadPath(launched));
+          ctx.output('url', buildWorkloadPath(launched));
           ctx.logger.info(
             ctx.isDryRun
               ? `Workload ${launched.name} could be launched`
@@ -164,21 +287,21 @@ export const createLaunchAction = (portal: Portal) =>
       ),
   });
 
-/** Without a time in the template, people have as long at each gate as after a launch on the portal's page. */
-async function withGateTime(
+/** If the template sets no approval timeout, uses the same default as the launch page. */
+async function withDefaultGateTimeout(
   api: AgentWorkloadsApi,
   request: LaunchRequest,
-  call: OnceOptions,
+  requestOptions: OnceOptions,
 ): Promise<LaunchRequest> {
   const { cluster, namespace, pipeline, timeouts } = request;
   if (timeouts?.suspendGate !== undefined) return request;
-  const { items } = await api.listPipelines(call);
+  const { items } = await api.listPipelines(requestOptions);
   const suspendGate = items.find(
-    one =>
-      one.cluster === cluster &&
-      one.namespace === namespace &&
-      one.name === pipeline.name &&
-      one.kind === (pipeline.kind ?? 'WorkflowTemplate'),
+    item =>
+      item.cluster === cluster &&
+      item.namespace === namespace &&
+      item.name === pipeline.name &&
+      item.kind === (pipeline.kind ?? 'WorkflowTemplate'),
   )?.gateSeconds;
   return suspendGate === undefined
     ? request
@@ -186,10 +309,10 @@ async function withGateTime(
 }
 
 /**
- * Idempotency key: the same for every try of a step with the same content. A step with `each` launches several
- * workloads, so there the content is the request.
+ * The key is the same for every retry of a step with the same content. A step with `each` launches several
+ * workloads, so launches pass their request as the content.
  */
-export function keyOf(
+export function createIdempotencyKey(
   content: unknown,
   { task, step }: Pick<ActionContext<{}>, 'task' | 'step'>,
 ): string {
@@ -198,8 +321,10 @@ export function keyOf(
     .digest('hex');
 }
 
-/** What a launch would create. Throws with all reasons why it would fail. */
-export function withoutProblems(launchPreview: LaunchPreview): LaunchPreview {
+/** Returns the preview, or throws with all the reasons why the launch would fail. */
+export function requireValidPreview(
+  launchPreview: LaunchPreview,
+): LaunchPreview {
   const { problems } = launchPreview;
   if (problems.length > 0) {
     const reasons = problems.map(({ field, message }) =>
@@ -212,12 +337,12 @@ export function withoutProblems(launchPreview: LaunchPreview): LaunchPreview {
   return launchPreview;
 }
 
-function refOf({ cluster, namespace, name }: WorkloadRef): WorkloadRef {
+function toWorkloadRef({ cluster, namespace, name }: WorkloadRef): WorkloadRef {
   return { cluster, namespace, name };
 }
 
 /** Path of a workload's page. */
-export function workloadPath({
+export function buildWorkloadPath({
   cluster,
   namespace,
   name,

@@ -7,20 +7,22 @@ import type {
 type Outcome = ManifestOutcome['outcome'];
 
 /** A longer list of names would hide the message. */
-const MAX_NAMED = 3;
+const MAX_LISTED_NAMES = 3;
 
 /** Applying failed, or an applied object does not run. The message has the details. */
 export class ManifestsFailedError extends Error {
   override readonly name = 'ManifestsFailedError';
 }
 
-/** Name of an object for people, e.g. `Deployment team-a/web`. */
-export function nameOfObject({ kind, namespace, name }: ObjectKey): string {
+/** For example `Deployment team-a/web`. */
+export function formatObjectName({ kind, namespace, name }: ObjectKey): string {
   return `${kind} ${namespace ? `${namespace}/` : ''}${name}`;
 }
 
 /** One line per object, in columns, like `kubectl get`. */
-export function tableOf(objects: readonly ManifestOutcome[]): string[] {
+export function formatOutcomeTable(
+  objects: readonly ManifestOutcome[],
+): string[] {
   const rows = [
     ['WHAT', 'KIND', 'NAMESPACE', 'NAME'],
     ...objects.map(({ outcome, kind, namespace, name }) => [
@@ -38,16 +40,16 @@ export function tableOf(objects: readonly ManifestOutcome[]): string[] {
   );
 }
 
-/** The number of objects per outcome, in words. */
-export function summaryOf(objects: readonly ManifestOutcome[]): string {
-  const words = Object.entries(countsOf(objects))
+/** For example "2 created, 1 unchanged". */
+export function summarizeOutcomes(objects: readonly ManifestOutcome[]): string {
+  const words = Object.entries(countOutcomes(objects))
     .filter(([, count]) => count > 0)
     .map(([outcome, count]) => `${count} ${outcome}`);
   return words.join(', ') || 'nothing';
 }
 
 /** The number of objects per outcome, in the order of the summary. */
-export function countsOf(
+export function countOutcomes(
   objects: readonly ManifestOutcome[],
 ): Record<Outcome, number> {
   const counts = {
@@ -63,52 +65,55 @@ export function countsOf(
 }
 
 /** Messages about objects that did not fail. Objects with the same message share a line. */
-export function remarksOf(objects: readonly ManifestOutcome[]): string[] {
-  const named = new Map<string, string[]>();
+export function listMessages(objects: readonly ManifestOutcome[]): string[] {
+  const namesByMessage = new Map<string, string[]>();
   for (const object of objects) {
     const { message, outcome } = object;
     if (!message || outcome === 'failed') continue;
-    named.set(message, [...(named.get(message) ?? []), nameOfObject(object)]);
+    namesByMessage.set(message, [
+      ...(namesByMessage.get(message) ?? []),
+      formatObjectName(object),
+    ]);
   }
-  return [...named].map(([message, names]) =>
-    names.length > MAX_NAMED
+  return [...namesByMessage].map(([message, names]) =>
+    names.length > MAX_LISTED_NAMES
       ? `${names.length} objects: ${message}`
       : `${names.join(', ')}: ${message}`,
   );
 }
 
-/** The remarks about what may keep an object from working. */
+/** The messages that warn that an object may not work. */
 export function listWarnings({ objects }: ManifestResult): string[] {
-  return remarksOf(
+  return listMessages(
     objects.filter(({ message }) => message?.startsWith('Warning: ')),
   );
 }
 
 /** Every object that failed, with the owners of conflicting fields. */
-export function problemsOf({ objects }: ManifestResult): string[] {
+export function listFailures({ objects }: ManifestResult): string[] {
   return objects
     .filter(({ outcome }) => outcome === 'failed')
     .map(object => {
       const { message = 'no reason was given', conflicts = [] } = object;
-      const others = conflicts.map(
+      const fieldOwners = conflicts.map(
         ({ field, manager }) => `${field} belongs to ${manager}`,
       );
       return [
-        `${nameOfObject(object)}: ${message}`,
-        ...(others.length > 0 ? [others.join('; ')] : []),
+        `${formatObjectName(object)}: ${message}`,
+        ...(fieldOwners.length > 0 ? [fieldOwners.join('; ')] : []),
       ].join('. ');
     });
 }
 
 /** The error for a plan with problems: nothing was applied. */
-export function planFailure(result: ManifestResult): ManifestsFailedError {
+export function createPlanError(result: ManifestResult): ManifestsFailedError {
   return new ManifestsFailedError(
-    ['Nothing was applied.', ...problemsOf(result)].join('\n'),
+    ['Nothing was applied.', ...listFailures(result)].join('\n'),
   );
 }
 
 /** The error for a partial apply: what was applied, how to continue and how to undo it. */
-export function applyFailure(
+export function createApplyError(
   result: ManifestResult,
   cluster: string,
 ): ManifestsFailedError {
@@ -117,14 +122,16 @@ export function applyFailure(
   );
   const created = applied.filter(({ outcome }) => outcome === 'created');
   const lines = [
-    `Not everything was applied in ${cluster}: ${summaryOf(result.objects)}.`,
-    ...problemsOf(result),
+    `Not everything was applied in ${cluster}: ${summarizeOutcomes(
+      result.objects,
+    )}.`,
+    ...listFailures(result),
   ];
   if (applied.length === 0) lines.push('Nothing was changed.');
   else
     lines.push(
       `Applied, and left as it is: ${applied
-        .map(object => `${nameOfObject(object)} (${object.outcome})`)
+        .map(object => `${formatObjectName(object)} (${object.outcome})`)
         .join(', ')}.`,
     );
   lines.push(
@@ -134,7 +141,7 @@ export function applyFailure(
     lines.push(
       `To undo it, delete what was created, last first: ${created
         .toReversed()
-        .map(nameOfObject)
+        .map(formatObjectName)
         .join(', ')}.`,
     );
   return new ManifestsFailedError(lines.join('\n'));

@@ -1,12 +1,16 @@
-import { examplesOf } from '../support';
+import { createExamples } from '../support';
 
-export const examples = examplesOf(
+export const examples = createExamples(
   {
     id: 'values',
     name: "Read the platform's rules",
     action: 'agent-workload:pipeline:values',
   },
-  { "A pipeline that follows the platform's rules": { cluster: 'embedded' } },
+  {
+    "Render a pipeline with the platform's pod settings": {
+      cluster: 'embedded',
+    },
+  },
   {
     id: 'render',
     name: 'Write the pipeline',

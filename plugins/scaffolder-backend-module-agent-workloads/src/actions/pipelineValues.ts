@@ -3,7 +3,7 @@ import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import { completePlatformValues } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { buildPlatformFields } from '../environment/buildPlatformFields';
 import type { SharedServices } from '../environment/sharedServices';
-import { clusterOf } from '../support';
+import { resolveClusterName } from '../support';
 import { examples } from './pipelineValues.examples';
 
 /** Reads from app-config what the platform requires of a pipeline's pods. Needs no access to the cluster. */
@@ -13,26 +13,41 @@ export const createPipelineValuesAction = (options: {
   createTemplateAction({
     id: 'agent-workload:pipeline:values',
     description:
-      "Returns the platform's rules for pods in a cluster, as fields of a WorkflowTemplate",
+      'Returns the pod settings that the platform requires in a cluster, such as labels, node selectors and tolerations, for use in a WorkflowTemplate.',
     supportsDryRun: true,
     examples,
     schema: {
       input: {
         cluster: z =>
-          z.string().min(1).describe('Name of the cluster in app-config.yaml'),
+          z
+            .string()
+            .min(1)
+            .describe(
+              'The name of the cluster whose settings are read from `agentWorkloads.provisioning.sharedServices` in app-config.',
+            ),
       },
       output: {
         platform: z =>
           z
             .object({
-              labels: z.record(z.string()),
-              spec: z.record(z.unknown()),
+              labels: z
+                .record(z.string())
+                .describe(
+                  "The labels to add to the WorkflowTemplate's metadata.",
+                ),
+              spec: z
+                .record(z.unknown())
+                .describe(
+                  "The fields to add to the WorkflowTemplate's spec, such as `nodeSelector` and `imagePullSecrets`.",
+                ),
             })
-            .describe("What to add to the WorkflowTemplate's labels and spec"),
+            .describe(
+              "The platform's settings, as fields to add to a WorkflowTemplate.",
+            ),
       },
     },
     async handler(ctx) {
-      const cluster = clusterOf(ctx.input);
+      const cluster = resolveClusterName(ctx.input);
       const completed = completePlatformValues(options.shared.get(cluster));
       if ('problems' in completed)
         throw new InputError(

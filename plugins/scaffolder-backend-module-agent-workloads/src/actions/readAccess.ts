@@ -1,12 +1,12 @@
 import type { EnvironmentRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { markdownText } from '../approval/markdownText';
-import { asInitiator, type Portal } from '../support';
-import { namesOf, type People } from '../support/people';
+import { escapeMarkdown } from '../approval/escapeMarkdown';
+import { getInitiatorOptions, type BackendOptions } from '../support';
+import { loadDisplayNames, type CatalogOptions } from '../support/displayNames';
 
 interface Access {
   mayLaunch: boolean;
   mayAddPipeline: boolean;
-  /** Whom to ask otherwise, as Markdown. */
+  /** Whom to ask for access, as Markdown. */
   environmentOwner: string;
 }
 
@@ -15,22 +15,24 @@ interface Access {
  * unknown, the links stay, and their pages check again.
  */
 export async function readAccess(
-  { catalog, ...portal }: Portal & Partial<People>,
-  ctx: Parameters<typeof asInitiator>[1],
+  { catalog, ...backend }: BackendOptions & Partial<CatalogOptions>,
+  ctx: Parameters<typeof getInitiatorOptions>[1],
   { cluster, namespace }: EnvironmentRef,
 ): Promise<Access> {
-  const { items } = await asInitiator(portal, ctx)
-    .then(options => portal.api.listEnvironments(options))
+  const { items } = await getInitiatorOptions(backend, ctx)
+    .then(options => backend.api.listEnvironments(options))
     .catch(() => ({ items: [] }));
   const {
     mayLaunch = true,
     mayAddPipeline = true,
     owner,
   } = items.find(
-    each => each.cluster === cluster && each.namespace === namespace,
+    item => item.cluster === cluster && item.namespace === namespace,
   ) ?? {};
-  const nameOf =
-    catalog && owner ? await namesOf({ catalog }, ctx, [owner]) : String;
-  const name = owner ? nameOf(owner) : 'your platform team';
-  return { mayLaunch, mayAddPipeline, environmentOwner: markdownText(name) };
+  const getDisplayName =
+    catalog && owner
+      ? await loadDisplayNames({ catalog }, ctx, [owner])
+      : String;
+  const name = owner ? getDisplayName(owner) : 'your platform team';
+  return { mayLaunch, mayAddPipeline, environmentOwner: escapeMarkdown(name) };
 }

@@ -1,17 +1,21 @@
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
-import { readableYaml, readWorkspace } from '../manifests';
-import { examplesOf, plainly } from '../support';
+import { formatYaml, readWorkspace } from '../manifests';
+import { createExamples, withReadableErrors } from '../support';
 
-/** For people who apply manifests themselves, because another tool owns the objects. */
+/** For users who apply the manifests themselves, for example because a GitOps tool manages the objects. */
 export const createShowManifestsAction = () =>
   createTemplateAction({
     id: 'kubernetes:manifests:show',
     description:
-      'Returns the manifests of a folder as one text, and applies nothing',
+      'Combines Kubernetes manifests from the workspace into one YAML string, without applying them.',
     supportsDryRun: true,
-    examples: examplesOf(
+    examples: createExamples(
       { id: 'show', name: 'Show', action: 'kubernetes:manifests:show' },
-      { 'Show what an earlier step rendered': { path: 'environment' } },
+      {
+        'Return the manifests that an earlier step rendered': {
+          path: 'environment',
+        },
+      },
     ),
     schema: {
       input: {
@@ -19,22 +23,27 @@ export const createShowManifestsAction = () =>
           z
             .string()
             .describe(
-              'File, folder (with or without kustomization.yaml) or glob in the workspace',
+              'A file, directory or glob in the workspace. If a directory has a `kustomization.yaml`, its resources are read.',
             ),
       },
       output: {
-        manifest: z => z.string().describe('For kubectl apply --server-side'),
+        manifest: z =>
+          z
+            .string()
+            .describe(
+              'All objects as multi-document YAML, ready for `kubectl apply --server-side`.',
+            ),
       },
     },
     handler: ctx =>
-      plainly(ctx.signal, 'Nothing was changed.', async () => {
+      withReadableErrors(ctx.signal, 'Nothing was changed.', async () => {
         const { path } = ctx.input;
         const { manifests, namespace } = await readWorkspace(
           ctx.workspacePath,
           [path],
         );
         const texts = manifests.map(({ object }) =>
-          readableYaml(
+          formatYaml(
             namespace && object.kind !== 'Namespace'
               ? {
                   ...object,

@@ -1,6 +1,6 @@
-import { examplesOf } from '../support';
+import { createExamples } from '../support';
 
-export const examples = examplesOf(
+export const examples = createExamples(
   {
     id: 'trial',
     name: 'Test the environment',

@@ -8,17 +8,17 @@ import type {
   EnvironmentTrial,
   SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { markdownText } from '../approval/markdownText';
+import { escapeMarkdown } from '../approval/escapeMarkdown';
 import {
-  asInitiator,
+  getInitiatorOptions,
   clusterInput,
-  clusterOf,
-  plainly,
+  resolveClusterName,
+  withReadableErrors,
   poll,
-  type Pace,
-  type Portal,
+  type Backoff,
+  type BackendOptions,
 } from '../support';
-import type { People } from '../support/people';
+import type { CatalogOptions } from '../support/displayNames';
 import { examples } from './testEnvironment.examples';
 import { readAccess } from './readAccess';
 
@@ -26,46 +26,48 @@ import { readAccess } from './readAccess';
 const DISCOVERY_SECONDS = 30;
 /** The backend ends a trial after ten minutes. */
 const TRIAL_SECONDS = 660;
-const PACE: Pace = { first: 500, most: 2_000 };
-const REPEAT = 'select **Test this environment** on the environment’s page';
+const BACKOFF: Backoff = { initialMs: 500, maxMs: 2_000 };
+const RETRY_HINT = 'select **Test this environment** on the environment’s page';
 
 async function runTrial(
-  portal: Portal,
+  backend: BackendOptions,
   ctx: Pick<ActionContext<{}>, 'getInitiatorCredentials' | 'signal' | 'logger'>,
   ref: EnvironmentRef,
 ): Promise<EnvironmentTrial> {
   const start = async () =>
-    portal.api
-      .startEnvironmentTrial(ref, await asInitiator(portal, ctx))
+    backend.api
+      .startEnvironmentTrial(ref, await getInitiatorOptions(backend, ctx))
       .catch(error => {
         if (NotFoundError.is(error)) return undefined;
         throw error;
       });
-  if (!(await poll(start, ctx, { seconds: DISCOVERY_SECONDS, pace: PACE })))
+  if (
+    !(await poll(start, ctx, { seconds: DISCOVERY_SECONDS, backoff: BACKOFF }))
+  )
     throw new Error(
       `Backstage doesn't see the environment ${ref.namespace}. Check namespaceSelector or namespaces of the cluster in app-config, and that you may view it`,
     );
   ctx.logger.info('The trial run has started. It usually takes a minute.');
   const readEnded = async () => {
-    const trial = await portal.api.getEnvironmentTrial(
+    const trial = await backend.api.getEnvironmentTrial(
       ref,
-      await asInitiator(portal, ctx),
+      await getInitiatorOptions(backend, ctx),
     );
     return trial.state === 'Running' ? undefined : trial;
   };
   const trial = await poll(readEnded, ctx, {
     seconds: TRIAL_SECONDS,
-    pace: PACE,
+    backoff: BACKOFF,
   });
   if (!trial) throw new Error("It didn't end in time");
   return trial;
 }
 
-function formatLine({ what, healthy, warning, reason }: SetupLine): string {
-  if (healthy && !warning) return `- Passed: ${markdownText(what)}`;
+function formatCheck({ what, healthy, warning, reason }: SetupLine): string {
+  if (healthy && !warning) return `- Passed: ${escapeMarkdown(what)}`;
   const label = healthy ? 'Warning' : 'Failed';
-  const cause = markdownText((reason ?? '').replace(/\s+/g, ' '));
-  return `- **${label}: ${markdownText(what)}.** ${cause}`;
+  const cause = escapeMarkdown((reason ?? '').replace(/\s+/g, ' '));
+  return `- **${label}: ${escapeMarkdown(what)}.** ${cause}`;
 }
 
 function formatTrial({ state, checks, network }: EnvironmentTrial): string {
@@ -75,68 +77,91 @@ function formatTrial({ state, checks, network }: EnvironmentTrial): string {
   const headline =
     state === 'Succeeded'
       ? '**The trial run passed.**'
-      : `**The trial run failed.** Fix the cause, and then ${REPEAT}.`;
-  return [headline, '', ...lines.map(formatLine)].join('\n');
+      : `**The trial run failed.** Fix the cause, and then ${RETRY_HINT}.`;
+  return [headline, '', ...lines.map(formatCheck)].join('\n');
 }
 
 /** Runs an environment's trial. It never fails the task, because the environment exists either way. */
-export const createTestEnvironmentAction = (portal: Portal & Partial<People>) =>
+export const createTestEnvironmentAction = (
+  backend: BackendOptions & Partial<CatalogOptions>,
+) =>
   createTemplateAction({
     id: 'agent-workload:environment:test',
     description:
-      "Tests a pipeline environment with a trial run, and reports the result. A failed trial doesn't fail the task",
+      "Tests a pipeline environment's services and network rules with a trial run, and reports the result. A failed trial doesn't fail the task.",
     examples,
     schema: {
       input: {
         ...clusterInput,
         namespace: z =>
-          z.string().min(1).max(63).describe("The environment's namespace"),
+          z
+            .string()
+            .min(1)
+            .max(63)
+            .describe('The namespace of the environment to test.'),
       },
       output: {
-        passed: z => z.boolean().describe('Whether the trial run passed'),
+        passed: z =>
+          z
+            .boolean()
+            .describe(
+              "True if the trial run passed. False if it failed or couldn't be run.",
+            ),
         mayLaunch: z =>
           z
             .boolean()
-            .describe('False if the user may not launch in the environment'),
+            .describe(
+              'False if the user lacks permission to launch workloads in the environment.',
+            ),
         environmentOwner: z =>
           z
             .string()
-            .describe("The name of the environment's owner, as Markdown"),
+            .describe(
+              "The display name of the environment's owner, escaped for Markdown.",
+            ),
         mayAddPipeline: z =>
           z
             .boolean()
-            .describe('False if the user may not add a pipeline to it'),
+            .describe(
+              'False if the user lacks permission to add a pipeline to the environment.',
+            ),
         report: z =>
-          z.string().describe('The result of each check, as Markdown'),
+          z
+            .string()
+            .describe('A Markdown report with the result of each check.'),
       },
     },
     handler: ctx =>
-      plainly(ctx.signal, 'The environment stays as it is.', async () => {
-        const ref = {
-          cluster: clusterOf(ctx.input),
-          namespace: ctx.input.namespace,
-        };
-        try {
-          const trial = await runTrial(portal, ctx, ref);
-          for (const { what, reason } of [...trial.checks, ...trial.network])
-            if (reason) ctx.logger.warn(`${what}: ${reason}`);
-          ctx.output('passed', trial.state === 'Succeeded');
-          ctx.output('report', formatTrial(trial));
-        } catch (error) {
-          ctx.signal?.throwIfAborted();
-          assertError(error);
-          ctx.logger.warn(`The environment wasn't tested: ${error.message}`);
-          ctx.output('passed', false);
-          ctx.output(
-            'report',
-            `**The environment wasn't tested.** ${markdownText(
-              error.message,
-            )}\n\nTo try again, ${REPEAT}.`,
-          );
-        }
-        const access = await readAccess(portal, ctx, ref);
-        ctx.output('mayAddPipeline', access.mayAddPipeline);
-        ctx.output('mayLaunch', access.mayLaunch);
-        ctx.output('environmentOwner', access.environmentOwner);
-      }),
+      withReadableErrors(
+        ctx.signal,
+        'The environment stays as it is.',
+        async () => {
+          const ref = {
+            cluster: resolveClusterName(ctx.input),
+            namespace: ctx.input.namespace,
+          };
+          try {
+            const trial = await runTrial(backend, ctx, ref);
+            for (const { what, reason } of [...trial.checks, ...trial.network])
+              if (reason) ctx.logger.warn(`${what}: ${reason}`);
+            ctx.output('passed', trial.state === 'Succeeded');
+            ctx.output('report', formatTrial(trial));
+          } catch (error) {
+            ctx.signal?.throwIfAborted();
+            assertError(error);
+            ctx.logger.warn(`The environment wasn't tested: ${error.message}`);
+            ctx.output('passed', false);
+            ctx.output(
+              'report',
+              `**The environment wasn't tested.** ${escapeMarkdown(
+                error.message,
+              )}\n\nTo try again, ${RETRY_HINT}.`,
+            );
+          }
+          const access = await readAccess(backend, ctx, ref);
+          ctx.output('mayAddPipeline', access.mayAddPipeline);
+          ctx.output('mayLaunch', access.mayLaunch);
+          ctx.output('environmentOwner', access.environmentOwner);
+        },
+      ),
   });

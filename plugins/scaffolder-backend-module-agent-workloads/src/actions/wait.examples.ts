@@ -1,16 +1,16 @@
-import { examplesOf } from '../support';
+import { createExamples } from '../support';
 
-export const examples = examplesOf(
+export const examples = createExamples(
   { id: 'wait', name: 'Wait for the workload', action: 'agent-workload:wait' },
   {
-    'Wait until people have to decide, or it is over': {
+    'Wait until the workload needs approval or completes': {
       cluster: 'embedded',
       namespace: 'team-a',
       name: 'weekly-prices',
       until: ['Suspended', 'Completed'],
       timeout: 3600,
     },
-    'Wait for the end, and go on even when it failed': {
+    'Wait until the workload ends, and continue even if it failed': {
       cluster: 'embedded',
       namespace: 'team-a',
       name: 'weekly-prices',

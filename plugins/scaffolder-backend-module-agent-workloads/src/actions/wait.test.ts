@@ -16,7 +16,7 @@ import { examples } from './wait.examples';
 const server = setupServer();
 registerMswTestHooks(server);
 const services = { ...portal, catalog: catalogServiceMock() };
-const action = createWaitAction({ ...services, pace: QUICK });
+const action = createWaitAction({ ...services, backoff: QUICK });
 type Context = Parameters<typeof action.handler>[0];
 type Input = Context['input'];
 const INPUT: Input = { cluster: 'embedded', namespace: 'demo', name: 'run-1' };
@@ -85,7 +85,7 @@ async function run(
 const GATE = { name: 'suspend-gate', deadline: '2026-11-23T13:00:00Z' };
 
 /** A test that waited for it would take too long. */
-const ENDLESS = { first: 300_000, most: 300_000 };
+const ENDLESS = { initialMs: 300_000, maxMs: 300_000 };
 
 describe('agent-workload:wait', () => {
   it('looks until people have to decide, and tells each change once', async () => {
@@ -231,7 +231,7 @@ describe('agent-workload:wait', () => {
   it('ends in a pause when the task is cancelled', async () => {
     backend({ phase: 'Running' });
     const controller = new AbortController();
-    const slow = createWaitAction({ ...services, pace: ENDLESS });
+    const slow = createWaitAction({ ...services, backoff: ENDLESS });
     const { context } = aContext<Context>({
       input: INPUT,
       signal: controller.signal,

@@ -5,23 +5,23 @@ import type {
   WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  asInitiator,
+  getInitiatorOptions,
   clusterInput,
-  clusterOf,
-  plainly,
+  resolveClusterName,
+  withReadableErrors,
   poll,
-  readable,
+  humanizeMessage,
   TimedOutError,
-  type Pace,
-  type People,
-  type Portal,
+  type Backoff,
+  type CatalogOptions,
+  type BackendOptions,
 } from '../support';
-import { workloadPath } from './launch';
+import { buildWorkloadPath } from './launch';
 import { examples } from './wait.examples';
 
-const DEFAULT_TIMEOUT = 3600;
+const DEFAULT_TIMEOUT_SECONDS = 3600;
 const PHASES = ['Suspended', 'Completed', 'Failed'] as const;
-type Awaited = (typeof PHASES)[number];
+type TargetPhase = (typeof PHASES)[number];
 
 /** The workload ended in a state that the template treats as a failure. */
 export class WorkloadFailedError extends Error {
@@ -29,31 +29,34 @@ export class WorkloadFailedError extends Error {
 }
 
 /** Waits until a workload needs a decision or has ended. */
-export const createWaitAction = (options: Portal & People & { pace?: Pace }) =>
+export const createWaitAction = (
+  options: BackendOptions & CatalogOptions & { backoff?: Backoff },
+) =>
   createTemplateAction({
     id: 'agent-workload:wait',
-    description:
-      'Waits until an AI agent workload needs approval, completes or fails',
+    description: 'Waits until a workload needs approval, completes or fails.',
     supportsDryRun: true,
     examples,
     schema: {
       input: {
         ...clusterInput,
-        namespace: z => z.string().min(1),
-        name: z => z.string().min(1).describe("Workload's name"),
+        namespace: z =>
+          z.string().min(1).describe('The namespace of the workload.'),
+        name: z =>
+          z.string().min(1).describe('The name of the workload to wait for.'),
         until: z =>
           z
             .array(z.enum(PHASES))
             .min(1)
             .describe(
-              'Phases that are waited for; default: all. A workload that is over ends the step in any case',
+              'The phases to wait for. `Suspended` means that the workload is waiting at a gate. The wait always ends when the workload does. Default: all three phases.',
             )
             .optional(),
         failOn: z =>
           z
             .array(z.enum(PHASES))
             .describe(
-              'Phases that fail the step; default: Failed, unless it is waited for',
+              'The step fails if the wait ends in one of these phases. Default: `Failed`, unless you list it in `until`.',
             )
             .optional(),
         timeout: z =>
@@ -61,40 +64,66 @@ export const createWaitAction = (options: Portal & People & { pace?: Pace }) =>
             .number()
             .min(1)
             .max(604_800)
-            .describe('Seconds to wait at most; default: 3600')
+            .describe(
+              'How many seconds to wait before the step fails. The workload keeps running. Default: 3600.',
+            )
             .optional(),
       },
       output: {
-        phase: z => z.string(),
+        phase: z =>
+          z
+            .string()
+            .describe(
+              "The workload's phase when the wait ended: `Suspended`, `Completed` or `Failed`.",
+            ),
         state: z =>
           z
             .string()
-            .describe('The phase, or Rejected when its gate ended the run'),
+            .describe(
+              "The workload's phase, or `Rejected` if a gate ended the run.",
+            ),
         shown: z =>
-          z.string().describe('The state that the UI shows, e.g. NothingFound'),
+          z
+            .string()
+            .describe(
+              'The status that the UI shows. It can be more specific than `state`, such as `Expired` or `NothingFound`.',
+            ),
         gates: z =>
           z
-            .array(z.object({ name: z.string(), deadline: z.string() }))
-            .describe('Gates that are waiting for approval'),
-        message: z => z.string().describe('Status message of the workload'),
-        url: z => z.string().describe("Path of the workload's page"),
+            .array(
+              z.object({
+                name: z.string().describe('The name of the gate.'),
+                deadline: z
+                  .string()
+                  .describe(
+                    'When the gate times out, as an ISO 8601 timestamp.',
+                  ),
+              }),
+            )
+            .describe('The gates that are waiting for approval.'),
+        message: z =>
+          z
+            .string()
+            .describe("The workload's status message. Empty if there is none."),
+        url: z =>
+          z.string().describe("The path of the workload's page in Backstage."),
       },
     },
     handler: ctx =>
-      plainly(
+      withReadableErrors(
         ctx.signal,
         'The workload keeps running. Follow it on its page.',
         async () => {
           const { input, logger } = ctx;
           const ref: WorkloadRef = {
-            cluster: clusterOf(input),
+            cluster: resolveClusterName(input),
             namespace: input.namespace,
             name: input.name,
           };
-          const until: readonly Awaited[] = input.until ?? PHASES;
+          const until: readonly TargetPhase[] = input.until ?? PHASES;
           const failOn: readonly string[] =
             input.failOn ?? (input.until?.includes('Failed') ? [] : ['Failed']);
-          ctx.output('url', workloadPath(ref));
+          ctx.output('url', buildWorkloadPath(ref));
           if (ctx.isDryRun) {
             logger.info(
               `Would wait until ${ref.name} is ${until.join(' or ')}`,
@@ -106,22 +135,22 @@ export const createWaitAction = (options: Portal & People & { pace?: Pace }) =>
             ctx.output('message', '');
             return;
           }
-          const seconds = input.timeout ?? DEFAULT_TIMEOUT;
+          const seconds = input.timeout ?? DEFAULT_TIMEOUT_SECONDS;
           let lastStatus = '';
           let shownStatus = 'nothing was heard of it';
           const readWorkload = async () => {
             const workload = await options.api
-              .getWorkload(ref, await asInitiator(options, ctx))
+              .getWorkload(ref, await getInitiatorOptions(options, ctx))
               .catch(error => {
-                throw explained(error, ref);
+                throw explainExpiredCredentials(error, ref);
               });
-            const status = describe(workload);
+            const status = formatStatus(workload);
             if (status !== lastStatus) {
-              shownStatus = await readable(options, ctx, status);
+              shownStatus = await humanizeMessage(options, ctx, status);
               logger.info(shownStatus);
             }
             lastStatus = status;
-            return isAwaited(workload, until) ? workload : undefined;
+            return shouldStopWaiting(workload, until) ? workload : undefined;
           };
           const workload = await poll(readWorkload, ctx, {
             ...options,
@@ -133,7 +162,7 @@ export const createWaitAction = (options: Portal & People & { pace?: Pace }) =>
                 ref.name
               } is not ${until.join(
                 ' or ',
-              )}: ${shownStatus}. It goes on; see ${workloadPath(ref)}`,
+              )}: ${shownStatus}. It goes on; see ${buildWorkloadPath(ref)}`,
             );
           ctx.output('phase', workload.phase);
           ctx.output('state', workload.state);
@@ -145,13 +174,13 @@ export const createWaitAction = (options: Portal & People & { pace?: Pace }) =>
           ctx.output('message', workload.message ?? '');
           if (failOn.includes(workload.phase))
             throw new WorkloadFailedError(
-              await readable(options, ctx, failureOf(workload)),
+              await humanizeMessage(options, ctx, formatFailure(workload)),
             );
         },
       ),
   });
 
-function isAwaited(
+function shouldStopWaiting(
   { phase, nextAttempt }: WorkloadDetail,
   until: readonly string[],
 ): boolean {
@@ -160,14 +189,14 @@ function isAwaited(
   return until.includes(phase) || phase === 'Completed' || phase === 'Failed';
 }
 
-function failureOf(workload: WorkloadDetail): string {
+function formatFailure(workload: WorkloadDetail): string {
   const { state, standing, namespace, name, message } = workload;
   return `${namespace}/${name} is ${standing ?? state}${
     message ? `: ${message}` : ''
-  }; see ${workloadPath(workload)}`;
+  }; see ${buildWorkloadPath(workload)}`;
 }
 
-function describe(workload: WorkloadDetail) {
+function formatStatus(workload: WorkloadDetail) {
   const { name, state, standing, message, progress, gates } = workload;
   const parts = [
     `${name} is ${standing ?? state}`,
@@ -178,10 +207,10 @@ function describe(workload: WorkloadDetail) {
   return parts.filter(Boolean).join(', ');
 }
 
-function explained(error: unknown, ref: WorkloadRef): unknown {
+function explainExpiredCredentials(error: unknown, ref: WorkloadRef): unknown {
   if (!AuthenticationError.is(error)) return error;
   return new InputError(
-    `The credentials of the user who started the task have expired, so this step can't keep watching. The workload keeps running; see ${workloadPath(
+    `The credentials of the user who started the task have expired, so this step can't keep watching. The workload keeps running; see ${buildWorkloadPath(
       ref,
     )}, and use a shorter timeout`,
   );

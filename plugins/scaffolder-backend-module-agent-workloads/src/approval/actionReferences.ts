@@ -17,12 +17,12 @@ export interface ActionReferences {
 /** Without `actionId`, it can read any action. Without `field`, it can read any field. */
 interface ActionLookup extends Omit<StepLookup, 'keys'> {
   stepId: string;
-  place: (typeof PLACES)[number];
+  property: (typeof STEP_PROPERTIES)[number];
   actionId?: string;
   field?: string;
 }
 
-const PLACES = ['if', 'each', 'input'] as const;
+const STEP_PROPERTIES = ['if', 'each', 'input'] as const;
 
 export function findActionReferences(
   steps: readonly TaskStep[],
@@ -34,17 +34,19 @@ export function findActionReferences(
   const listNamed = ({ id }: ProposedAction) =>
     lookups.filter(({ actionId }) => actionId === id);
   // The backend runs an action with `use` itself, and only as it was approved.
-  const own = actions.filter(({ use }) => !use);
-  const unnamed = own.filter(action => listNamed(action).length === 0);
+  const templateActions = actions.filter(({ use }) => !use);
+  const unnamed = templateActions.filter(
+    action => listNamed(action).length === 0,
+  );
   return {
     required: whole.length > 0 ? [] : unnamed,
     wholeOutputSteps:
       unnamed.length > 0 ? [...new Set(whole.map(({ stepId }) => stepId))] : [],
-    unguarded: own.flatMap(action => {
+    unguarded: templateActions.flatMap(action => {
       const stepId = findUnguardedStep([...listNamed(action), ...whole]);
       return stepId === undefined ? [] : { action, stepId };
     }),
-    unread: own.filter(
+    unread: templateActions.filter(
       action => ![...listNamed(action), ...whole].some(mayReadParameters),
     ),
   };
@@ -56,14 +58,14 @@ function listActionLookups(
 ): ActionLookup[] {
   const path = [approvalStepId, 'output', 'actions'];
   return listStepsAfter(steps, approvalStepId).flatMap(step =>
-    PLACES.flatMap(place =>
-      listStepLookups(step[place])
+    STEP_PROPERTIES.flatMap(property =>
+      listStepLookups(step[property])
         .filter(({ keys }) =>
           path.every((key, index) => (keys[index] ?? key) === key),
         )
         .map(({ keys, ...usage }) => {
           const [actionId, field] = keys.slice(path.length);
-          return { ...usage, stepId: step.id, place, actionId, field };
+          return { ...usage, stepId: step.id, property, actionId, field };
         }),
     ),
   );
@@ -72,7 +74,7 @@ function listActionLookups(
 function findUnguardedStep(
   lookups: readonly ActionLookup[],
 ): string | undefined {
-  if (lookups.some(({ place }) => place !== 'input')) return undefined;
+  if (lookups.some(({ property }) => property !== 'input')) return undefined;
   // A step whose input tests for the action can handle its absence.
   const testing = new Set(
     lookups.filter(({ isTested }) => isTested).map(({ stepId }) => stepId),
@@ -86,8 +88,12 @@ function findUnguardedStep(
   )?.stepId;
 }
 
-function mayReadParameters({ place, field, isTested }: ActionLookup): boolean {
+function mayReadParameters({
+  property,
+  field,
+  isTested,
+}: ActionLookup): boolean {
   return field === undefined
-    ? place !== 'if' && !isTested
+    ? property !== 'if' && !isTested
     : field === 'parameters';
 }

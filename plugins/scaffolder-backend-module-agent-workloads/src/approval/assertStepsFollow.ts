@@ -8,7 +8,7 @@ import {
   findActionReferences,
   type ActionReferences,
 } from './actionReferences';
-import { markdownText } from './markdownText';
+import { escapeMarkdown } from './escapeMarkdown';
 import { readSteps, type TaskReader } from './readSteps';
 
 type Context = Pick<ActionContext<{}>, 'task' | 'step' | 'logger'>;
@@ -33,7 +33,7 @@ export async function assertStepsFollow(
   warnAboutWholeOutput(ctx, references);
   const refuse = ({ title }: ProposedAction, problem: string, fix: string) =>
     new NotAllowedError(
-      `“${markdownText(
+      `“${escapeMarkdown(
         title,
       )}” was ${problem}, so the task stops here. ${gateLink}. To ask again, select Start Over. To allow a partial approval, ${fix}`,
     );
@@ -53,7 +53,7 @@ export async function assertStepsFollow(
     const { action, stepId } = unguarded;
     throw refuse(
       action,
-      `denied or excluded, but the step ${markdownText(
+      `denied or excluded, but the step ${escapeMarkdown(
         stepId,
       )} would still run`,
       `add \`if: \${{ ${formatReference(ctx, action)} }}\` to that step`,

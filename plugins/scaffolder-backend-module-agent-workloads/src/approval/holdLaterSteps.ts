@@ -72,7 +72,7 @@ async function cancelTask(
   const isCancelled = await poll(
     async () => signal?.aborted || undefined,
     { logger },
-    { seconds: TIMEOUT_SECONDS, pace: { first: 50, most: 50 } },
+    { seconds: TIMEOUT_SECONDS, backoff: { initialMs: 50, maxMs: 50 } },
   );
   if (!isCancelled) throw new Error('Its worker did not react in time');
 }

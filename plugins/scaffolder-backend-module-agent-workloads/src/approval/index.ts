@@ -1,5 +1,5 @@
-export * from './assertContinues';
-export * from './decide';
+export * from './assertResumable';
+export * from './obtainApproval';
 export * from './holdLaterSteps';
 export * from './proposalInput';
 export * from './readEarlierRuns';

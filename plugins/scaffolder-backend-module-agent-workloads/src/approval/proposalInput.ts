@@ -4,10 +4,10 @@ import type { z as zod } from 'zod/v3';
 type Fields = Record<string, { description?: string }>;
 
 /**
- * Describes an object of a proposal to authors of templates. It accepts every value: the portal's own check says better
- * what is wrong, and Backstage would refuse the input before.
+ * Documents the fields of a proposal object for template authors, without validating them. Otherwise Backstage
+ * would reject the input before `parseProposal` can give a clearer message.
  */
-const described = (z: typeof zod, fields: Fields) =>
+const describeFields = (z: typeof zod, fields: Fields) =>
   z
     .object(
       Object.fromEntries(
@@ -25,20 +25,24 @@ const { actions, questions } = proposal.properties;
 export const proposalInput = {
   actions: (z: typeof zod) =>
     z
-      .array(described(z, actions.items.properties))
+      .array(describeFields(z, actions.items.properties))
       .min(1)
-      .describe('What the next steps do, as shown to approvers'),
+      .describe(
+        'The actions to approve. They tell approvers and the policy what the later steps will do.',
+      ),
   questions: (z: typeof zod) =>
     z
       .array(
-        described(
+        describeFields(
           z,
           Object.assign(
             {},
-            ...questions.items.oneOf.map(one => one.properties),
+            ...questions.items.oneOf.map(variant => variant.properties),
           ),
         ),
       )
-      .describe('Questions that approvers must answer')
+      .describe(
+        'Questions that approvers must answer. Later steps read the answers from the `answers` output.',
+      )
       .optional(),
 };

@@ -5,7 +5,7 @@ import type {
   ScaffolderService,
 } from '@backstage/plugin-scaffolder-node';
 import { UndecidedError } from '../support';
-import { markdownText } from './markdownText';
+import { escapeMarkdown } from './escapeMarkdown';
 
 type Task = Awaited<ReturnType<ScaffolderService['getTask']>>;
 export type TaskStep = Task['spec']['steps'][number];
@@ -29,7 +29,7 @@ export async function readSteps(
   } catch (error) {
     // Retry may still continue the task, so the steps that handle a failure must not run yet.
     throw new UndecidedError(
-      `The steps of this task can't be read: ${markdownText(
+      `The steps of this task can't be read: ${escapeMarkdown(
         toError(error).message,
       )}. To try again, select Retry here`,
     );

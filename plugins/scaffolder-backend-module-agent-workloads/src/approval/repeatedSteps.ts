@@ -1,7 +1,7 @@
 import type { Config } from '@backstage/config';
 import type { ActionContext } from '@backstage/plugin-scaffolder-node';
 import { UndecidedError } from '../support';
-import { markdownText } from './markdownText';
+import { escapeMarkdown } from './escapeMarkdown';
 import { readSteps, type TaskReader } from './readSteps';
 
 /** Whether Retry runs a task's completed steps again. Reads the settings as the scaffolder does. */
@@ -38,5 +38,5 @@ export async function withRepeatWarning(
   if (!names) return pause;
   const warning = `Retry runs ${names} again, because task recovery is off. If that isn't safe, don't select Retry. To prevent this in new tasks, set scaffolder.taskRecovery.enabled to true in app-config.yaml`;
   ctx.logger.warn(warning);
-  return new UndecidedError(`${pause.message}. ${markdownText(warning)}`);
+  return new UndecidedError(`${pause.message}. ${escapeMarkdown(warning)}`);
 }

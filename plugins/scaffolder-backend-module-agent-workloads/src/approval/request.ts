@@ -6,43 +6,50 @@ import {
   type Proposal,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
-type Asked = Pick<ApprovalRequest, 'description' | 'actions' | 'questions'>;
+type ProposalInput = Pick<
+  ApprovalRequest,
+  'description' | 'actions' | 'questions'
+>;
 
-/** A template does exactly what it says, so it is sure. */
+/** A template does exactly what it proposes, so it reports full confidence. */
 export const CONFIDENCE = 1;
 
-/** Backstage ends a task with such a name in its outputs. */
-const RESERVED = ['__proto__', 'constructor', 'prototype'];
+/** Backstage fails a task whose outputs contain one of these keys. */
+const RESERVED_IDS = ['__proto__', 'constructor', 'prototype'];
 
-/** What people and the policy decide about. Throws what the gate would say, before anybody is asked. */
-export function proposalOf(request: Asked): Proposal {
-  const reading = parseProposal(textOf(request));
-  if ('problem' in reading)
-    throw new InputError(`Nobody could approve this: ${reading.problem}`);
-  const { proposal } = reading;
-  for (const [, id] of outputsOf(proposal))
-    if (RESERVED.includes(id))
+/** Builds the proposal for the gate. Throws if the gate would find it invalid. */
+export function buildProposal(request: ProposalInput): Proposal {
+  const parsed = parseProposal(serializeProposal(request));
+  if ('problem' in parsed)
+    throw new InputError(`Nobody could approve this: ${parsed.problem}`);
+  const { proposal } = parsed;
+  for (const [, id] of listOutputKeys(proposal))
+    if (RESERVED_IDS.includes(id))
       throw new InputError(
         `Choose another id than ${id}. Backstage reserves it, so this task could not continue after an approval`,
       );
-  // JSON has no undefined fields.
+  // Drops undefined fields, so that it can be compared with the proposal that the API returns.
   return JSON.parse(JSON.stringify(proposal));
 }
 
-/** What the author of the template should know about a valid request. */
-export function notesOn(request: Asked): string[] {
-  const inBrackets = outputsOf(proposalOf(request))
+/** Warnings for the template's author about a valid request. */
+export function listAuthorWarnings(request: ProposalInput): string[] {
+  const inBrackets = listOutputKeys(buildProposal(request))
     .filter(([, id]) => !/^[a-z_]\w*$/i.test(id))
     .map(([output, id]) => `${output}[${JSON.stringify(id)}]`);
   return [
-    ...proposalNotes(textOf(request)),
+    ...proposalNotes(serializeProposal(request)),
     ...inBrackets.map(
       output => `The next steps find ${output} only with these brackets`,
     ),
   ];
 }
 
-function textOf({ description: summary, actions, questions }: Asked): string {
+function serializeProposal({
+  description: summary,
+  actions,
+  questions,
+}: ProposalInput): string {
   return JSON.stringify({
     summary,
     confidence: CONFIDENCE,
@@ -51,8 +58,8 @@ function textOf({ description: summary, actions, questions }: Asked): string {
   });
 }
 
-/** Where the next steps find what is approved. */
-function outputsOf({ actions, questions = [] }: Proposal) {
+/** The output and key under which later steps find each action and answer. */
+function listOutputKeys({ actions, questions = [] }: Proposal) {
   return [
     ...actions.map(({ id }) => ['actions', id] as const),
     ...questions.map(({ id }) => ['answers', id] as const),

@@ -6,10 +6,10 @@ import type {
   NetworkPreview,
   TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { asInitiator, type Portal } from '../support';
+import { getInitiatorOptions, type BackendOptions } from '../support';
 
-const hasLegacyRules = (present: TemplateForm | undefined) =>
-  present?.answers.networkRules === 'legacy';
+const hasLegacyRules = (existing: TemplateForm | undefined) =>
+  existing?.answers.networkRules === 'legacy';
 
 /**
  * With the legacy rules, a team's list replaced the platform's. Adding the platform's entries now would widen rules that
@@ -17,17 +17,17 @@ const hasLegacyRules = (present: TemplateForm | undefined) =>
  */
 export function withoutReplacedLists(
   shared: JsonObject | undefined,
-  given: JsonObject,
-  present: TemplateForm | undefined,
+  formValues: JsonObject,
+  existing: TemplateForm | undefined,
 ): JsonObject | undefined {
-  if (!hasLegacyRules(present) || given.networkRules === 'strict')
+  if (!hasLegacyRules(existing) || formValues.networkRules === 'strict')
     return shared;
-  const names = Object.keys({ ...present?.answers, ...present?.values });
+  const names = Object.keys({ ...existing?.answers, ...existing?.values });
   const kept = { ...shared };
-  if (given.serviceCidrs && names.includes('serviceCidrs'))
+  if (formValues.serviceCidrs && names.includes('serviceCidrs'))
     delete kept.serviceCidrs;
   if (
-    (given.serviceNamespaces || present?.values?.serviceNamespaces) &&
+    (formValues.serviceNamespaces || existing?.values?.serviceNamespaces) &&
     names.some(name => name.endsWith('Namespaces'))
   )
     delete kept.serviceNamespaces;
@@ -36,18 +36,18 @@ export function withoutReplacedLists(
 
 /** Asks the backend for the values that depend on the cluster. A pull request can be opened without its answer. */
 export async function chooseNetwork(
-  portal: Portal,
+  backend: BackendOptions,
   ctx: Pick<ActionContext<{}>, 'getInitiatorCredentials' | 'signal'>,
   options: {
     values: EnvironmentValues;
     wantsStrictRules: boolean;
-    present: TemplateForm | undefined;
+    existing: TemplateForm | undefined;
   },
 ): Promise<NetworkPreview> {
-  const { values, wantsStrictRules, present } = options;
+  const { values, wantsStrictRules, existing } = options;
   const { cluster, namespace } = values;
   try {
-    return await portal.api.previewEnvironmentNetwork(
+    return await backend.api.previewEnvironmentNetwork(
       { cluster, namespace },
       {
         values: {
@@ -57,11 +57,11 @@ export async function chooseNetwork(
           testIsolation: undefined,
         },
       },
-      await asInitiator(portal, ctx),
+      await getInitiatorOptions(backend, ctx),
     );
   } catch (error) {
     // A guess could change the rules or the verdicts of an environment that exists.
-    if (present || ctx.signal?.aborted) throw error;
+    if (existing || ctx.signal?.aborted) throw error;
     assertError(error);
     return {
       values: {

@@ -14,8 +14,8 @@ interface Service {
   address: string;
   /** Name of the skeleton's value that installs the service. */
   install: string;
-  /** Names of more values that belong to a shared service. */
-  beside: readonly string[];
+  /** Names of the other values that belong to a shared service. */
+  relatedKeys: readonly string[];
 }
 
 /** Services of an environment, by their names in templates. */
@@ -24,7 +24,7 @@ export const SERVICES = {
     title: 'S3 storage',
     address: 's3Endpoint',
     install: 'installS3',
-    beside: [
+    relatedKeys: [
       's3Region',
       's3TemporaryKeys',
       's3OwnAuthority',
@@ -36,19 +36,19 @@ export const SERVICES = {
     title: 'PostgreSQL',
     address: 'postgresDsn',
     install: 'installPostgres',
-    beside: ['postgresCidrs'],
+    relatedKeys: ['postgresCidrs'],
   },
   browserless: {
     title: 'browser',
     address: 'browserlessUrl',
     install: 'installBrowserless',
-    beside: ['browserlessCidrs'],
+    relatedKeys: ['browserlessCidrs'],
   },
   litellm: {
     title: 'model',
     address: 'litellmUrl',
     install: 'installLitellm',
-    beside: ['modelName', 'litellmCidrs'],
+    relatedKeys: ['modelName', 'litellmCidrs'],
   },
 } as const satisfies Record<string, Service>;
 
@@ -80,19 +80,19 @@ export function chooseServices(options: {
 }): JsonObject {
   const { cluster, answers, sources, shared = {} } = options;
   const sharedSecrets = toJsonObject(shared.secrets);
-  const own = withoutEmpty(answers);
-  for (const key of [...PLATFORM_KEYS, 'testIsolation']) delete own[key];
-  const values = { ...withoutServices(shared), ...own };
+  const teamValues = withoutEmpty(answers);
+  for (const key of [...PLATFORM_KEYS, 'testIsolation']) delete teamValues[key];
+  const values = { ...withoutServices(shared), ...teamValues };
   for (const key of MERGED_LISTS) {
-    const [platform, team] = [shared[key], own[key]];
+    const [platform, team] = [shared[key], teamValues[key]];
     if (Array.isArray(platform) && Array.isArray(team))
       values[key] = [...new Set([...platform, ...team])];
   }
   const secrets = withoutEmpty(toJsonObject(answers.secrets));
-  for (const [name, service] of entries()) {
+  for (const [name, service] of listServices()) {
     const source = sources[name] ?? 'bring';
     values[service.install] = source === 'install';
-    // The form keeps an address that was taken back, and so does an existing environment.
+    // The form, or the existing environment, may still have the address of a deselected service.
     if (source === 'none') {
       delete values[service.address];
       delete secrets[name];
@@ -103,7 +103,7 @@ export function chooseServices(options: {
       throw new InputError(
         `The platform shares no ${service.title} in cluster ${cluster} (agentWorkloads.provisioning.sharedServices in app-config); bring one or have it installed`,
       );
-    for (const key of [service.address, ...service.beside])
+    for (const key of [service.address, ...service.relatedKeys])
       if (isFilled(shared[key])) values[key] = shared[key];
     delete secrets[name];
     if (isFilled(sharedSecrets[name])) secrets[name] = sharedSecrets[name];
@@ -111,7 +111,7 @@ export function chooseServices(options: {
   return { ...values, cluster, secrets };
 }
 
-function entries(): Array<[ServiceName, Service]> {
+function listServices(): Array<[ServiceName, Service]> {
   return Object.entries(SERVICES) as Array<[ServiceName, Service]>;
 }
 
@@ -122,11 +122,13 @@ export function withoutEmpty(values: JsonObject): JsonObject {
 }
 
 function withoutServices(shared: JsonObject): JsonObject {
-  const services = entries().flatMap(([, { address, install, beside }]) => [
-    address,
-    install,
-    ...beside,
-  ]);
+  const services = listServices().flatMap(
+    ([, { address, install, relatedKeys }]) => [
+      address,
+      install,
+      ...relatedKeys,
+    ],
+  );
   return Object.fromEntries(
     Object.entries(withoutEmpty(shared)).filter(
       ([key]) => key !== 'secrets' && !services.includes(key),

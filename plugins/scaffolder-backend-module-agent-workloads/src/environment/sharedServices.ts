@@ -6,7 +6,7 @@ export type SharedServices = ReadonlyMap<string, JsonObject>;
 
 const PATH = 'agentWorkloads.provisioning.sharedServices';
 
-/** Reads the portal's config. Invalid values stop the backend's start with their path and the reason. */
+/** Throws on invalid config, so that the backend fails at startup with the path and the reason. */
 export function readSharedServices(config: Config): SharedServices {
   const shared = new Map<string, JsonObject>();
   for (const [index, entry] of (

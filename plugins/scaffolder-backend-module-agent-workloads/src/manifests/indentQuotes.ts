@@ -1,22 +1,27 @@
 import { CST, Lexer, type YAMLParseError } from 'yaml';
 
-/** Each repair reads the text again, so this limits the work for a large text. */
-const MAX_READ = 2_000_000;
+/** Each repair parses the text again, so this bounds the work for a large file. */
+const MAX_PARSED_CHARACTERS = 2_000_000;
 
 /**
- * Reads texts whose quotes go on over several lines without more indentation. YAML 1.2 forbids that, but kubectl reads
- * them, and many people write `args` like this. The spaces that this adds don't belong to the quoted text.
+ * Parses YAML with multi-line quoted strings whose continuation lines aren't indented. YAML 1.2 forbids them,
+ * but kubectl accepts them, and they are common in `args`. The added indentation doesn't change the strings'
+ * values.
  */
 export function withIndentedQuotes<
   T extends { errors: readonly YAMLParseError[] },
 >(text: string, parse: (text: string) => T[]): T[] {
   let documents = parse(text);
   let current = text;
-  for (let read = text.length; read <= MAX_READ; read += current.length) {
-    const open = documents
+  for (
+    let read = text.length;
+    read <= MAX_PARSED_CHARACTERS;
+    read += current.length
+  ) {
+    const unclosed = documents
       .flatMap(({ errors }) => errors)
       .find(({ code }) => code === 'MISSING_CHAR');
-    const repaired = open && indentQuote(current, open.pos[0]);
+    const repaired = unclosed && indentQuote(current, unclosed.pos[0]);
     if (repaired === undefined) break;
     current = repaired;
     documents = parse(current);
@@ -24,9 +29,9 @@ export function withIndentedQuotes<
   return documents;
 }
 
-/** Indents the lines of the quoted text that the parser saw end at `end`. Undefined if no quote closes it. */
+/** Indents the quoted string that the parser cut off at `end`. Returns undefined if it has no closing quote. */
 function indentQuote(text: string, end: number): string | undefined {
-  const start = quoteAt(text, end);
+  const start = findQuoteStart(text, end);
   if (start === undefined) return undefined;
   const closing = text.startsWith('"', start)
     ? /"(?:[^"\\]|\\[^])*"/y
@@ -39,10 +44,10 @@ function indentQuote(text: string, end: number): string | undefined {
   return text.slice(0, start) + indented + text.slice(start + quoted.length);
 }
 
-function quoteAt(text: string, end: number): number | undefined {
+function findQuoteStart(text: string, end: number): number | undefined {
   let position = 0;
   for (const lexeme of new Lexer().lex(text)) {
-    // These marks stand for no text.
+    // The lexer inserts these markers. They aren't in the source text.
     if ([CST.DOCUMENT, CST.FLOW_END, CST.SCALAR].includes(lexeme)) continue;
     const next = position + lexeme.length;
     if (next === end && /^["']/.test(lexeme)) return position;

@@ -1,6 +1,6 @@
 export * from './limits';
 export * from './parseManifests';
 export * from './readWorkspace';
-export * from './readableYaml';
+export * from './formatYaml';
 export { withLabels } from './kustomization';
 export * from './readLabels';

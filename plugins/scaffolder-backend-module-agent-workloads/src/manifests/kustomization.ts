@@ -9,7 +9,7 @@ export const KUSTOMIZATION_FILES = [
   'Kustomization',
 ];
 
-/** The fields of a kustomization that the portal supports. */
+/** The supported fields of a kustomization. */
 export interface Kustomization {
   namespace?: string;
   /** Files and folders, relative to the kustomization. */
@@ -17,17 +17,23 @@ export interface Kustomization {
   labels: Record<string, string>;
 }
 
-const KNOWN = ['apiVersion', 'kind', 'metadata', 'resources', 'namespace'];
+const SUPPORTED_FIELDS = [
+  'apiVersion',
+  'kind',
+  'metadata',
+  'resources',
+  'namespace',
+];
 
 /** Reads a kustomization. Refuses unsupported fields: without them the objects would differ from those of kustomize. */
 export function readKustomization(text: string, source: string): Kustomization {
   const value = parseObject(text, source);
-  const foreign = Object.keys(value).filter(
-    key => !KNOWN.includes(key) && key !== 'labels',
+  const unsupported = Object.keys(value).filter(
+    key => !SUPPORTED_FIELDS.includes(key) && key !== 'labels',
   );
-  if (foreign.length > 0)
+  if (unsupported.length > 0)
     throw new InputError(
-      `${source}: this action reads only resources, namespace and labels of a kustomization, not ${foreign.join(
+      `${source}: this action reads only resources, namespace and labels of a kustomization, not ${unsupported.join(
         ', ',
       )}; render the folder in the template instead, or run kustomize and apply what it makes`,
     );
@@ -42,7 +48,7 @@ export function readKustomization(text: string, source: string): Kustomization {
 }
 
 function readResources(value: unknown, source: string): string[] {
-  if (!Array.isArray(value) || !value.every(one => typeof one === 'string'))
+  if (!Array.isArray(value) || !value.every(item => typeof item === 'string'))
     throw new InputError(`${source}: resources must be a list of paths`);
   const [remote] = value.filter(path => /^[a-z]+:|^git@|[?]/i.test(path));
   if (remote !== undefined)
@@ -64,14 +70,14 @@ function readLabels(value: unknown, source: string): Record<string, string> {
     ...value.map((entry: unknown) => {
       if (typeof entry !== 'object' || entry === null) return refuse();
       const { pairs, ...others } = entry as Record<string, unknown>;
-      const pairsAreTexts =
+      const pairsAreStrings =
         typeof pairs === 'object' &&
         pairs !== null &&
         Object.values(pairs).every(text => typeof text === 'string');
       const othersAreOff = Object.entries(others).every(
         ([key, on]) => key.startsWith('include') && on === false,
       );
-      return pairsAreTexts && othersAreOff ? pairs : refuse();
+      return pairsAreStrings && othersAreOff ? pairs : refuse();
     }),
   );
 }

@@ -2,7 +2,7 @@
 export const MAX_BYTES = 2 * 1024 * 1024;
 /** The backend accepts at most this many objects in a request. */
 export const MAX_OBJECTS = 200;
-/** Most files in a folder of manifests. */
+/** The maximum number of files that one step reads. */
 export const MAX_FILES = 500;
-/** Most alias expansions in a YAML document. This stops YAML bombs. */
+/** The maximum number of alias expansions in a YAML document. This stops YAML bombs. */
 export const MAX_ALIASES = 50;

@@ -12,7 +12,7 @@ import { isJsonObject } from '../support/jsonObject';
 import { withIndentedQuotes } from './indentQuotes';
 import { MAX_ALIASES, MAX_BYTES, MAX_OBJECTS } from './limits';
 
-/** An object, and where people find it. */
+/** A Kubernetes object, with its location for error messages. */
 export interface Manifest {
   object: JsonObject;
   /** e.g. `services/s3.yaml, document 2, line 14`. */
@@ -27,10 +27,10 @@ export function parseManifests(text: string, source: string): Manifest[] {
   const lines = new LineCounter();
   const documents = parseDocuments(text, source, lines);
   return documents.flatMap((document, index) => {
-    const place =
+    const documentName =
       documents.length > 1 ? `${source}, document ${index + 1}` : source;
-    const read = readDocument(document, place, lines);
-    return read === undefined ? [] : objectsOf(read.value, read.where);
+    const read = readDocument(document, documentName, lines);
+    return read === undefined ? [] : toManifests(read.value, read.where);
   });
 }
 
@@ -58,13 +58,13 @@ function parseDocuments(
     throw new InputError(
       `${source}: ${size} bytes are more than the ${MAX_BYTES} that manifests may have; split it`,
     );
-  const documents = attempt(source, () =>
-    withIndentedQuotes(text, each => {
+  const documents = withErrorLocation(source, () =>
+    withIndentedQuotes(text, yamlText => {
       lines.lineStarts = [];
-      const read = parseAllDocuments(each, {
+      const read = parseAllDocuments(yamlText, {
         lineCounter: lines,
         version: '1.1',
-        customTags: asKubectl,
+        customTags: selectKubectlTags,
         merge: true,
         // The parser needs quadratic time for this check. The code below does it faster.
         uniqueKeys: false,
@@ -82,7 +82,7 @@ function parseDocuments(
 }
 
 /** Like kubectl: supports octal numbers and yes/no, but reads times, dates and a single dot as strings. */
-function asKubectl(tags: Tags): Tags {
+function selectKubectlTags(tags: Tags): Tags {
   const kept = tags.filter(
     tag =>
       typeof tag === 'string' ||
@@ -94,34 +94,36 @@ function asKubectl(tags: Tags): Tags {
 
 function readDocument(
   document: Document.Parsed,
-  place: string,
+  documentName: string,
   lines: LineCounter,
 ): { value: unknown; where: string } | undefined {
-  const at = (position: number) => {
+  const formatPosition = (position: number) => {
     const { line, col } = lines.linePos(position);
-    return `${place}, line ${line}, column ${col}`;
+    return `${documentName}, line ${line}, column ${col}`;
   };
   const [problem] = [...document.errors, ...document.warnings];
   if (problem)
     throw new InputError(
-      `${at(problem.pos[0])}: ${problem.message}; correct the YAML`,
+      `${formatPosition(problem.pos[0])}: ${problem.message}; correct the YAML`,
     );
   const { contents } = document;
   if (contents === null) return undefined;
   const start = contents.range[0];
-  const repeatedField = attempt(place, () => repeatedKey(document));
-  if (repeatedField)
+  const duplicate = withErrorLocation(documentName, () =>
+    findDuplicateKey(document),
+  );
+  if (duplicate)
     throw new InputError(
-      `${at(repeatedField.position ?? start)}: the key ${
-        repeatedField.key
+      `${formatPosition(duplicate.position ?? start)}: the key ${
+        duplicate.key
       } stands here twice; remove one`,
     );
-  const where = `${place}, line ${lines.linePos(start).line}`;
-  const value = plainValue(document, where);
+  const where = `${documentName}, line ${lines.linePos(start).line}`;
+  const value = toJsonValue(document, where);
   return value === null ? undefined : { value, where };
 }
 
-function repeatedKey(
+function findDuplicateKey(
   document: Document.Parsed,
 ): { key: string; position?: number } | undefined {
   let repeated: { key: string; position?: number } | undefined;
@@ -145,8 +147,8 @@ function repeatedKey(
 }
 
 /** The API server receives JSON, so convert to JSON values. */
-function plainValue(document: Document.Parsed, where: string): unknown {
-  return attempt(where, () => {
+function toJsonValue(document: Document.Parsed, where: string): unknown {
+  return withErrorLocation(where, () => {
     const text = JSON.stringify(
       document.toJS({ maxAliasCount: MAX_ALIASES }),
       (_, inner: unknown) => assertExact(inner),
@@ -159,7 +161,7 @@ function plainValue(document: Document.Parsed, where: string): unknown {
   });
 }
 
-/** Other numbers would change in JSON. */
+/** Rejects numbers that would lose precision in JSON. */
 function assertExact(value: unknown): unknown {
   if (
     typeof value === 'number' &&
@@ -169,7 +171,7 @@ function assertExact(value: unknown): unknown {
   return value;
 }
 
-function attempt<T>(where: string, read: () => T): T {
+function withErrorLocation<T>(where: string, read: () => T): T {
   try {
     return read();
   } catch (error) {
@@ -179,7 +181,7 @@ function attempt<T>(where: string, read: () => T): T {
 }
 
 /** The object itself, or the items of a list. */
-export function objectsOf(value: unknown, where: string): Manifest[] {
+export function toManifests(value: unknown, where: string): Manifest[] {
   if (!isJsonObject(value))
     throw new InputError(
       `${where}: there is no object; a manifest begins with apiVersion and kind`,
@@ -197,6 +199,6 @@ export function objectsOf(value: unknown, where: string): Manifest[] {
     return [{ object: value, source: where }];
   const items: unknown[] = Array.isArray(value.items) ? value.items : [];
   return items.flatMap((item, index) =>
-    objectsOf(item, `${where}, items[${index}]`),
+    toManifests(item, `${where}, items[${index}]`),
   );
 }

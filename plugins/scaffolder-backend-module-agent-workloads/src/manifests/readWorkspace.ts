@@ -19,7 +19,7 @@ export interface WorkspaceObjects {
   namespace?: string;
 }
 
-function joined(parts: readonly WorkspaceObjects[]): WorkspaceObjects {
+function mergeObjects(parts: readonly WorkspaceObjects[]): WorkspaceObjects {
   const namespaces = new Set(parts.flatMap(({ namespace }) => namespace ?? []));
   if (namespaces.size > 1)
     throw new InputError(
@@ -37,7 +37,7 @@ function joined(parts: readonly WorkspaceObjects[]): WorkspaceObjects {
 const isGlob = (path: string) => /[*?[\]{}!]/.test(path);
 const isManifest = (name: string) => /\.(ya?ml|json)$/i.test(name);
 
-class Reader {
+class WorkspaceReader {
   readonly #root: string;
   #files = 0;
   #bytes = 0;
@@ -48,14 +48,14 @@ class Reader {
   }
 
   async read(path: string): Promise<WorkspaceObjects> {
-    if (isGlob(path)) return this.#glob(path);
+    if (isGlob(path)) return this.#readGlob(path);
     const target = await this.#resolve(path, 'path');
     return (await stat(target)).isDirectory()
-      ? this.#folder(target)
-      : { manifests: await this.#file(target) };
+      ? this.#readFolder(target)
+      : { manifests: await this.#readManifestFile(target) };
   }
 
-  async #glob(pattern: string): Promise<WorkspaceObjects> {
+  async #readGlob(pattern: string): Promise<WorkspaceObjects> {
     if (pattern.length > 256 || pattern.split('/').includes('..'))
       throw new InputError(
         `path "${pattern}" is not a valid pattern for workspace files; use e.g. manifests/**/*.yaml`,
@@ -74,39 +74,47 @@ class Reader {
     for (const name of names.sort())
       if (!KUSTOMIZATION_FILES.includes(basename(name)))
         parts.push({
-          manifests: await this.#file(await this.#resolve(name, 'path')),
+          manifests: await this.#readManifestFile(
+            await this.#resolve(name, 'path'),
+          ),
         });
-    return joined(parts);
+    return mergeObjects(parts);
   }
 
   /** Reads what the folder's kustomization lists. Without a kustomization, reads all manifests in the folder. */
-  async #folder(
+  async #readFolder(
     folder: string,
-    within: string[] = [],
+    ancestors: string[] = [],
   ): Promise<WorkspaceObjects> {
     const names = (await readdir(folder)).sort();
-    const own = names.find(name => KUSTOMIZATION_FILES.includes(name));
-    if (own) return this.#kustomize(join(folder, own), within);
+    const kustomization = names.find(name =>
+      KUSTOMIZATION_FILES.includes(name),
+    );
+    if (kustomization)
+      return this.#kustomize(join(folder, kustomization), ancestors);
     const parts: WorkspaceObjects[] = [];
     for (const name of names) {
       const path = join(folder, name);
       if (name.startsWith('.')) continue;
       // A link may leave the workspace or form a loop.
-      const target = await this.#resolve(this.#nameOf(path), 'path');
+      const target = await this.#resolve(this.#toRelativePath(path), 'path');
       if ((await lstat(path)).isDirectory())
-        parts.push(await this.#folder(target, within));
+        parts.push(await this.#readFolder(target, ancestors));
       else if (isManifest(name) && (await stat(target)).isFile())
-        parts.push({ manifests: await this.#file(target) });
+        parts.push({ manifests: await this.#readManifestFile(target) });
     }
-    return joined(parts);
+    return mergeObjects(parts);
   }
 
-  async #kustomize(file: string, within: string[]): Promise<WorkspaceObjects> {
-    const source = this.#nameOf(file);
-    if (within.includes(file))
+  async #kustomize(
+    file: string,
+    ancestors: string[],
+  ): Promise<WorkspaceObjects> {
+    const source = this.#toRelativePath(file);
+    if (ancestors.includes(file))
       throw new InputError(`${source}: the kustomization includes itself`);
     const { namespace, resources, labels } = readKustomization(
-      await this.#text(file),
+      await this.#readText(file),
       source,
     );
     const parts: WorkspaceObjects[] = [];
@@ -114,16 +122,16 @@ class Reader {
       const path = relative(this.#root, join(dirname(file), resource));
       const target = await this.#resolve(path, `${source}: the resource`);
       if (!(await stat(target)).isDirectory()) {
-        parts.push({ manifests: await this.#file(target) });
+        parts.push({ manifests: await this.#readManifestFile(target) });
         continue;
       }
       if (!(await this.#isKustomized(target)))
         throw new InputError(
           `${source}: the resource ${resource} is a folder without a kustomization.yaml; kustomize takes none of that kind`,
         );
-      parts.push(await this.#folder(target, [...within, file]));
+      parts.push(await this.#readFolder(target, [...ancestors, file]));
     }
-    const found = joined([
+    const found = mergeObjects([
       ...parts,
       ...(namespace === undefined ? [] : [{ manifests: [], namespace }]),
     ]);
@@ -138,13 +146,16 @@ class Reader {
     return names.some(name => KUSTOMIZATION_FILES.includes(name));
   }
 
-  async #file(file: string): Promise<Manifest[]> {
-    const found = parseManifests(await this.#text(file), this.#nameOf(file));
-    this.#count(found.length);
+  async #readManifestFile(file: string): Promise<Manifest[]> {
+    const found = parseManifests(
+      await this.#readText(file),
+      this.#toRelativePath(file),
+    );
+    this.#countObjects(found.length);
     return found;
   }
 
-  async #text(file: string): Promise<string> {
+  async #readText(file: string): Promise<string> {
     this.#files += 1;
     this.#bytes += (await stat(file)).size;
     if (this.#files > MAX_FILES)
@@ -153,16 +164,16 @@ class Reader {
       );
     if (this.#bytes > MAX_BYTES)
       throw new InputError(
-        `${this.#nameOf(
+        `${this.#toRelativePath(
           file,
         )}: the files up to here have more than ${MAX_BYTES} bytes; apply them in several steps`,
       );
     const read = readExactText(await readFile(file));
     if ('text' in read) return read.text;
-    throw new InputError(`${this.#nameOf(file)}: ${read.problem}`);
+    throw new InputError(`${this.#toRelativePath(file)}: ${read.problem}`);
   }
 
-  #count(objects: number): void {
+  #countObjects(objects: number): void {
     this.#objects += objects;
     if (this.#objects > MAX_OBJECTS)
       throw new InputError(
@@ -185,7 +196,7 @@ class Reader {
     }
   }
 
-  #nameOf(file: string): string {
+  #toRelativePath(file: string): string {
     return relative(this.#root, file) || '.';
   }
 }
@@ -195,8 +206,8 @@ export async function readWorkspace(
   workspacePath: string,
   paths: readonly string[],
 ): Promise<WorkspaceObjects> {
-  const reader = new Reader(await realpath(workspacePath));
+  const reader = new WorkspaceReader(await realpath(workspacePath));
   const parts: WorkspaceObjects[] = [];
   for (const path of paths) parts.push(await reader.read(path));
-  return joined(parts);
+  return mergeObjects(parts);
 }

@@ -9,38 +9,53 @@ export interface ClusterInput {
   clusterRef?: string;
 }
 
-/** Input schema of every action that works in one cluster. `clusterOf` reads it. */
+/** Input schema of every action that works in one cluster. `resolveClusterName` reads it. */
 export const clusterInput = {
   cluster: (z: typeof zod) =>
-    z.string().describe('Name of the cluster in app-config.yaml').optional(),
+    z
+      .string()
+      .describe(
+        'The name of the cluster, as listed in `agentWorkloads.clusters` in app-config. Set either `cluster` or `clusterRef`.',
+      )
+      .optional(),
   clusterRef: (z: typeof zod) =>
     z
       .string()
-      .describe('Instead: an entity ref whose name is the cluster')
+      .describe(
+        'An alternative to `cluster`: an entity ref, such as `resource:default/production`, whose name is used as the cluster name.',
+      )
       .optional(),
 };
 
-/** Name of the cluster in the portal's config. For an entity ref it is the entity's name. It is never an address. */
-export function clusterOf({ cluster, clusterRef }: ClusterInput): string {
-  const named = clusterRef === undefined ? undefined : nameOf(clusterRef);
-  if (cluster !== undefined && named !== undefined && cluster !== named)
+/** Returns the cluster's name in app-config. For an entity ref, that is the entity's name. Rejects URLs. */
+export function resolveClusterName({
+  cluster,
+  clusterRef,
+}: ClusterInput): string {
+  const entityName =
+    clusterRef === undefined ? undefined : parseClusterRef(clusterRef);
+  if (
+    cluster !== undefined &&
+    entityName !== undefined &&
+    cluster !== entityName
+  )
     throw new InputError(
-      `cluster is "${cluster}", but clusterRef names "${named}"; leave one of them out`,
+      `cluster is "${cluster}", but clusterRef names "${entityName}"; leave one of them out`,
     );
-  const name = cluster ?? named;
+  const name = cluster ?? entityName;
   if (!name)
     throw new InputError(
       'No cluster is named; set cluster to its name in app-config.yaml',
     );
-  if (!/^[\w.-]+$/.test(assertName(name)) || /^\.+$/.test(name))
+  if (!/^[\w.-]+$/.test(assertNotUrl(name)) || /^\.+$/.test(name))
     throw new InputError(
       `"${name}" is not a cluster name; the Workloads page lists them`,
     );
   return name;
 }
 
-function nameOf(clusterRef: string): string {
-  assertName(clusterRef);
+function parseClusterRef(clusterRef: string): string {
+  assertNotUrl(clusterRef);
   try {
     return parseEntityRef(clusterRef, {
       defaultKind: 'resource',
@@ -53,7 +68,7 @@ function nameOf(clusterRef: string): string {
   }
 }
 
-function assertName(name: string): string {
+function assertNotUrl(name: string): string {
   if (name.includes('://'))
     throw new InputError(
       `"${name}" is a URL; choose a cluster by its name in app-config.yaml`,

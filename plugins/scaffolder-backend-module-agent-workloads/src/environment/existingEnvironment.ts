@@ -7,26 +7,31 @@ import {
   NO_PIPELINE,
   type TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { asInitiator, type Portal } from '../support';
+import { getInitiatorOptions, type BackendOptions } from '../support';
 import { withoutEmpty } from './chooseServices';
 
 /** Lists of which the form shows only the first entry. */
-const LISTS = ['approvers', 'litellmModels'];
+const PARTLY_SHOWN_LISTS = ['approvers', 'litellmModels'];
 
 /** Groups of values of which the form shows only some. */
-const GROUPS = ['secrets', 'quota'];
+const PARTLY_SHOWN_GROUPS = ['secrets', 'quota'];
 
-/** Another value of these leaves files or checkpoints behind, or takes the environment from its team. */
-const PLACES = ['owner', 'bucket', 's3Endpoint', 'postgresDsn'] as const;
+/** Changing one of these would orphan artifacts or checkpoints, or take the environment from its team. */
+const OWNER_AND_STORAGE_KEYS = [
+  'owner',
+  'bucket',
+  's3Endpoint',
+  'postgresDsn',
+] as const;
 
-/** What exists, as answers of the form. Undefined if nothing does. */
-export async function readPresent(
-  portal: Portal,
+/** Reads an existing environment as form values. Returns undefined if it doesn't exist. */
+export async function readExistingEnvironment(
+  backend: BackendOptions,
   ctx: Pick<ActionContext<{}>, 'getInitiatorCredentials' | 'signal'>,
   ref: EnvironmentRef,
 ): Promise<TemplateForm | undefined> {
-  const environment = await portal.api
-    .getEnvironment(ref, await asInitiator(portal, ctx))
+  const environment = await backend.api
+    .getEnvironment(ref, await getInitiatorOptions(backend, ctx))
     .catch(error => {
       if (NotFoundError.is(error)) return undefined;
       throw error;
@@ -46,13 +51,15 @@ export async function readPresent(
   );
 }
 
-/** For programs, which see no form: they may not move an environment. */
-export function assertStays(
+/** API clients see no preview of their changes, so they may not change an environment's owner or storage. */
+export function assertSameOwnerAndStorage(
   values: EnvironmentValues,
-  present: TemplateForm,
+  existing: TemplateForm,
 ): void {
-  const before = { ...present.answers, ...present.values };
-  const moved = PLACES.filter(name => (before[name] ?? '') !== values[name]);
+  const before = { ...existing.answers, ...existing.values };
+  const moved = OWNER_AND_STORAGE_KEYS.filter(
+    name => (before[name] ?? '') !== values[name],
+  );
   if (moved.length > 0)
     throw new InputError(
       `The environment ${values.namespace} exists. This would change ${moved
@@ -81,19 +88,19 @@ export function assertSamePipeline(
 }
 
 /** The entries of a list that may be missing. */
-const listOf = (value: JsonValue | undefined): JsonValue[] =>
+const toArray = (value: JsonValue | undefined): JsonValue[] =>
   Array.isArray(value) ? value : [];
 
-/** Adds what exists, and the form does not show. */
-export function withPresent(
+/** Adds the existing settings that the form doesn't show. */
+export function withExistingValues(
   answers: JsonObject,
   { values = {} }: Pick<TemplateForm, 'values'>,
 ): JsonObject {
   const kept = values as JsonObject;
   const merged: JsonObject = { ...kept, ...answers };
-  for (const name of LISTS)
-    merged[name] = [...listOf(answers[name]), ...listOf(kept[name]).slice(1)];
-  for (const name of GROUPS)
+  for (const name of PARTLY_SHOWN_LISTS)
+    merged[name] = [...toArray(answers[name]), ...toArray(kept[name]).slice(1)];
+  for (const name of PARTLY_SHOWN_GROUPS)
     merged[name] = {
       ...(kept[name] as JsonObject | undefined),
       ...withoutEmpty((answers[name] ?? {}) as JsonObject),

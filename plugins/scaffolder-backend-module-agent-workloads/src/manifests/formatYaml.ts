@@ -2,12 +2,12 @@ import { writeYaml } from '@agent-workloads/backstage-plugin-agent-workloads-com
 import type { JsonObject } from '@backstage/types';
 import { visit } from 'yaml';
 
-const LINE = 100;
+const MAX_LINE_LENGTH = 100;
 const fitsInLine = (json: string) =>
-  json.length <= LINE && !json.includes('\\n');
+  json.length <= MAX_LINE_LENGTH && !json.includes('\\n');
 
-/** Writes an object as YAML for people. Lists and objects that fit into one line stay in one line. */
-export function readableYaml(object: JsonObject): string {
+/** Formats an object as compact YAML: lists and objects that fit on one line use flow style. */
+export function formatYaml(object: JsonObject): string {
   return writeYaml(object, {
     lineWidth: 0,
     change: document =>

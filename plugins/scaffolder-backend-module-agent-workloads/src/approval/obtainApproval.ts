@@ -15,90 +15,98 @@ import type {
   LaunchPreview,
   WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { keyOf, withoutProblems, workloadPath } from '../actions/launch';
 import {
-  asInitiator,
+  createIdempotencyKey,
+  requireValidPreview,
+  buildWorkloadPath,
+} from '../actions/launch';
+import {
+  getInitiatorOptions,
   poll,
-  readable,
+  humanizeMessage,
   UndecidedError,
-  type Pace,
-  type People,
-  type Portal,
+  type Backoff,
+  type CatalogOptions,
+  type BackendOptions,
 } from '../support';
 import {
   findActionReferences,
   type ActionReferences,
 } from './actionReferences';
-import { assertContinues } from './assertContinues';
+import { assertResumable } from './assertResumable';
 import { assertStepsFollow, warnAboutWholeOutput } from './assertStepsFollow';
-import { exampleApproval, type Approved } from './decision';
-import { markdownText } from './markdownText';
-import { CONFIDENCE, notesOn, proposalOf } from './request';
+import { createDryRunApproval, type Approved } from './decision';
+import { escapeMarkdown } from './escapeMarkdown';
+import { CONFIDENCE, listAuthorWarnings, buildProposal } from './request';
 
-/** What the step needs of the portal. */
-export interface ApprovalOptions extends Portal, People {
+/** The services and settings of the approval action. */
+export interface ApprovalOptions extends BackendOptions, CatalogOptions {
   scaffolder: Pick<ScaffolderService, 'getTask'>;
-  /** The place in the scaffolder's config. */
-  place: Pick<ApprovalRequest, 'cluster' | 'namespace' | 'pipeline'>;
+  /** Where requests are created by default, from `agentWorkloads.approvals`. */
+  defaults: Pick<ApprovalRequest, 'cluster' | 'namespace' | 'pipeline'>;
   /** Whether the files of a task are still there after Retry. */
   keepsFiles: boolean;
   /** Whether Retry runs the completed steps again. */
   repeatsSteps?: boolean;
-  pace?: Pace;
-  /** Seconds that the policy has. People need longer, and the task does not wait for them. */
-  patience?: number;
+  backoff?: Backoff;
+  /** How long to wait for the policy's verdict. The task never waits for approvers. Default: 60. */
+  policyTimeoutSeconds?: number;
 }
 
 interface Context extends Omit<ActionContext<{}>, 'input'> {
   input: ApprovalRequest & { parameters?: JsonObject };
 }
-type Decided = { url: string; approved: Approved };
+type ApprovalResult = { url: string; approved: Approved };
 
-const THREE_DAYS = 3 * 24 * 60 * 60;
+const DEFAULT_TIMEOUT_SECONDS = 3 * 24 * 60 * 60;
 
-/** Throws if there is no approval, and says what people can do. */
-export async function decide(
+/** Requests the approval once, and returns it if it is granted. Otherwise throws an error that says what to do next. */
+export async function obtainApproval(
   options: ApprovalOptions,
   ctx: Context,
-): Promise<Decided> {
+): Promise<ApprovalResult> {
   const workload = await ctx.checkpoint({
     key: 'asking',
-    fn: () => ask(options, ctx),
+    fn: () => createRequest(options, ctx),
   });
-  const url = `${workloadPath(workload)}/gate?attempt=1`;
+  const url = `${buildWorkloadPath(workload)}/gate?attempt=1`;
   const link = `[Open the gate](${url})`;
-  const approval = await follow(options, ctx, workload).catch(error => {
+  const approval = await pollApproval(options, ctx, workload).catch(error => {
     if (NotFoundError.is(error)) throw error;
     // The request may still be open, so the steps that handle a failure must not run yet.
     throw new UndecidedError(
-      `The decision can't be read: ${withoutPoint(
+      `The decision can't be read: ${toClause(
         toError(error).message,
       )}. ${link}. To read it again, select Retry here`,
     );
   });
-  const said = await readable(options, ctx, approval?.message ?? 'a decision');
+  const statusMessage = await humanizeMessage(
+    options,
+    ctx,
+    approval?.message ?? 'a decision',
+  );
   if (approval?.isHeld && approval.state !== 'Waiting')
     throw new UndecidedError(
-      `This task is held. ${withoutPoint(
-        said,
+      `This task is held. ${toClause(
+        statusMessage,
       )}. ${link}. Once that is resolved, select Retry here`,
     );
   // The message is either what is missing ("1 approval from …"), or a sentence about a problem or a denial.
-  const waits = /^[A-Z]/.test(said) ? 'waits.' : 'waits for';
+  const waits = /^[A-Z]/.test(statusMessage) ? 'waits.' : 'waits for';
   if (!approval || approval.state === 'Waiting')
     throw new UndecidedError(
-      `This task ${waits} ${withoutPoint(
-        said,
+      `This task ${waits} ${toClause(
+        statusMessage,
       )}. ${link}. After the decision, select Retry here`,
     );
   if (approval.state !== 'Approved') {
     // The log shows the error without Markdown, and so with its backslashes.
-    ctx.logger.info(said);
+    ctx.logger.info(statusMessage);
     throw new NotAllowedError(
-      `${withoutPoint(said)}. ${link}. To ask again, select Start Over`,
+      `${toClause(statusMessage)}. ${link}. To ask again, select Start Over`,
     );
   }
-  if (!isDeepStrictEqual(approval.proposal, proposalOf(ctx.input)))
+  if (!isDeepStrictEqual(approval.proposal, buildProposal(ctx.input)))
     throw new NotAllowedError(
       `What is approved is not what this step asks now. ${link}. To ask again, select Start Over. A step with "each" can't ask: use one step with several actions`,
     );
@@ -112,41 +120,51 @@ export async function decide(
   return { url, approved: { ...approval, actions } };
 }
 
-/** Says who would decide, and approves everything. Creates nothing. */
-export async function rehearse(
+/** For dry runs: logs who would decide, and approves everything without creating a request. */
+export async function simulateApproval(
   options: ApprovalOptions,
   ctx: Context,
-): Promise<Decided> {
-  const request = requestOf(options, ctx, {});
-  const { name, terms, warnings } = withoutProblems(
-    await options.api.previewApproval(request, await callOf(options, ctx)),
+): Promise<ApprovalResult> {
+  const request = buildApprovalRequest(options, ctx, {});
+  const { name, terms, warnings } = requireValidPreview(
+    await options.api.previewApproval(
+      request,
+      await getRequestOptions(options, ctx),
+    ),
   );
-  const termsForPeople = await readable(options, ctx, termsText(terms));
-  ctx.logger.info(`Nobody is asked in a dry run. ${termsForPeople}`);
-  [...warnings, ...notesOn(ctx.input)].forEach(text => ctx.logger.warn(text));
+  const termsMessage = await humanizeMessage(options, ctx, formatTerms(terms));
+  ctx.logger.info(`Nobody is asked in a dry run. ${termsMessage}`);
+  [...warnings, ...listAuthorWarnings(ctx.input)].forEach(text =>
+    ctx.logger.warn(text),
+  );
   const [cluster, namespace] = [request.cluster ?? '', request.namespace ?? ''];
   return {
-    url: workloadPath({ cluster, namespace, name }),
-    approved: exampleApproval(proposalOf(ctx.input)),
+    url: buildWorkloadPath({ cluster, namespace, name }),
+    approved: createDryRunApproval(buildProposal(ctx.input)),
   };
 }
 
-/** A repeated call finds the request of the first one. */
-async function ask(options: ApprovalOptions, ctx: Context) {
+/** Idempotent: a repeated call returns the workload of the first request. */
+async function createRequest(options: ApprovalOptions, ctx: Context) {
   const { spec } = await options.scaffolder.getTask(
     { taskId: ctx.task.id },
     { credentials: await ctx.getInitiatorCredentials() },
   );
-  await assertContinues(ctx, spec, options);
-  const { actions } = proposalOf(ctx.input);
+  await assertResumable(ctx, spec, options);
+  const { actions } = buildProposal(ctx.input);
   const references = findActionReferences(spec.steps, ctx.step?.id, actions);
   warnAboutWholeOutput(ctx, references);
-  const request = requestOf(options, ctx, spec.parameters, references);
-  const call = await callOf(options, ctx);
+  const request = buildApprovalRequest(
+    options,
+    ctx,
+    spec.parameters,
+    references,
+  );
+  const requestOptions = await getRequestOptions(options, ctx);
   try {
     const { workload, warnings = [] } = await options.api.requestApproval(
       request,
-      call,
+      requestOptions,
     );
     warnings.forEach(warning => ctx.logger.warn(warning));
     return workload;
@@ -154,32 +172,39 @@ async function ask(options: ApprovalOptions, ctx: Context) {
     if (!ConflictError.is(error)) throw error;
     // For example an emergency stop. Retry can still ask, so the steps that handle a failure must not run yet.
     throw new UndecidedError(
-      `Approval can't be requested now: ${withoutPoint(
+      `Approval can't be requested now: ${toClause(
         error.message,
       )}. To try again, select Retry here`,
     );
   }
 }
 
-/** How the request stands as soon as only people can change it. Undefined if that takes too long. */
-function follow(options: ApprovalOptions, ctx: Context, workload: WorkloadRef) {
+/** Polls until the request is decided, held, or waiting for approvers. Returns undefined on timeout. */
+function pollApproval(
+  options: ApprovalOptions,
+  ctx: Context,
+  workload: WorkloadRef,
+) {
   const read = async () => {
-    const call = await asInitiator(options, ctx);
-    const approval = await options.api.getApproval(workload, call);
+    const requestOptions = await getInitiatorOptions(options, ctx);
+    const approval = await options.api.getApproval(workload, requestOptions);
     return approval.state === 'Pending' && !approval.isHeld
       ? undefined
       : approval;
   };
-  return poll(read, ctx, { ...options, seconds: options.patience ?? 60 });
+  return poll(read, ctx, {
+    ...options,
+    seconds: options.policyTimeoutSeconds ?? 60,
+  });
 }
 
-function requestOf(
-  { place }: ApprovalOptions,
+function buildApprovalRequest(
+  { defaults }: ApprovalOptions,
   { input, task, templateInfo }: Context,
   answers: JsonObject,
   references?: ActionReferences,
 ): ApprovalRequest {
-  proposalOf(input);
+  buildProposal(input);
   const { title, description, actions, questions, mode } = input;
   const { approvers, requiredApprovals, mustInclude } = input;
   return {
@@ -192,10 +217,10 @@ function requestOf(
     approvers,
     requiredApprovals,
     mustInclude,
-    timeout: input.timeout ?? THREE_DAYS,
-    cluster: input.cluster ?? place.cluster,
-    namespace: input.namespace ?? place.namespace,
-    pipeline: input.pipeline ?? place.pipeline,
+    timeout: input.timeout ?? DEFAULT_TIMEOUT_SECONDS,
+    cluster: input.cluster ?? defaults.cluster,
+    namespace: input.namespace ?? defaults.namespace,
+    pipeline: input.pipeline ?? defaults.pipeline,
     origin: {
       task: task.id,
       template: templateInfo?.entityRef ?? '',
@@ -214,17 +239,17 @@ function listUnchangeable({ required, unguarded }: ActionReferences): string[] {
   return [...required, ...uneditable].map(({ id }) => id);
 }
 
-async function callOf(options: ApprovalOptions, ctx: Context) {
-  const idempotencyKey = keyOf('approval', ctx);
-  return { ...(await asInitiator(options, ctx)), idempotencyKey };
+async function getRequestOptions(options: ApprovalOptions, ctx: Context) {
+  const idempotencyKey = createIdempotencyKey('approval', ctx);
+  return { ...(await getInitiatorOptions(options, ctx)), idempotencyKey };
 }
 
-/** For a text in the middle of a message. */
-function withoutPoint(text: string): string {
-  return markdownText(text.replace(/\.$/, ''));
+/** Escapes Markdown and drops the final period, for use inside a sentence. */
+function toClause(text: string): string {
+  return escapeMarkdown(text.replace(/\.$/, ''));
 }
 
-function termsText({
+function formatTerms({
   mode,
   approvers = [],
   mustInclude = [],

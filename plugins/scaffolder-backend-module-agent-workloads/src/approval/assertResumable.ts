@@ -10,7 +10,7 @@ import type {
 type Task = Awaited<ReturnType<ScaffolderService['getTask']>>;
 
 /** Secrets that Backstage adds to every task, also after Retry. */
-const OWN_SECRETS = ['backstageToken', '__initiatorCredentials'];
+const BUILT_IN_SECRETS = ['backstageToken', '__initiatorCredentials'];
 
 /** Whether the scaffolder keeps the files of a task that has ended. */
 export function keepsFiles(config: Config): boolean {
@@ -24,9 +24,10 @@ export function keepsFiles(config: Config): boolean {
 }
 
 /**
- * Throws if the task could not continue after a decision of people. It says so before anybody is asked, and not days later.
+ * Throws if the task could not continue after an approval, so that the user finds out before approvers are
+ * asked, and not days later.
  */
-export async function assertContinues(
+export async function assertResumable(
   ctx: Pick<
     ActionContext<{}>,
     'secrets' | 'user' | 'workspacePath' | 'getInitiatorCredentials'
@@ -47,7 +48,7 @@ export async function assertContinues(
       "Nobody could continue this task after the decision. Add EXPERIMENTAL_recovery: { EXPERIMENTAL_strategy: startOver } to the template's spec. The task then has the button Retry",
     );
   const secrets = Object.keys(ctx.secrets ?? {}).filter(
-    name => !OWN_SECRETS.includes(name),
+    name => !BUILT_IN_SECRETS.includes(name),
   );
   if (secrets.length > 0)
     throw new InputError(

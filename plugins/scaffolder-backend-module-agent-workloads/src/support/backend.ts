@@ -6,8 +6,8 @@ import {
   type RequestOptions,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
-/** What actions need to call the portal's backend. */
-export interface Portal {
+/** What actions need to call the backend plugin. */
+export interface BackendOptions {
   api: AgentWorkloadsApi;
   auth: AuthService;
 }
@@ -16,8 +16,8 @@ export interface Portal {
  * Options for a request on behalf of the user who started the task. Get them for each request, because tokens expire
  * while a task waits.
  */
-export async function asInitiator(
-  { auth }: Pick<Portal, 'auth'>,
+export async function getInitiatorOptions(
+  { auth }: Pick<BackendOptions, 'auth'>,
   ctx: Pick<ActionContext<{}>, 'getInitiatorCredentials' | 'signal'>,
 ): Promise<RequestOptions> {
   const { token } = await auth.getPluginRequestToken({
@@ -28,18 +28,18 @@ export async function asInitiator(
 }
 
 /**
- * Like `asInitiator`, but with the user's own token if they started the task themselves. Only that token shows the
- * backend that a person, and no MCP client, raises a budget.
+ * Like `getInitiatorOptions`, but with the user's own token if they started the task themselves. Only that token shows the
+ * backend that a person, and not an MCP client, raises a budget.
  */
-export async function asInitiatorInPerson(
-  portal: Pick<Portal, 'auth'>,
-  ctx: Parameters<typeof asInitiator>[1],
+export async function getDirectUserOptions(
+  backend: Pick<BackendOptions, 'auth'>,
+  ctx: Parameters<typeof getInitiatorOptions>[1],
 ): Promise<RequestOptions> {
   const credentials = await ctx.getInitiatorCredentials();
   const token = 'token' in credentials ? credentials.token : undefined;
   return typeof token === 'string' &&
-    portal.auth.isPrincipal(credentials, 'user') &&
+    backend.auth.isPrincipal(credentials, 'user') &&
     !credentials.principal.actor
     ? { token, signal: ctx.signal }
-    : asInitiator(portal, ctx);
+    : getInitiatorOptions(backend, ctx);
 }

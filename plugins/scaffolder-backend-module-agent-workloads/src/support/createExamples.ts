@@ -7,8 +7,8 @@ interface Step {
   action: string;
 }
 
-/** Examples of an action, from its inputs by description. The scaffolder's page of actions shows them. */
-export const examplesOf = (
+/** Builds the examples for the scaffolder's list of actions. `inputs` maps each description to the step's input. */
+export const createExamples = (
   step: Step,
   inputs: Record<string, object>,
   ...nextSteps: Array<Step & { input: object }>

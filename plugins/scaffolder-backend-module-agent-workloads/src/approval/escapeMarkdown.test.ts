@@ -2,7 +2,7 @@ import { assert, constantFrom, array, property } from 'fast-check';
 import { JSDOM } from 'jsdom';
 import { micromark } from 'micromark';
 import { gfm, gfmHtml } from 'micromark-extension-gfm';
-import { markdownText } from './markdownText';
+import { escapeMarkdown } from './escapeMarkdown';
 
 /** What people read on the page of a task. Backstage reads Markdown with the same library. */
 function readOnPage(markdown: string): string {
@@ -31,12 +31,12 @@ it.each([
   'Only:\n- one\n2. two\n# 3\n\n    four\n***\n| a | b |\n| --- | --- |',
   'C:\\temp &amp; <!-- not hidden -->',
 ])('shows %j as it is', text => {
-  expect(spaced(readOnPage(markdownText(text)))).toBe(spaced(text));
+  expect(spaced(readOnPage(escapeMarkdown(text)))).toBe(spaced(text));
 });
 
 it('adds no signs to ordinary sentences, because the log of a task shows them', () => {
   const text = 'Smaller, please: CPU < 20 % & 12.50 EUR (not 13.00)';
-  expect(markdownText(text)).toBe(text);
+  expect(escapeMarkdown(text)).toBe(text);
 });
 
 it('shows every text as it is', () => {
@@ -54,7 +54,7 @@ it('shows every text as it is', () => {
   assert(
     property(array(parts, { maxLength: 24 }), all => {
       const text = all.join('');
-      expect(spaced(readOnPage(markdownText(text)))).toBe(spaced(text));
+      expect(spaced(readOnPage(escapeMarkdown(text)))).toBe(spaced(text));
     }),
     { seed: 36, numRuns: 300 },
   );

@@ -1,8 +1,8 @@
 import { gfmToMarkdown } from 'mdast-util-gfm';
 import { toMarkdown } from 'mdast-util-to-markdown';
 
-/** Writes a text so that Markdown shows it as it is, with its lines. The page of a task shows errors as Markdown. */
-export function markdownText(text: string): string {
+/** Escapes Markdown and keeps line breaks. The task page renders errors as Markdown. */
+export function escapeMarkdown(text: string): string {
   const [first = '', ...others] = text.trim().split(/\r?\n/);
   const lines = others.flatMap(value => [
     { type: 'break' as const },

@@ -1,7 +1,7 @@
 import { isError } from '@backstage/errors';
 
-/** Errors that people can solve. Their message is enough, without a stack. */
-const EXPECTED = [
+/** Errors that users can fix from the message alone. */
+const EXPECTED_ERRORS = [
   'AuthenticationError',
   'ConflictError',
   'InputError',
@@ -27,7 +27,7 @@ export class TimedOutError extends Error {
   override readonly name = 'TimedOutError';
 }
 
-/** People have not decided yet. */
+/** The approval has no usable decision yet. Retry can continue the task. */
 export class UndecidedError extends Error {
   override readonly name = 'UndecidedError';
 }
@@ -38,22 +38,22 @@ export class ApprovalUsedError extends Error {
 }
 
 /**
- * Runs an action with readable errors. The task's log prints stacks, so errors that people can solve lose theirs. The
- * error of a cancelled task says what remains.
+ * Runs an action, and removes the stack trace from expected errors, because the task log would print it. If the
+ * task is cancelled, `whenCancelled` tells the user what is left behind.
  */
-export async function plainly<T>(
+export async function withReadableErrors<T>(
   signal: AbortSignal | undefined,
   whenCancelled: string,
-  act: () => Promise<T>,
+  run: () => Promise<T>,
 ): Promise<T> {
   try {
-    return await act();
+    return await run();
   } catch (error) {
     if (signal?.aborted)
       throw withoutStack(
         new CancelledError(`The task was cancelled. ${whenCancelled}`),
       );
-    throw isError(error) && EXPECTED.includes(error.name)
+    throw isError(error) && EXPECTED_ERRORS.includes(error.name)
       ? withoutStack(error)
       : error;
   }

@@ -3,13 +3,13 @@ import type { CatalogService } from '@backstage/plugin-catalog-node';
 import type { ActionContext } from '@backstage/plugin-scaffolder-node';
 import { timeText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
-export interface People {
+export interface CatalogOptions {
   catalog: Pick<CatalogService, 'getEntitiesByRefs'>;
 }
 
-/** Finds what people call users and groups. Without a name in the catalog, it is the last part of the ref. */
-export async function namesOf(
-  { catalog }: People,
+/** Returns a function that maps a user or group ref to its display name, or else to the name in the ref. */
+export async function loadDisplayNames(
+  { catalog }: CatalogOptions,
   ctx: Pick<ActionContext<{}>, 'getInitiatorCredentials'>,
   refs: readonly string[],
 ): Promise<(ref: string) => string> {
@@ -20,7 +20,7 @@ export async function namesOf(
       { entityRefs, fields: ['kind', 'spec.profile.displayName'] },
       { credentials },
     )
-    // An approval counts without the names, too.
+    // A catalog outage must not fail an approved task.
     .catch(() => ({ items: [] }));
   return ref => {
     const entity = items[entityRefs.indexOf(ref)];
@@ -33,15 +33,17 @@ export async function namesOf(
 const REF = /\b(?:user|group):[\w.-]+\/[\w.-]*\w/gi;
 const TIME = /\b\d{4}-\d\d-\d\dT[\d:.]+Z/g;
 
-/** What a workload says of itself, with names and times for people. It is one text, so its refs have no fields. */
-export async function readable(
-  people: People,
+/** Replaces the entity refs and ISO timestamps in a status message with display names and readable times. */
+export async function humanizeMessage(
+  options: CatalogOptions,
   ctx: Pick<ActionContext<{}>, 'getInitiatorCredentials'>,
   message: string,
 ): Promise<string> {
   const refs = message.match(REF);
-  const nameOf = refs ? await namesOf(people, ctx, refs) : String;
+  const getDisplayName = refs
+    ? await loadDisplayNames(options, ctx, refs)
+    : String;
   return message
-    .replace(REF, ref => nameOf(ref))
+    .replace(REF, ref => getDisplayName(ref))
     .replace(TIME, time => timeText(time, 'UTC'));
 }

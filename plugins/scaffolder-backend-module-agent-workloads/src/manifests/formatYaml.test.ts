@@ -1,12 +1,12 @@
 import { parse } from 'yaml';
-import { readableYaml } from './readableYaml';
+import { formatYaml } from './formatYaml';
 
 it('keeps texts that kubectl would take for another value', () => {
   const parameters = ['yes', '1_000', '12:30', '2026-12-31'].map(value => ({
     name: 'a',
     value,
   }));
-  const text = readableYaml({ parameters });
+  const text = formatYaml({ parameters });
   expect(parse(text, { version: '1.1' })).toEqual({ parameters });
 });
 
@@ -17,7 +17,7 @@ it('writes short lists and objects in one line, and changes no value', () => {
     command: ['sh', '-c', 'first\nsecond'],
     long: ['x'.repeat(90), 'y'.repeat(90)],
   };
-  const text = readableYaml(object);
+  const text = formatYaml(object);
   expect(parse(text)).toEqual(object);
   expect(text).toContain(
     `metadata: { labels: { a/b: "true" }, title: 'a: "b" # {{c}}' }\n`,
