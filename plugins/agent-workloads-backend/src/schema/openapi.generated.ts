@@ -5,7 +5,7 @@ export const spec = {
   "info": {
     "title": "agent-workloads",
     "version": "1",
-    "description": "Launch agent workloads, watch their runs, decide at their gates, read their artifacts.",
+    "description": "Launch agent workloads, follow their runs, and request or give approvals. The routes are served by the Backstage\nbackend under `/api/agent-workloads`.\n\nA **workload** is a task that runs a **pipeline** (an Argo WorkflowTemplate) in an **environment** (a prepared\nKubernetes namespace). Each execution is an **attempt**, also called a run. At a **gate**, the run waits until a\n**policy** or approvers decide on the agent's **proposal**, which is a list of **actions**.\n\nUsers, groups and components are identified by Backstage entity refs, such as `user:default/ada`.\n",
     "license": {
       "name": "Apache-2.0",
       "url": "http://www.apache.org/licenses/LICENSE-2.0.html"
@@ -16,11 +16,78 @@ export const spec = {
       "url": "/"
     }
   ],
+  "security": [
+    {
+      "BackstageToken": []
+    }
+  ],
+  "tags": [
+    {
+      "name": "Approval requests",
+      "description": "Ask for approval from a script, a CI job or an agent that runs elsewhere, and get the decision."
+    },
+    {
+      "name": "Workloads",
+      "description": "Launch, list, rerun, stop and delete workloads."
+    },
+    {
+      "name": "Attempts",
+      "description": "Read the steps, logs, artifacts and results of one execution of a workload."
+    },
+    {
+      "name": "Gates",
+      "description": "Review and decide the steps at which runs wait for approval, and get signed records of the decisions."
+    },
+    {
+      "name": "Schedules",
+      "description": "Launch workloads repeatedly on a cron schedule."
+    },
+    {
+      "name": "Batches",
+      "description": "Run one pipeline for many catalog entities."
+    },
+    {
+      "name": "Pull requests",
+      "description": "Track the pull requests that runs have opened."
+    },
+    {
+      "name": "Pipelines",
+      "description": "List, check and remove the Argo templates that workloads run."
+    },
+    {
+      "name": "Policies",
+      "description": "Edit and test a pipeline's Rego policy and its auto-approval rules."
+    },
+    {
+      "name": "Environments",
+      "description": "Inspect, test and remove the namespaces in which workloads run."
+    },
+    {
+      "name": "Manifests",
+      "description": "Apply the Kubernetes objects of environments and pipelines."
+    },
+    {
+      "name": "Emergency stops",
+      "description": "Halt runs and put approvals on hold during an incident."
+    },
+    {
+      "name": "Insights",
+      "description": "Get statistics on runs, decisions and cost."
+    },
+    {
+      "name": "Setup",
+      "description": "Check the health of the installation and its clusters."
+    }
+  ],
   "paths": {
     "/clusters": {
       "get": {
         "operationId": "listClusters",
-        "description": "The clusters that the portal knows, with the health of its view of each; and that of the policy engine.",
+        "tags": [
+          "Setup"
+        ],
+        "summary": "List clusters",
+        "description": "Returns the configured clusters with the health of the backend's connection to each, and the health of the policy engine.",
         "responses": {
           "200": {
             "description": "OK",
@@ -34,6 +101,7 @@ export const spec = {
                   "properties": {
                     "items": {
                       "type": "array",
+                      "description": "The clusters that are configured in app-config.",
                       "items": {
                         "$ref": "#/components/schemas/Cluster"
                       }
@@ -55,7 +123,11 @@ export const spec = {
     "/setup": {
       "get": {
         "operationId": "getSetup",
-        "description": "What works and what does not, with the repair. Callers who do not see all namespaces of a cluster learn only whether it works.",
+        "tags": [
+          "Setup"
+        ],
+        "summary": "Check the installation",
+        "description": "Runs the checks of the Setup page, and says how to fix those that fail. Callers who may not view all namespaces of a cluster learn only whether it works.",
         "responses": {
           "200": {
             "description": "OK",
@@ -76,10 +148,15 @@ export const spec = {
     "/health": {
       "get": {
         "operationId": "getHealth",
-        "description": "For probes, without credentials. 503 if a cluster or the policy engine does not answer.",
+        "tags": [
+          "Setup"
+        ],
+        "summary": "Check the backend's health",
+        "description": "A health check for monitoring, which needs no credentials. Returns 503 if a cluster or the policy engine is unavailable.",
+        "security": [],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The result of the health check.",
             "content": {
               "application/json": {
                 "schema": {
@@ -89,7 +166,8 @@ export const spec = {
                   ],
                   "properties": {
                     "healthy": {
-                      "type": "boolean"
+                      "type": "boolean",
+                      "description": "True if all clusters and the policy engine are reachable."
                     }
                   }
                 }
@@ -97,7 +175,7 @@ export const spec = {
             }
           },
           "503": {
-            "description": "OK",
+            "description": "The result of the health check.",
             "content": {
               "application/json": {
                 "schema": {
@@ -107,7 +185,8 @@ export const spec = {
                   ],
                   "properties": {
                     "healthy": {
-                      "type": "boolean"
+                      "type": "boolean",
+                      "description": "True if all clusters and the policy engine are reachable."
                     }
                   }
                 }
@@ -123,12 +202,17 @@ export const spec = {
     "/pipelines": {
       "get": {
         "operationId": "listPipelines",
-        "description": "WorkflowTemplates in the namespaces that the caller may see, with the parameters people may set.",
+        "tags": [
+          "Pipelines"
+        ],
+        "summary": "List pipelines",
+        "description": "Returns the pipelines in the namespaces that the caller may view, with the parameters that can be set at launch.",
         "parameters": [
           {
             "name": "cluster",
             "in": "query",
             "allowReserved": true,
+            "description": "Returns only results from the cluster with this name.",
             "schema": {
               "type": "string",
               "maxLength": 63
@@ -138,6 +222,7 @@ export const spec = {
             "name": "namespace",
             "in": "query",
             "allowReserved": true,
+            "description": "Returns only results from this Kubernetes namespace.",
             "schema": {
               "type": "string",
               "maxLength": 63
@@ -158,12 +243,14 @@ export const spec = {
                   "properties": {
                     "items": {
                       "type": "array",
+                      "description": "The pipelines that match the filters.",
                       "items": {
                         "$ref": "#/components/schemas/Pipeline"
                       }
                     },
                     "incomplete": {
                       "type": "array",
+                      "description": "The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated.",
                       "items": {
                         "$ref": "#/components/schemas/Gap"
                       }
@@ -182,7 +269,11 @@ export const spec = {
     "/pipelines/activity": {
       "get": {
         "operationId": "listPipelineActivity",
-        "description": "The unfinished runs and last results of some pipelines, including archived runs. Counts only runs that the caller may read.",
+        "tags": [
+          "Pipelines"
+        ],
+        "summary": "List recent runs of pipelines",
+        "description": "Returns the unfinished runs and latest results of the given pipelines, including archived runs. Counts only runs that the caller may read.",
         "parameters": [
           {
             "name": "pipelines",
@@ -220,6 +311,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -229,6 +321,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -238,6 +331,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the pipeline.",
           "schema": {
             "type": "string",
             "maxLength": 240
@@ -246,7 +340,11 @@ export const spec = {
       ],
       "get": {
         "operationId": "getPolicy",
-        "description": "The pipeline's own policy. The platform's policy always counts too.",
+        "tags": [
+          "Policies"
+        ],
+        "summary": "Get a pipeline's policy",
+        "description": "Returns the pipeline's own Rego policy, with its tests and recent changes. The platform policy always applies in addition.",
         "responses": {
           "200": {
             "description": "OK",
@@ -265,7 +363,11 @@ export const spec = {
       },
       "put": {
         "operationId": "putPolicy",
-        "description": "Saves a valid policy. It also applies to the gates that are waiting.",
+        "tags": [
+          "Policies"
+        ],
+        "summary": "Save a pipeline's policy",
+        "description": "Validates and saves the pipeline's policy. The new policy also applies to gates that are already waiting.",
         "requestBody": {
           "required": true,
           "content": {
@@ -284,12 +386,12 @@ export const spec = {
                       "version": {
                         "type": "string",
                         "maxLength": 128,
-                        "description": "The version that the caller changed."
+                        "description": "The `version` of the policy that you edited. The call returns 409 if the policy has changed since."
                       },
                       "replaces": {
                         "type": "string",
                         "maxLength": 253,
-                        "description": "A pipeline that is gone, and whose policy this is from now on."
+                        "description": "The name of a deleted or renamed pipeline whose leftover policy this one replaces. See `leftOvers` in the policy."
                       }
                     }
                   }
@@ -321,6 +423,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -330,6 +433,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -339,6 +443,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the pipeline.",
           "schema": {
             "type": "string",
             "maxLength": 240
@@ -347,6 +452,10 @@ export const spec = {
       ],
       "post": {
         "operationId": "confirmPolicy",
+        "tags": [
+          "Policies"
+        ],
+        "summary": "Confirm a policy after an upgrade",
         "description": "Accepts the findings in `upgradeReview`, so that the policy can auto-approve again. A policy that doesn't compile must be corrected instead.",
         "requestBody": {
           "required": true,
@@ -362,7 +471,7 @@ export const spec = {
                   "version": {
                     "type": "string",
                     "maxLength": 128,
-                    "description": "The version that the caller checked."
+                    "description": "The `version` of the policy that you reviewed. The call returns 409 if the policy has changed since."
                   }
                 }
               }
@@ -392,6 +501,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -401,6 +511,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -410,6 +521,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the pipeline.",
           "schema": {
             "type": "string",
             "maxLength": 240
@@ -418,12 +530,17 @@ export const spec = {
       ],
       "delete": {
         "operationId": "deletePipeline",
+        "tags": [
+          "Pipelines"
+        ],
+        "summary": "Remove a pipeline",
         "description": "Removes a pipeline with its schedules and auto-approval rules. Its history, denials, limits and emergency stops stay. Returns 409 if a dry run reports problems. Safe to repeat.",
         "parameters": [
           {
             "name": "dryRun",
             "in": "query",
             "allowReserved": true,
+            "description": "If true, reports what would be removed and what prevents the removal, without removing anything.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -433,7 +550,7 @@ export const spec = {
             "name": "uid",
             "in": "query",
             "allowReserved": true,
-            "description": "The uid from a dry run. Protects a later pipeline of the same name.",
+            "description": "The pipeline's `uid`, as returned by a dry run. Prevents removing a newer pipeline with the same name.",
             "schema": {
               "type": "string",
               "maxLength": 64
@@ -463,6 +580,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -472,6 +590,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -481,6 +600,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the pipeline.",
           "schema": {
             "type": "string",
             "maxLength": 240
@@ -489,7 +609,11 @@ export const spec = {
       ],
       "get": {
         "operationId": "getPipelineForm",
-        "description": "The answers with which the template \"New pipeline\" would make this pipeline. Needs the permission to apply pipelines there.",
+        "tags": [
+          "Pipelines"
+        ],
+        "summary": "Get the form values of a pipeline",
+        "description": "Returns the values with which the software template \"New pipeline\" would recreate this pipeline, to prefill the form for editing it. Requires `agentworkload.pipeline.apply` in its namespace.",
         "responses": {
           "200": {
             "description": "OK",
@@ -513,6 +637,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -522,6 +647,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -531,6 +657,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the pipeline.",
           "schema": {
             "type": "string",
             "maxLength": 240
@@ -539,7 +666,11 @@ export const spec = {
       ],
       "get": {
         "operationId": "getRules",
-        "description": "The rules that count at the gates of a pipeline, in words.",
+        "tags": [
+          "Policies"
+        ],
+        "summary": "List a pipeline's rules",
+        "description": "Returns a readable summary of the policy rules, auto-approval rules and daily limits that apply at the pipeline's gates.",
         "responses": {
           "200": {
             "description": "OK",
@@ -558,8 +689,13 @@ export const spec = {
       },
       "post": {
         "operationId": "takeOffer",
-        "description": "Adds a suggested or previewed rule to the policy. If the caller may not govern the pipeline, it asks those who may.",
+        "tags": [
+          "Policies"
+        ],
+        "summary": "Add an auto-approval rule",
+        "description": "Adds a suggested or previewed auto-approval rule to the pipeline's policy. If the caller lacks `agentworkload.pipeline.govern`, it creates an approval request for the rule instead.",
         "requestBody": {
+          "description": "The approval request that was created for the rule. Absent if the rule was added to the policy directly.",
           "required": true,
           "content": {
             "application/json": {
@@ -574,21 +710,23 @@ export const spec = {
                 "properties": {
                   "workflowUid": {
                     "type": "string",
-                    "maxLength": 64
+                    "maxLength": 64,
+                    "description": "The Kubernetes UID of the Argo Workflow that the gate belongs to."
                   },
                   "nodeId": {
                     "type": "string",
-                    "maxLength": 253
+                    "maxLength": 253,
+                    "description": "The Argo node ID of the gate, which identifies it within its run."
                   },
                   "id": {
                     "type": "string",
                     "maxLength": 80,
-                    "description": "Of the rule that the caller saw. It's a conflict if newer decisions have changed the rule."
+                    "description": "The `id` of the suggested or previewed rule. The call returns 409 if newer decisions have changed that rule."
                   },
                   "actionId": {
                     "type": "string",
                     "maxLength": 1024,
-                    "description": "As in the preview. Without it, the rule is the one that the gate suggests."
+                    "description": "The ID of the action for which the rule was previewed. Omit it to add the rule that was suggested for the gate."
                   },
                   "choices": {
                     "$ref": "#/components/schemas/RuleChoices"
@@ -612,7 +750,7 @@ export const spec = {
                           "$ref": "#/components/schemas/AskedApproval"
                         }
                       ],
-                      "description": "Absent if the rule is in the policy now."
+                      "description": "The approval request that was created for the rule. Absent if the rule was added to the policy directly."
                     }
                   }
                 }
@@ -631,6 +769,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -640,6 +779,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -649,6 +789,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the pipeline.",
           "schema": {
             "type": "string",
             "maxLength": 240
@@ -657,7 +798,11 @@ export const spec = {
       ],
       "post": {
         "operationId": "changeRule",
-        "description": "Renews a team rule for 90 days from now, removes it with its tests, resumes it after a pause, or keeps it after a review.",
+        "tags": [
+          "Policies"
+        ],
+        "summary": "Change an auto-approval rule",
+        "description": "Renews, removes, resumes or keeps one of the pipeline's auto-approval rules, and returns the updated rules.",
         "requestBody": {
           "required": true,
           "content": {
@@ -672,7 +817,8 @@ export const spec = {
                 "properties": {
                   "rule": {
                     "type": "string",
-                    "maxLength": 48
+                    "maxLength": 48,
+                    "description": "The name of the auto-approval rule to change."
                   },
                   "change": {
                     "type": "string",
@@ -681,7 +827,8 @@ export const spec = {
                       "remove",
                       "resume",
                       "keep"
-                    ]
+                    ],
+                    "description": "`renew` extends the rule to 90 days from now. `remove` deletes it with its tests. `resume` reactivates a paused rule. `keep` confirms a rule that has `needsReview`."
                   }
                 }
               }
@@ -711,6 +858,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -720,6 +868,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -729,6 +878,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the pipeline.",
           "schema": {
             "type": "string",
             "maxLength": 240
@@ -737,12 +887,17 @@ export const spec = {
       ],
       "get": {
         "operationId": "getOffer",
-        "description": "Suggests a rule for actions like those of this gate. Only for those who approved there.",
+        "tags": [
+          "Policies"
+        ],
+        "summary": "Get the rule suggested for a gate",
+        "description": "Suggests an auto-approval rule for actions like those of the given gate. Only users who approved that gate get a suggestion.",
         "parameters": [
           {
             "name": "workflowUid",
             "in": "query",
             "required": true,
+            "description": "The Kubernetes UID of the Argo Workflow that the gate belongs to.",
             "schema": {
               "type": "string",
               "maxLength": 64
@@ -752,6 +907,7 @@ export const spec = {
             "name": "nodeId",
             "in": "query",
             "required": true,
+            "description": "The Argo node ID of the gate, which identifies it within its run.",
             "schema": {
               "type": "string",
               "maxLength": 253
@@ -771,14 +927,14 @@ export const spec = {
                   "properties": {
                     "isKnown": {
                       "type": "boolean",
-                      "description": "False until the portal has recorded the end of the gate."
+                      "description": "False until the backend has recorded the gate's outcome. Try again shortly in that case."
                     },
                     "offer": {
                       "$ref": "#/components/schemas/RuleOffer"
                     },
                     "actionIds": {
                       "type": "array",
-                      "description": "The approved actions that a rule of the caller could have auto-approved.",
+                      "description": "The IDs of the gate's approved actions for which the caller can draft an auto-approval rule.",
                       "items": {
                         "type": "string"
                       }
@@ -800,6 +956,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -809,6 +966,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -818,6 +976,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the pipeline.",
           "schema": {
             "type": "string",
             "maxLength": 240
@@ -826,7 +985,11 @@ export const spec = {
       ],
       "post": {
         "operationId": "previewRule",
-        "description": "Drafts a rule for actions like one that people decided, and replays the last 90 days with it. Changes nothing. For those who decided the gate, or may govern the pipeline.",
+        "tags": [
+          "Policies"
+        ],
+        "summary": "Preview an auto-approval rule",
+        "description": "Drafts an auto-approval rule from an action that approvers decided, and reports what it would have approved in the last 90 days. Saves nothing. The caller must have decided that gate, or have `agentworkload.pipeline.govern`.",
         "requestBody": {
           "required": true,
           "content": {
@@ -842,15 +1005,18 @@ export const spec = {
                 "properties": {
                   "workflowUid": {
                     "type": "string",
-                    "maxLength": 64
+                    "maxLength": 64,
+                    "description": "The Kubernetes UID of the Argo Workflow that the gate belongs to."
                   },
                   "nodeId": {
                     "type": "string",
-                    "maxLength": 253
+                    "maxLength": 253,
+                    "description": "The Argo node ID of the gate, which identifies it within its run."
                   },
                   "actionId": {
                     "type": "string",
-                    "maxLength": 1024
+                    "maxLength": 1024,
+                    "description": "The ID of the gate's action from which to draft the rule."
                   },
                   "choices": {
                     "$ref": "#/components/schemas/RuleChoices"
@@ -883,6 +1049,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -892,6 +1059,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -901,6 +1069,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the pipeline.",
           "schema": {
             "type": "string",
             "maxLength": 240
@@ -909,7 +1078,11 @@ export const spec = {
       ],
       "get": {
         "operationId": "listRuleSuggestions",
-        "description": "For the kinds of action that people decided most often, whether a rule is suggested, and otherwise why not.",
+        "tags": [
+          "Policies"
+        ],
+        "summary": "List suggested auto-approval rules",
+        "description": "Lists the kinds of action that approvers decided most often, and says for each whether an auto-approval rule is suggested, or why not.",
         "responses": {
           "200": {
             "description": "OK",
@@ -933,6 +1106,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -942,6 +1116,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -951,6 +1126,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the pipeline.",
           "schema": {
             "type": "string",
             "maxLength": 240
@@ -959,7 +1135,11 @@ export const spec = {
       ],
       "post": {
         "operationId": "tryPolicy",
-        "description": "Runs the tests of a policy, and judges past gates and a proposal with it. Changes nothing.",
+        "tags": [
+          "Policies"
+        ],
+        "summary": "Test a draft policy",
+        "description": "Runs the tests of a draft policy, and evaluates it against past gates and an optional sample proposal. Saves nothing.",
         "requestBody": {
           "required": true,
           "content": {
@@ -975,13 +1155,13 @@ export const spec = {
                       "proposal": {
                         "type": "string",
                         "maxLength": 262144,
-                        "description": "The text of a `proposal.json`."
+                        "description": "A sample proposal to evaluate, as the text of a `proposal.json`."
                       },
                       "gates": {
                         "type": "integer",
                         "minimum": 0,
                         "maximum": 10000,
-                        "description": "How many of the last gates to judge. Default: 200."
+                        "description": "How many of the pipeline's most recent gates to evaluate with the draft. Default: 200."
                       }
                     }
                   }
@@ -1010,12 +1190,17 @@ export const spec = {
     "/gates/decided": {
       "get": {
         "operationId": "listDecidedGates",
-        "description": "The last gates that ended, the newest first.",
+        "tags": [
+          "Gates"
+        ],
+        "summary": "List closed gates",
+        "description": "Returns gates that were approved, answered or rejected, or that expired, newest first.",
         "parameters": [
           {
             "name": "cursor",
             "in": "query",
             "allowReserved": true,
+            "description": "The `nextCursor` of the previous page. Omit it to get the first page.",
             "schema": {
               "type": "string",
               "maxLength": 512
@@ -1025,6 +1210,7 @@ export const spec = {
             "name": "cluster",
             "in": "query",
             "allowReserved": true,
+            "description": "Returns only results from the cluster with this name.",
             "schema": {
               "type": "string",
               "maxLength": 63
@@ -1034,6 +1220,7 @@ export const spec = {
             "name": "namespace",
             "in": "query",
             "allowReserved": true,
+            "description": "Returns only results from this Kubernetes namespace.",
             "schema": {
               "type": "string",
               "maxLength": 63
@@ -1043,6 +1230,7 @@ export const spec = {
             "name": "pipeline",
             "in": "query",
             "allowReserved": true,
+            "description": "Returns only results for the pipeline with this name.",
             "schema": {
               "type": "string",
               "maxLength": 253
@@ -1062,13 +1250,14 @@ export const spec = {
                   "properties": {
                     "items": {
                       "type": "array",
+                      "description": "One page of closed gates, newest first.",
                       "items": {
                         "$ref": "#/components/schemas/DecidedGate"
                       }
                     },
                     "nextCursor": {
                       "type": "string",
-                      "description": "Absent on the last page."
+                      "description": "Pass this value as `cursor` to get the next page. Absent on the last page."
                     }
                   }
                 }
@@ -1084,12 +1273,17 @@ export const spec = {
     "/gates/report": {
       "get": {
         "operationId": "getGateReport",
-        "description": "How gates ended, in the environments that the caller may see.",
+        "tags": [
+          "Insights"
+        ],
+        "summary": "Get gate statistics",
+        "description": "Returns the outcomes and decision times of gates in the environments that the caller may view.",
         "parameters": [
           {
             "name": "days",
             "in": "query",
             "allowReserved": true,
+            "description": "How many days back the report reaches.",
             "schema": {
               "type": "integer",
               "minimum": 1,
@@ -1118,13 +1312,17 @@ export const spec = {
     "/insights": {
       "get": {
         "operationId": "getInsights",
-        "description": "Runs, cost and gate outcomes of seven days, from the workloads that the caller may read.",
+        "tags": [
+          "Insights"
+        ],
+        "summary": "Get a weekly summary",
+        "description": "Returns the runs, model cost and gate outcomes of a seven-day period. Counts only workloads that the caller may read.",
         "parameters": [
           {
             "name": "weeksAgo",
             "in": "query",
             "allowReserved": true,
-            "description": "0 is the seven days that end today.",
+            "description": "Which week to report. 0 is the seven days that end today, 1 the seven days before those, and so on.",
             "schema": {
               "type": "integer",
               "minimum": 0,
@@ -1156,6 +1354,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1164,7 +1363,11 @@ export const spec = {
       ],
       "post": {
         "operationId": "planManifests",
-        "description": "What applying the manifests would do, by the API server's own dry run; nothing is changed. Needs the permission to apply in each namespace that they touch.",
+        "tags": [
+          "Manifests"
+        ],
+        "summary": "Preview applying manifests",
+        "description": "Reports what applying the manifests would do, using a Kubernetes server-side dry run. Changes nothing. Requires permission to apply in every affected namespace.",
         "requestBody": {
           "required": true,
           "content": {
@@ -1198,6 +1401,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1206,7 +1410,11 @@ export const spec = {
       ],
       "post": {
         "operationId": "applyManifests",
-        "description": "Applies manifests server-side, in the order of their kinds, after a dry run of all of them. Stops at the first that fails; what was applied stays and is told. May be repeated.",
+        "tags": [
+          "Manifests"
+        ],
+        "summary": "Apply manifests",
+        "description": "Checks all manifests with a dry run, then applies them with server-side apply, ordered by kind. Stops at the first failure without rolling back, and reports the outcome for each object. Safe to repeat.",
         "requestBody": {
           "required": true,
           "content": {
@@ -1240,6 +1448,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1248,7 +1457,11 @@ export const spec = {
       ],
       "post": {
         "operationId": "readManifestStatus",
-        "description": "Whether objects are ready, as their kinds understand it.",
+        "tags": [
+          "Manifests"
+        ],
+        "summary": "Check whether objects are ready",
+        "description": "Returns the readiness of Kubernetes objects, such as whether a Deployment is available. Poll it after applying manifests.",
         "requestBody": {
           "required": true,
           "content": {
@@ -1262,6 +1475,7 @@ export const spec = {
                   "objects": {
                     "type": "array",
                     "maxItems": 200,
+                    "description": "The Kubernetes objects to check.",
                     "items": {
                       "$ref": "#/components/schemas/ObjectKey"
                     }
@@ -1284,6 +1498,7 @@ export const spec = {
                   "properties": {
                     "items": {
                       "type": "array",
+                      "description": "The readiness of each requested object.",
                       "items": {
                         "$ref": "#/components/schemas/ObjectReadiness"
                       }
@@ -1305,6 +1520,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1313,7 +1529,11 @@ export const spec = {
       ],
       "post": {
         "operationId": "lintPipeline",
-        "description": "Reads a WorkflowTemplate as the portal and Argo would, without applying it.",
+        "tags": [
+          "Pipelines"
+        ],
+        "summary": "Lint a pipeline",
+        "description": "Checks a WorkflowTemplate for problems that Argo or the backend would have with it. Does not apply it.",
         "requestBody": {
           "required": true,
           "content": {
@@ -1326,12 +1546,13 @@ export const spec = {
                 "properties": {
                   "manifest": {
                     "type": "object",
-                    "additionalProperties": true
+                    "additionalProperties": true,
+                    "description": "The complete WorkflowTemplate to check."
                   },
                   "namespace": {
                     "type": "string",
                     "maxLength": 63,
-                    "description": "Where it would be applied; its references are looked up there."
+                    "description": "The namespace in which the pipeline would be applied. Objects that it refers to are looked up there."
                   }
                 }
               }
@@ -1351,6 +1572,7 @@ export const spec = {
                   "properties": {
                     "problems": {
                       "type": "array",
+                      "description": "The errors and warnings that the linter found.",
                       "items": {
                         "$ref": "#/components/schemas/LintProblem"
                       }
@@ -1369,12 +1591,17 @@ export const spec = {
     "/environments": {
       "get": {
         "operationId": "listEnvironments",
-        "description": "The pipeline environments that the portal serves and the caller may see.",
+        "tags": [
+          "Environments"
+        ],
+        "summary": "List environments",
+        "description": "Returns the environments that the caller may view.",
         "parameters": [
           {
             "name": "cluster",
             "in": "query",
             "allowReserved": true,
+            "description": "Returns only results from the cluster with this name.",
             "schema": {
               "type": "string",
               "maxLength": 63
@@ -1395,6 +1622,7 @@ export const spec = {
                   "properties": {
                     "items": {
                       "type": "array",
+                      "description": "The environments that the caller may view.",
                       "items": {
                         "$ref": "#/components/schemas/Environment"
                       }
@@ -1405,6 +1633,7 @@ export const spec = {
                     },
                     "incomplete": {
                       "type": "array",
+                      "description": "The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated.",
                       "items": {
                         "$ref": "#/components/schemas/Gap"
                       }
@@ -1426,6 +1655,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1435,6 +1665,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1443,7 +1674,11 @@ export const spec = {
       ],
       "get": {
         "operationId": "getEnvironment",
-        "description": "One environment as it is in its cluster. Only callers who may change it get the form's answers.",
+        "tags": [
+          "Environments"
+        ],
+        "summary": "Get an environment",
+        "description": "Returns an environment's current state in the cluster. `form` is included only for callers who may change the environment.",
         "responses": {
           "200": {
             "description": "OK",
@@ -1462,12 +1697,17 @@ export const spec = {
       },
       "delete": {
         "operationId": "deleteEnvironment",
-        "description": "Removes an environment with everything in its namespace. Its workloads go first, so that their runs are archived. Answers at once; ask again until the state is Removed.",
+        "tags": [
+          "Environments"
+        ],
+        "summary": "Remove an environment",
+        "description": "Removes an environment and everything in its namespace. Workloads are deleted first, so that their runs are archived. Returns immediately: repeat the call until `state` is `Removed`.",
         "parameters": [
           {
             "name": "dryRun",
             "in": "query",
             "allowReserved": true,
+            "description": "If true, reports what would be removed, without removing anything.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -1497,6 +1737,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1506,6 +1747,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1514,7 +1756,11 @@ export const spec = {
       ],
       "post": {
         "operationId": "prepareEnvironment",
-        "description": "Runs the Job again that checks and prepares the bucket and the database. Answers at once.",
+        "tags": [
+          "Environments"
+        ],
+        "summary": "Prepare an environment's storage again",
+        "description": "Reruns the Kubernetes Job that checks and prepares the environment's S3 bucket and database. Does not wait for the Job to finish.",
         "responses": {
           "200": {
             "$ref": "#/components/responses/Requested"
@@ -1531,6 +1777,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1540,6 +1787,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1548,6 +1796,10 @@ export const spec = {
       ],
       "post": {
         "operationId": "previewEnvironmentNetwork",
+        "tags": [
+          "Environments"
+        ],
+        "summary": "Preview network rules",
         "description": "Returns the network rules that a new or existing environment would get, and warns about what they would block or leave open. Changes nothing, and contacts none of the endpoints.",
         "requestBody": {
           "required": true,
@@ -1593,6 +1845,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1602,6 +1855,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1610,6 +1864,10 @@ export const spec = {
       ],
       "get": {
         "operationId": "getEnvironmentTrial",
+        "tags": [
+          "Environments"
+        ],
+        "summary": "Get the latest trial run",
         "description": "Returns the environment's latest trial run, and the current state of its network rules.",
         "responses": {
           "200": {
@@ -1629,7 +1887,11 @@ export const spec = {
       },
       "post": {
         "operationId": "startEnvironmentTrial",
-        "description": "Starts a trial run, which replaces one that is still running. Returns at once, so poll while the state is Running. An emergency stop refuses it with 409.",
+        "tags": [
+          "Environments"
+        ],
+        "summary": "Start a trial run",
+        "description": "Starts a small Workflow that tests the environment's services and network isolation, replacing one that is still running. Returns immediately, so poll while `state` is `Running`. Returns 409 during an emergency stop.",
         "responses": {
           "200": {
             "description": "OK",
@@ -1650,12 +1912,17 @@ export const spec = {
     "/workloads": {
       "get": {
         "operationId": "listWorkloads",
-        "description": "The clusters' workloads, or with archived=true the history of all runs that ended; never a mix. Newest first unless sorted otherwise.",
+        "tags": [
+          "Workloads"
+        ],
+        "summary": "List workloads",
+        "description": "Returns the workloads that are in the clusters, or with `archived=true` the finished runs in the archive. Includes only those that the caller may read.",
         "parameters": [
           {
             "name": "cluster",
             "in": "query",
             "allowReserved": true,
+            "description": "Returns only results from the cluster with this name.",
             "schema": {
               "type": "string",
               "maxLength": 63
@@ -1665,6 +1932,7 @@ export const spec = {
             "name": "namespace",
             "in": "query",
             "allowReserved": true,
+            "description": "Returns only results from this Kubernetes namespace.",
             "schema": {
               "type": "string",
               "maxLength": 63
@@ -1675,6 +1943,7 @@ export const spec = {
             "in": "query",
             "allowReserved": true,
             "explode": true,
+            "description": "Returns only workloads in one of these states.",
             "schema": {
               "type": "array",
               "maxItems": 6,
@@ -1688,7 +1957,7 @@ export const spec = {
             "in": "query",
             "allowReserved": true,
             "explode": true,
-            "description": "As `state`, but Failed includes rejected runs.",
+            "description": "Returns only workloads in one of these phases. Unlike in the `state` filter, `Failed` includes rejected runs.",
             "schema": {
               "type": "array",
               "maxItems": 5,
@@ -1702,7 +1971,7 @@ export const spec = {
             "in": "query",
             "allowReserved": true,
             "explode": true,
-            "description": "As `state`, but by the words that people see.",
+            "description": "Returns only workloads with one of these detailed statuses, which the UI displays.",
             "schema": {
               "type": "array",
               "maxItems": 11,
@@ -1715,6 +1984,7 @@ export const spec = {
             "name": "owner",
             "in": "query",
             "allowReserved": true,
+            "description": "Returns only workloads owned by the user or group with this entity ref.",
             "schema": {
               "type": "string",
               "maxLength": 253
@@ -1724,6 +1994,7 @@ export const spec = {
             "name": "requester",
             "in": "query",
             "allowReserved": true,
+            "description": "Returns only workloads started by the user with this entity ref.",
             "schema": {
               "type": "string",
               "maxLength": 253
@@ -1733,6 +2004,7 @@ export const spec = {
             "name": "pipeline",
             "in": "query",
             "allowReserved": true,
+            "description": "Returns only results for the pipeline with this name.",
             "schema": {
               "type": "string",
               "maxLength": 253
@@ -1742,7 +2014,7 @@ export const spec = {
             "name": "schedule",
             "in": "query",
             "allowReserved": true,
-            "description": "Only runs of the schedule with this name. Use it with cluster and namespace.",
+            "description": "Returns only workloads launched by the schedule with this name. Use it with `cluster` and `namespace`.",
             "schema": {
               "type": "string",
               "maxLength": 63
@@ -1752,7 +2024,7 @@ export const spec = {
             "name": "target",
             "in": "query",
             "allowReserved": true,
-            "description": "Only runs that work on the catalog entity with this ref.",
+            "description": "Returns only workloads that work on the catalog entity with this ref.",
             "schema": {
               "type": "string",
               "maxLength": 253
@@ -1762,6 +2034,7 @@ export const spec = {
             "name": "createdSince",
             "in": "query",
             "allowReserved": true,
+            "description": "Returns only workloads created at or after this time.",
             "schema": {
               "type": "string",
               "format": "date-time"
@@ -1771,6 +2044,7 @@ export const spec = {
             "name": "createdUntil",
             "in": "query",
             "allowReserved": true,
+            "description": "Returns only workloads created at or before this time.",
             "schema": {
               "type": "string",
               "format": "date-time"
@@ -1780,7 +2054,7 @@ export const spec = {
             "name": "finishedSince",
             "in": "query",
             "allowReserved": true,
-            "description": "Only runs that have ended since then.",
+            "description": "Returns only workloads that have finished since this time.",
             "schema": {
               "type": "string",
               "format": "date-time"
@@ -1790,7 +2064,7 @@ export const spec = {
             "name": "mine",
             "in": "query",
             "allowReserved": true,
-            "description": "Requested by the caller or owned by the caller or a group of theirs.",
+            "description": "If true, returns only workloads that the caller started, or that the caller or one of their groups owns.",
             "schema": {
               "type": "boolean"
             }
@@ -1799,7 +2073,7 @@ export const spec = {
             "name": "waitingForMe",
             "in": "query",
             "allowReserved": true,
-            "description": "With a waiting gate that the caller can decide. False: with one that only others can decide.",
+            "description": "If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide.",
             "schema": {
               "type": "boolean"
             }
@@ -1808,7 +2082,7 @@ export const spec = {
             "name": "q",
             "in": "query",
             "allowReserved": true,
-            "description": "Text in name or objective.",
+            "description": "Returns only results whose name or objective contains this text.",
             "schema": {
               "type": "string",
               "maxLength": 200
@@ -1818,6 +2092,7 @@ export const spec = {
             "name": "sort",
             "in": "query",
             "allowReserved": true,
+            "description": "The field to sort by. A leading `-` sorts in descending order.",
             "schema": {
               "type": "string",
               "enum": [
@@ -1841,6 +2116,7 @@ export const spec = {
             "name": "cursor",
             "in": "query",
             "allowReserved": true,
+            "description": "The `nextCursor` of the previous page. Omit it to get the first page.",
             "schema": {
               "type": "string",
               "maxLength": 1024
@@ -1850,6 +2126,7 @@ export const spec = {
             "name": "limit",
             "in": "query",
             "allowReserved": true,
+            "description": "The maximum number of items on a page.",
             "schema": {
               "type": "integer",
               "minimum": 1,
@@ -1861,6 +2138,7 @@ export const spec = {
             "name": "archived",
             "in": "query",
             "allowReserved": true,
+            "description": "If true, lists finished runs from the archive, including deleted workloads, instead of the workloads in the clusters.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -1870,7 +2148,7 @@ export const spec = {
             "name": "groupBatches",
             "in": "query",
             "allowReserved": true,
-            "description": "Lists only one workload of each batch. `batches` and `total` count all of them.",
+            "description": "If true, lists only one workload of each batch. `batches` and `total` in the response still count all of them.",
             "schema": {
               "type": "boolean"
             }
@@ -1883,6 +2161,36 @@ export const spec = {
               "application/json": {
                 "schema": {
                   "$ref": "#/components/schemas/WorkloadPage"
+                },
+                "example": {
+                  "items": [
+                    {
+                      "cluster": "production",
+                      "namespace": "research",
+                      "name": "price-check-4d7a1",
+                      "uid": "0c6f8d14-2b7e-4a95-b3c1-6e9f2a7d5081",
+                      "objective": "Compare the prices of the plans",
+                      "requester": "user:default/ada",
+                      "pipeline": {
+                        "name": "price-check",
+                        "kind": "WorkflowTemplate"
+                      },
+                      "phase": "Running",
+                      "state": "Running",
+                      "attempt": 1,
+                      "createdAt": "2026-12-01T09:00:00Z",
+                      "gates": [],
+                      "archived": false
+                    }
+                  ],
+                  "total": 1,
+                  "counts": {
+                    "waitingForMe": 0,
+                    "waiting": 0,
+                    "running": 1,
+                    "failed24h": 0,
+                    "failures24h": 0
+                  }
                 }
               }
             }
@@ -1894,11 +2202,16 @@ export const spec = {
       },
       "post": {
         "operationId": "createWorkload",
-        "description": "Launch a workload. With dryRun the API server and the pre-flight check everything and nothing is created. The same user and Idempotency-Key is the same launch as long as its workload exists: repeating it returns that workload. Without a key each call is a launch of its own.",
+        "tags": [
+          "Workloads"
+        ],
+        "summary": "Launch a workload",
+        "description": "Creates an `AgentWorkload` that runs a pipeline, with the caller as its requester. Requires a user with `agentworkload.create` in the namespace.",
         "parameters": [
           {
             "name": "Idempotency-Key",
             "in": "header",
+            "description": "A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original workload for as long as it exists. Without a key, every call launches a new one.",
             "schema": {
               "type": "string",
               "minLength": 8,
@@ -1909,6 +2222,7 @@ export const spec = {
             "name": "dryRun",
             "in": "query",
             "allowReserved": true,
+            "description": "If true, runs the checks of the backend and of Kubernetes, and returns a preview without creating anything.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -1921,13 +2235,33 @@ export const spec = {
             "application/json": {
               "schema": {
                 "$ref": "#/components/schemas/LaunchRequest"
+              },
+              "example": {
+                "cluster": "production",
+                "namespace": "research",
+                "pipeline": {
+                  "name": "price-check"
+                },
+                "objective": "Compare the prices of the plans",
+                "targetUrls": [
+                  "https://example.com/pricing"
+                ],
+                "approval": {
+                  "mode": "Manual",
+                  "approvers": [
+                    "group:default/approvers"
+                  ]
+                },
+                "timeouts": {
+                  "suspendGate": 86400
+                }
               }
             }
           }
         },
         "responses": {
           "200": {
-            "description": "What would be created",
+            "description": "The result of a dry run. Nothing was created.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1937,7 +2271,7 @@ export const spec = {
             }
           },
           "201": {
-            "description": "Created, now or before",
+            "description": "The workload that this call created, or an earlier call with the same idempotency key.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1955,12 +2289,17 @@ export const spec = {
     "/workloads/filters": {
       "get": {
         "operationId": "listWorkloadFilters",
-        "description": "What the list can be filtered by, out of everything that the caller may read.",
+        "tags": [
+          "Workloads"
+        ],
+        "summary": "List filter values",
+        "description": "Returns the clusters, namespaces, owners and pipelines of all workloads that the caller may read, for use as list filters.",
         "parameters": [
           {
             "name": "archived",
             "in": "query",
             "allowReserved": true,
+            "description": "If true, takes the values from the archive instead of the workloads in the clusters.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -1990,6 +2329,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1999,6 +2339,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2008,6 +2349,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2017,7 +2359,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -2026,13 +2368,17 @@ export const spec = {
       ],
       "get": {
         "operationId": "getWorkload",
-        "description": "One workload, live or else its newest archived attempt.",
+        "tags": [
+          "Workloads"
+        ],
+        "summary": "Get a workload",
+        "description": "Returns a workload from its cluster. If it was deleted, returns its latest attempt from the archive.",
         "parameters": [
           {
             "name": "attempt",
             "in": "query",
             "allowReserved": true,
-            "description": "An earlier attempt, with its own spec and gates.",
+            "description": "The number of an earlier attempt to return, with the spec and gates that it had. Default: the latest attempt.",
             "schema": {
               "type": "integer",
               "minimum": 1,
@@ -2058,6 +2404,10 @@ export const spec = {
       },
       "delete": {
         "operationId": "deleteWorkload",
+        "tags": [
+          "Workloads"
+        ],
+        "summary": "Delete a workload",
         "description": "Deletes a workload from its cluster, which ends its run at once. Its attempts and artifacts stay in the archive.",
         "parameters": [
           {
@@ -2065,7 +2415,7 @@ export const spec = {
             "in": "query",
             "allowReserved": true,
             "required": true,
-            "description": "Of the workload that the caller saw. Another one of the same name stays.",
+            "description": "The UID of the workload to delete. Prevents deleting a newer workload with the same name.",
             "schema": {
               "type": "string",
               "maxLength": 64
@@ -2088,6 +2438,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2097,6 +2448,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2106,6 +2458,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2115,7 +2468,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -2124,7 +2477,11 @@ export const spec = {
       ],
       "post": {
         "operationId": "runAgain",
-        "description": "Asks for another attempt, with the caller as its requester. Gates ask again. Repeating the request starts no further attempt.",
+        "tags": [
+          "Workloads"
+        ],
+        "summary": "Run a workload again",
+        "description": "Starts a new attempt, with the caller as its requester. Its gates need new approvals. Repeating the same request does not start a further attempt.",
         "requestBody": {
           "required": true,
           "content": {
@@ -2151,6 +2508,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2160,6 +2518,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2169,6 +2528,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2178,7 +2538,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -2187,13 +2547,21 @@ export const spec = {
       ],
       "post": {
         "operationId": "stopRun",
-        "description": "Ends the run of an attempt. From then on, nobody can approve at its gates.",
+        "tags": [
+          "Workloads"
+        ],
+        "summary": "Stop a workload",
+        "description": "Stops the running attempt. Its gates can no longer be approved.",
         "requestBody": {
           "required": true,
           "content": {
             "application/json": {
               "schema": {
                 "$ref": "#/components/schemas/StopRequest"
+              },
+              "example": {
+                "attempt": 1,
+                "strategy": "Stop"
               }
             }
           }
@@ -2214,6 +2582,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2223,6 +2592,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2232,6 +2602,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2241,7 +2612,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -2251,6 +2622,7 @@ export const spec = {
           "name": "attempt",
           "in": "path",
           "required": true,
+          "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt.",
           "schema": {
             "type": "integer",
             "minimum": 1,
@@ -2260,7 +2632,11 @@ export const spec = {
       ],
       "get": {
         "operationId": "getAttempt",
-        "description": "The run's graph, steps not started included; live, or archived once Argo has removed the Workflow.",
+        "tags": [
+          "Attempts"
+        ],
+        "summary": "Get an attempt's steps",
+        "description": "Returns the graph of the attempt's steps, including those that haven't started. It comes from the archive once Argo has removed the Workflow.",
         "responses": {
           "200": {
             "description": "OK",
@@ -2284,6 +2660,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2293,6 +2670,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2302,6 +2680,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2311,7 +2690,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -2321,6 +2700,7 @@ export const spec = {
           "name": "attempt",
           "in": "path",
           "required": true,
+          "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt.",
           "schema": {
             "type": "integer",
             "minimum": 1,
@@ -2330,7 +2710,11 @@ export const spec = {
       ],
       "get": {
         "operationId": "listArtifacts",
-        "description": "Files that the attempt's steps stored, from the steps' manifests.",
+        "tags": [
+          "Attempts"
+        ],
+        "summary": "List artifacts",
+        "description": "Lists the files that the attempt's steps stored.",
         "responses": {
           "200": {
             "description": "OK",
@@ -2344,6 +2728,7 @@ export const spec = {
                   "properties": {
                     "items": {
                       "type": "array",
+                      "description": "The stored files of all steps.",
                       "items": {
                         "$ref": "#/components/schemas/Artifact"
                       }
@@ -2365,6 +2750,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2374,6 +2760,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2383,6 +2770,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2392,7 +2780,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -2402,6 +2790,7 @@ export const spec = {
           "name": "attempt",
           "in": "path",
           "required": true,
+          "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt.",
           "schema": {
             "type": "integer",
             "minimum": 1,
@@ -2412,6 +2801,7 @@ export const spec = {
           "name": "nodeId",
           "in": "path",
           "required": true,
+          "description": "The Argo node ID of the step, which identifies it within its run.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2421,6 +2811,7 @@ export const spec = {
           "name": "artifact",
           "in": "path",
           "required": true,
+          "description": "The name of the step's output artifact in Argo.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2429,13 +2820,17 @@ export const spec = {
       ],
       "get": {
         "operationId": "readArtifact",
-        "description": "Streams one file. Ranges are honoured; the content type is a safe one, HTML comes as text.",
+        "tags": [
+          "Attempts"
+        ],
+        "summary": "Download an artifact",
+        "description": "Streams one file that a step stored. Supports the `Range` header. HTML is served as plain text, so that browsers don't run it.",
         "parameters": [
           {
             "name": "file",
             "in": "query",
             "allowReserved": true,
-            "description": "The file inside a directory artifact, as listed.",
+            "description": "The path of a file inside a directory artifact, as in `file` in the list of artifacts.",
             "schema": {
               "type": "string",
               "maxLength": 512
@@ -2445,6 +2840,7 @@ export const spec = {
             "name": "download",
             "in": "query",
             "allowReserved": true,
+            "description": "If true, tells the browser to save the response as a file instead of displaying it.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -2453,7 +2849,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "The whole file",
+            "description": "The whole file.",
             "content": {
               "*/*": {
                 "schema": {
@@ -2464,7 +2860,7 @@ export const spec = {
             }
           },
           "206": {
-            "description": "The range asked for",
+            "description": "The part of the file that the `Range` header selects.",
             "content": {
               "*/*": {
                 "schema": {
@@ -2486,6 +2882,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2495,6 +2892,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2504,6 +2902,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2513,7 +2912,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -2523,6 +2922,7 @@ export const spec = {
           "name": "attempt",
           "in": "path",
           "required": true,
+          "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt.",
           "schema": {
             "type": "integer",
             "minimum": 1,
@@ -2533,6 +2933,7 @@ export const spec = {
           "name": "nodeId",
           "in": "path",
           "required": true,
+          "description": "The Argo node ID of the gate, which identifies it within its run.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2541,7 +2942,11 @@ export const spec = {
       ],
       "get": {
         "operationId": "getGate",
-        "description": "Everything about one gate: what the agent proposes, what the policy says about each action, what earlier attempts did, and what runs after an approval. Needs the permission to read the artifacts.",
+        "tags": [
+          "Gates"
+        ],
+        "summary": "Get a gate",
+        "description": "Returns what an approver needs to decide: the proposal, the policy's verdict on each action, what earlier attempts did, and what an approval would run. Requires `agentworkload.read` and `agentworkload.artifact.read`.",
         "responses": {
           "200": {
             "description": "OK",
@@ -2565,6 +2970,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2574,6 +2980,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2583,6 +2990,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2592,7 +3000,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -2602,6 +3010,7 @@ export const spec = {
           "name": "attempt",
           "in": "path",
           "required": true,
+          "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt.",
           "schema": {
             "type": "integer",
             "minimum": 1,
@@ -2612,6 +3021,7 @@ export const spec = {
           "name": "nodeId",
           "in": "path",
           "required": true,
+          "description": "The Argo node ID of the gate, which identifies it within its run.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2620,7 +3030,11 @@ export const spec = {
       ],
       "get": {
         "operationId": "getAttestation",
-        "description": "The signed record of a decided or cancelled gate: an in-toto statement in a DSSE envelope, in a Sigstore bundle. 409 if the gate still waits, or if the portal can't prove what people saw and decided.",
+        "tags": [
+          "Gates"
+        ],
+        "summary": "Get a gate's signed record",
+        "description": "Returns signed proof of what happened at a decided or cancelled gate, as a Sigstore bundle. Returns 409 if the gate is still waiting, or if the backend can't prove what the approvers saw and decided.",
         "responses": {
           "200": {
             "description": "OK",
@@ -2641,7 +3055,11 @@ export const spec = {
     "/signing-keys": {
       "get": {
         "operationId": "listSigningKeys",
-        "description": "The public keys of signed records, the current one first. Empty if the portal signs none.",
+        "tags": [
+          "Gates"
+        ],
+        "summary": "List signing keys",
+        "description": "Returns the public keys that verify the signed records of gates. The list is empty if signing isn't configured.",
         "responses": {
           "200": {
             "description": "OK",
@@ -2655,6 +3073,7 @@ export const spec = {
                   "properties": {
                     "items": {
                       "type": "array",
+                      "description": "The public keys, starting with the current one.",
                       "items": {
                         "$ref": "#/components/schemas/SigningKey"
                       }
@@ -2676,6 +3095,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2685,6 +3105,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2694,6 +3115,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2703,7 +3125,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -2713,6 +3135,7 @@ export const spec = {
           "name": "attempt",
           "in": "path",
           "required": true,
+          "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt.",
           "schema": {
             "type": "integer",
             "minimum": 1,
@@ -2722,7 +3145,11 @@ export const spec = {
       ],
       "get": {
         "operationId": "listEvents",
-        "description": "What Kubernetes and Argo reported about the attempt, newest first. A cluster deletes events after about an hour.",
+        "tags": [
+          "Attempts"
+        ],
+        "summary": "List Kubernetes events",
+        "description": "Returns the events that Kubernetes and Argo reported for the attempt. Clusters usually delete events after an hour.",
         "responses": {
           "200": {
             "description": "OK",
@@ -2737,6 +3164,7 @@ export const spec = {
                     "items": {
                       "type": "array",
                       "maxItems": 500,
+                      "description": "The attempt's events, newest first.",
                       "items": {
                         "$ref": "#/components/schemas/RunEvent"
                       }
@@ -2758,6 +3186,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2767,6 +3196,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2776,6 +3206,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2785,7 +3216,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -2795,6 +3226,7 @@ export const spec = {
           "name": "attempt",
           "in": "path",
           "required": true,
+          "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt.",
           "schema": {
             "type": "integer",
             "minimum": 1,
@@ -2805,7 +3237,7 @@ export const spec = {
           "name": "nodeId",
           "in": "path",
           "required": true,
-          "description": "A step, or one of its tries. A step stands for its last try.",
+          "description": "The Argo node ID of a step, or of one of its tries. A retried step's ID selects its last try.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2814,12 +3246,17 @@ export const spec = {
       ],
       "get": {
         "operationId": "readLog",
-        "description": "Streams the log of a step, from its pod or from where Argo stored it. Known secrets and common token formats are masked, and very long lines are cut. Lines in square brackets that start with `portal:` are notes of the portal.",
+        "tags": [
+          "Attempts"
+        ],
+        "summary": "Stream a step's log",
+        "description": "Streams a step's log from its pod, or from Argo's log archive. Known secrets and common token formats are masked, and very long lines are truncated. Lines that start with `[portal:` are notes added by the backend.",
         "parameters": [
           {
             "name": "container",
             "in": "query",
             "allowReserved": true,
+            "description": "The container of the step's pod whose log to read.",
             "schema": {
               "type": "string",
               "maxLength": 63,
@@ -2830,7 +3267,7 @@ export const spec = {
             "name": "follow",
             "in": "query",
             "allowReserved": true,
-            "description": "Waits for new lines until the step has ended.",
+            "description": "If true, keeps streaming new lines until the step ends.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -2840,7 +3277,7 @@ export const spec = {
             "name": "tail",
             "in": "query",
             "allowReserved": true,
-            "description": "Only so many lines from the end, and at most 8 MiB of a stored log.",
+            "description": "Returns only this many lines from the end of the log, and at most 8 MiB of an archived log.",
             "schema": {
               "type": "integer",
               "minimum": 1,
@@ -2851,6 +3288,7 @@ export const spec = {
             "name": "download",
             "in": "query",
             "allowReserved": true,
+            "description": "If true, tells the browser to save the response as a file instead of displaying it.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -2859,7 +3297,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "The log",
+            "description": "The log as plain text.",
             "content": {
               "text/plain": {
                 "schema": {
@@ -2880,6 +3318,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2889,6 +3328,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2898,6 +3338,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2907,7 +3348,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -2917,6 +3358,7 @@ export const spec = {
           "name": "attempt",
           "in": "path",
           "required": true,
+          "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt.",
           "schema": {
             "type": "integer",
             "minimum": 1,
@@ -2927,7 +3369,7 @@ export const spec = {
           "name": "digest",
           "in": "path",
           "required": true,
-          "description": "The `proposalDigest` of the gate.",
+          "description": "The `proposalDigest` of the gate whose proposal to return.",
           "schema": {
             "type": "string",
             "pattern": "^sha256:[0-9a-f]{64}$"
@@ -2936,7 +3378,11 @@ export const spec = {
       ],
       "get": {
         "operationId": "getProposal",
-        "description": "What the agent proposes at a gate. The digest proves that it is the same as when the gate opened.",
+        "tags": [
+          "Gates"
+        ],
+        "summary": "Get a proposal",
+        "description": "Returns the actions that the agent proposed at a gate. The content is checked against the digest, so it is the same as when the gate opened.",
         "responses": {
           "200": {
             "description": "OK",
@@ -2944,6 +3390,23 @@ export const spec = {
               "application/json": {
                 "schema": {
                   "$ref": "#/components/schemas/Proposal"
+                },
+                "example": {
+                  "summary": "One order was charged twice.",
+                  "confidence": 0.97,
+                  "actions": [
+                    {
+                      "id": "refund-1",
+                      "title": "Refund order 1042",
+                      "kind": "refund",
+                      "parameters": {
+                        "order": 1042,
+                        "amount": 19.5,
+                        "currency": "EUR"
+                      },
+                      "destructive": true
+                    }
+                  ]
                 }
               }
             }
@@ -2960,6 +3423,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2969,6 +3433,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2978,6 +3443,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -2987,7 +3453,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -2997,6 +3463,7 @@ export const spec = {
           "name": "attempt",
           "in": "path",
           "required": true,
+          "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt.",
           "schema": {
             "type": "integer",
             "minimum": 1,
@@ -3006,7 +3473,11 @@ export const spec = {
       ],
       "get": {
         "operationId": "listResults",
-        "description": "What the steps of an attempt say that they have done.",
+        "tags": [
+          "Attempts"
+        ],
+        "summary": "List the results of actions",
+        "description": "Returns which actions the attempt's steps report as done or failed.",
         "responses": {
           "200": {
             "description": "OK",
@@ -3020,6 +3491,7 @@ export const spec = {
                   "properties": {
                     "items": {
                       "type": "array",
+                      "description": "One entry for each step that reported results.",
                       "items": {
                         "$ref": "#/components/schemas/StepResult"
                       }
@@ -3041,6 +3513,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3050,6 +3523,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3059,6 +3533,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -3068,7 +3543,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -3078,6 +3553,7 @@ export const spec = {
           "name": "nodeId",
           "in": "path",
           "required": true,
+          "description": "The Argo node ID of the gate, which identifies it within its run.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -3086,12 +3562,17 @@ export const spec = {
       ],
       "post": {
         "operationId": "decideGate",
-        "description": "Records a person's decision at a waiting gate. The same user, gate and Idempotency-Key is the same decision: repeating it returns what was recorded. Service principals and on-behalf-of tokens are refused.",
+        "tags": [
+          "Gates"
+        ],
+        "summary": "Approve, reject or assign a gate",
+        "description": "Records the caller's decision at a waiting gate. The caller must be one of its approvers, and have `agentworkload.gate.decide`. Service tokens and on-behalf-of tokens are refused.",
         "parameters": [
           {
             "name": "Idempotency-Key",
             "in": "header",
             "required": true,
+            "description": "A unique value, such as a UUID, that makes the call safe to retry. The same user, gate and key get the decision that was already recorded.",
             "schema": {
               "type": "string",
               "minLength": 8,
@@ -3105,13 +3586,23 @@ export const spec = {
             "application/json": {
               "schema": {
                 "$ref": "#/components/schemas/DecisionRequest"
+              },
+              "example": {
+                "decision": "approve",
+                "evidenceDigest": "sha256:5d1f7a3c9e0b48265d1f7a3c9e0b4826c4a8e2f60b7d9135c4a8e2f60b7d9135",
+                "comment": "The second refund was already paid.",
+                "selection": {
+                  "excluded": [
+                    "refund-2"
+                  ]
+                }
               }
             }
           }
         },
         "responses": {
           "201": {
-            "description": "Recorded, now or before",
+            "description": "The decision that this call recorded, or an earlier call with the same idempotency key.",
             "content": {
               "application/json": {
                 "schema": {
@@ -3132,6 +3623,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3141,6 +3633,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3150,6 +3643,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -3159,7 +3653,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -3169,6 +3663,7 @@ export const spec = {
           "name": "nodeId",
           "in": "path",
           "required": true,
+          "description": "The Argo node ID of the gate, which identifies it within its run.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -3177,7 +3672,11 @@ export const spec = {
       ],
       "post": {
         "operationId": "remindApprovers",
-        "description": "The requester of a run reminds those who can decide at its gate, at most once an hour.",
+        "tags": [
+          "Gates"
+        ],
+        "summary": "Remind a gate's approvers",
+        "description": "Notifies the approvers of a waiting gate again. The run's requester can do this at most once an hour.",
         "responses": {
           "200": {
             "$ref": "#/components/responses/Requested"
@@ -3194,6 +3693,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3203,6 +3703,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3212,6 +3713,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -3221,7 +3723,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -3231,6 +3733,7 @@ export const spec = {
           "name": "nodeId",
           "in": "path",
           "required": true,
+          "description": "The Argo node ID of the gate, which identifies it within its run.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -3239,7 +3742,11 @@ export const spec = {
       ],
       "post": {
         "operationId": "continueActions",
-        "description": "An approver lets the portal run the approved actions that wait, with the rights of this approver.",
+        "tags": [
+          "Gates"
+        ],
+        "summary": "Continue paused actions",
+        "description": "Resumes approved Backstage actions that were paused, for example by a restart or a failed action. They run with the permissions of the caller, who must be one of the gate's approvers.",
         "responses": {
           "200": {
             "$ref": "#/components/responses/Requested"
@@ -3253,11 +3760,16 @@ export const spec = {
     "/approvals": {
       "post": {
         "operationId": "requestApproval",
-        "description": "Asks people or the policy. The same caller and Idempotency-Key is the same request. Without a key, each call asks again. With dryRun the backend runs the same checks, and asks nobody. A caller with too many open requests gets 429.",
+        "tags": [
+          "Approval requests"
+        ],
+        "summary": "Request approval",
+        "description": "Asks approvers or the policy to approve a list of actions. Poll `GET /approvals/{id}` or set `webhook` to get the decision. A service must be listed in `agentWorkloads.approvals.services`. Returns 429 if the caller has too many open requests.",
         "parameters": [
           {
             "name": "dryRun",
             "in": "query",
+            "description": "If true, runs the same checks as a real call, but creates no request and notifies nobody.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -3266,6 +3778,7 @@ export const spec = {
           {
             "name": "Idempotency-Key",
             "in": "header",
+            "description": "A unique value that makes the call safe to retry. The same caller and key get the existing request, or 409 if the content differs. Without a key, every call creates a new request.",
             "schema": {
               "type": "string",
               "minLength": 1,
@@ -3279,13 +3792,29 @@ export const spec = {
             "application/json": {
               "schema": {
                 "$ref": "#/components/schemas/ApprovalRequest"
+              },
+              "example": {
+                "title": "Deploy shop 2.4.0 to production",
+                "actions": [
+                  {
+                    "id": "deploy",
+                    "title": "Deploy shop 2.4.0",
+                    "parameters": {
+                      "version": "2.4.0"
+                    }
+                  }
+                ],
+                "approvers": [
+                  "group:default/approvers"
+                ],
+                "timeout": 3600
               }
             }
           }
         },
         "responses": {
           "200": {
-            "description": "A dry run",
+            "description": "The result of a dry run. Nothing was created.",
             "content": {
               "application/json": {
                 "schema": {
@@ -3295,11 +3824,23 @@ export const spec = {
             }
           },
           "201": {
-            "description": "Asked",
+            "description": "The request that this call created, or an earlier call with the same idempotency key.",
             "content": {
               "application/json": {
                 "schema": {
                   "$ref": "#/components/schemas/ApprovalReceipt"
+                },
+                "example": {
+                  "id": "approval-3f9c2a71d04be856",
+                  "url": "https://backstage.example.com/agent-workloads/production/approvals/approval-3f9c2a71d04be856/gate?attempt=1&uid=7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38",
+                  "workload": {
+                    "cluster": "production",
+                    "namespace": "approvals",
+                    "name": "approval-3f9c2a71d04be856",
+                    "uid": "7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38"
+                  },
+                  "isNew": true,
+                  "warnings": []
                 }
               }
             }
@@ -3316,6 +3857,7 @@ export const spec = {
           "name": "id",
           "in": "path",
           "required": true,
+          "description": "The `id` that was returned when the approval request was created.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -3324,12 +3866,16 @@ export const spec = {
       ],
       "get": {
         "operationId": "getApproval",
-        "description": "The answer to a request.",
+        "tags": [
+          "Approval requests"
+        ],
+        "summary": "Get the decision on a request",
+        "description": "Returns the state of an approval request. Check `mayProceed` before you act, because `state` is also `Approved` if approvers edited or excluded actions.",
         "parameters": [
           {
             "name": "wait",
             "in": "query",
-            "description": "Seconds to wait for the final answer. More than 25 counts as 25. Repeat the call until `isEnded` or `mayProceed` is true.",
+            "description": "How many seconds to wait for the final decision before responding (long polling). Values above 25 count as 25. Repeat the call until `isEnded` or `mayProceed` is true.",
             "schema": {
               "type": "integer",
               "minimum": 0
@@ -3343,6 +3889,38 @@ export const spec = {
               "application/json": {
                 "schema": {
                   "$ref": "#/components/schemas/Approval"
+                },
+                "example": {
+                  "id": "approval-3f9c2a71d04be856",
+                  "url": "https://backstage.example.com/agent-workloads/production/approvals/approval-3f9c2a71d04be856/gate?attempt=1&uid=7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38",
+                  "workload": {
+                    "cluster": "production",
+                    "namespace": "approvals",
+                    "name": "approval-3f9c2a71d04be856",
+                    "uid": "7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38"
+                  },
+                  "title": "Deploy shop 2.4.0 to production",
+                  "state": "Approved",
+                  "message": "Approved by user:default/grace",
+                  "mayProceed": true,
+                  "isStopped": false,
+                  "isEnded": true,
+                  "by": [
+                    "user:default/grace"
+                  ],
+                  "comments": [],
+                  "actions": [
+                    {
+                      "id": "deploy",
+                      "title": "Deploy shop 2.4.0",
+                      "parameters": {
+                        "version": "2.4.0"
+                      },
+                      "isEdited": false
+                    }
+                  ],
+                  "excluded": [],
+                  "answers": {}
                 }
               }
             }
@@ -3354,7 +3932,11 @@ export const spec = {
       },
       "delete": {
         "operationId": "withdrawApproval",
-        "description": "Withdraws a request, and returns its answer. If the request had already ended, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A person must be the requester, or have the permission to stop the workload.",
+        "tags": [
+          "Approval requests"
+        ],
+        "summary": "Withdraw a request",
+        "description": "Withdraws an approval request, and returns its state. If it had already ended, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A user must be the requester, or have `agentworkload.stop`.",
         "responses": {
           "200": {
             "description": "OK",
@@ -3362,6 +3944,38 @@ export const spec = {
               "application/json": {
                 "schema": {
                   "$ref": "#/components/schemas/Approval"
+                },
+                "example": {
+                  "id": "approval-3f9c2a71d04be856",
+                  "url": "https://backstage.example.com/agent-workloads/production/approvals/approval-3f9c2a71d04be856/gate?attempt=1&uid=7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38",
+                  "workload": {
+                    "cluster": "production",
+                    "namespace": "approvals",
+                    "name": "approval-3f9c2a71d04be856",
+                    "uid": "7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38"
+                  },
+                  "title": "Deploy shop 2.4.0 to production",
+                  "state": "Approved",
+                  "message": "Approved by user:default/grace",
+                  "mayProceed": true,
+                  "isStopped": false,
+                  "isEnded": true,
+                  "by": [
+                    "user:default/grace"
+                  ],
+                  "comments": [],
+                  "actions": [
+                    {
+                      "id": "deploy",
+                      "title": "Deploy shop 2.4.0",
+                      "parameters": {
+                        "version": "2.4.0"
+                      },
+                      "isEdited": false
+                    }
+                  ],
+                  "excluded": [],
+                  "answers": {}
                 }
               }
             }
@@ -3378,6 +3992,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3387,6 +4002,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3396,6 +4012,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the workload.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -3405,7 +4022,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -3414,7 +4031,11 @@ export const spec = {
       ],
       "get": {
         "operationId": "getWorkloadApproval",
-        "description": "The same for a request that somebody launched as a workload. It is about the first gate of the first attempt.",
+        "tags": [
+          "Approval requests"
+        ],
+        "summary": "Get the decision on a request by its workload",
+        "description": "Returns the state of an approval request that was launched as a workload, for example with `kubectl`. It reports the first gate of the first attempt.",
         "responses": {
           "200": {
             "description": "OK",
@@ -3422,6 +4043,38 @@ export const spec = {
               "application/json": {
                 "schema": {
                   "$ref": "#/components/schemas/Approval"
+                },
+                "example": {
+                  "id": "approval-3f9c2a71d04be856",
+                  "url": "https://backstage.example.com/agent-workloads/production/approvals/approval-3f9c2a71d04be856/gate?attempt=1&uid=7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38",
+                  "workload": {
+                    "cluster": "production",
+                    "namespace": "approvals",
+                    "name": "approval-3f9c2a71d04be856",
+                    "uid": "7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38"
+                  },
+                  "title": "Deploy shop 2.4.0 to production",
+                  "state": "Approved",
+                  "message": "Approved by user:default/grace",
+                  "mayProceed": true,
+                  "isStopped": false,
+                  "isEnded": true,
+                  "by": [
+                    "user:default/grace"
+                  ],
+                  "comments": [],
+                  "actions": [
+                    {
+                      "id": "deploy",
+                      "title": "Deploy shop 2.4.0",
+                      "parameters": {
+                        "version": "2.4.0"
+                      },
+                      "isEdited": false
+                    }
+                  ],
+                  "excluded": [],
+                  "answers": {}
                 }
               }
             }
@@ -3435,13 +4088,17 @@ export const spec = {
     "/schedules": {
       "get": {
         "operationId": "listSchedules",
-        "description": "The schedules that the caller may read, by name.",
+        "tags": [
+          "Schedules"
+        ],
+        "summary": "List schedules",
+        "description": "Returns the schedules that the caller may read, sorted by name.",
         "parameters": [
           {
             "name": "pipeline",
             "in": "query",
             "allowReserved": true,
-            "description": "Only schedules of the pipeline with this name.",
+            "description": "Returns only results for the pipeline with this name.",
             "schema": {
               "type": "string",
               "maxLength": 253
@@ -3451,6 +4108,7 @@ export const spec = {
             "name": "cluster",
             "in": "query",
             "allowReserved": true,
+            "description": "Returns only results from the cluster with this name.",
             "schema": {
               "type": "string",
               "maxLength": 63
@@ -3460,6 +4118,7 @@ export const spec = {
             "name": "namespace",
             "in": "query",
             "allowReserved": true,
+            "description": "Returns only results from this Kubernetes namespace.",
             "schema": {
               "type": "string",
               "maxLength": 63
@@ -3469,7 +4128,7 @@ export const spec = {
             "name": "q",
             "in": "query",
             "allowReserved": true,
-            "description": "Text in name or objective.",
+            "description": "Returns only results whose name or objective contains this text.",
             "schema": {
               "type": "string",
               "maxLength": 200
@@ -3479,6 +4138,7 @@ export const spec = {
             "name": "cursor",
             "in": "query",
             "allowReserved": true,
+            "description": "The `nextCursor` of the previous page. Omit it to get the first page.",
             "schema": {
               "type": "string",
               "maxLength": 1024
@@ -3488,6 +4148,7 @@ export const spec = {
             "name": "limit",
             "in": "query",
             "allowReserved": true,
+            "description": "The maximum number of items on a page.",
             "schema": {
               "type": "integer",
               "minimum": 1,
@@ -3514,11 +4175,16 @@ export const spec = {
       },
       "post": {
         "operationId": "createSchedule",
-        "description": "Creates a schedule, with the caller as the requester of its workloads. Refuses a workload that could not be launched now. The same user and Idempotency-Key is the same schedule: repeating it returns that schedule.",
+        "tags": [
+          "Schedules"
+        ],
+        "summary": "Create a schedule",
+        "description": "Creates a schedule, with the caller as the requester of its workloads. Fails if the workload could not be launched right now.",
         "parameters": [
           {
             "name": "Idempotency-Key",
             "in": "header",
+            "description": "A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original schedule.",
             "schema": {
               "type": "string",
               "minLength": 8,
@@ -3532,6 +4198,33 @@ export const spec = {
             "application/json": {
               "schema": {
                 "$ref": "#/components/schemas/ScheduleRequest"
+              },
+              "example": {
+                "launch": {
+                  "cluster": "production",
+                  "namespace": "research",
+                  "pipeline": {
+                    "name": "price-check"
+                  },
+                  "objective": "Compare the prices of the plans",
+                  "targetUrls": [
+                    "https://example.com/pricing"
+                  ],
+                  "approval": {
+                    "mode": "Manual",
+                    "approvers": [
+                      "group:default/approvers"
+                    ]
+                  },
+                  "timeouts": {
+                    "suspendGate": 86400
+                  }
+                },
+                "timing": {
+                  "schedule": "0 6 * * 1-5",
+                  "timeZone": "Europe/Berlin",
+                  "concurrencyPolicy": "Forbid"
+                }
               }
             }
           }
@@ -3559,6 +4252,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3568,6 +4262,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3577,6 +4272,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the schedule.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -3586,7 +4282,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the schedule. Only deleting a schedule uses it, and other operations ignore it.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -3595,6 +4291,11 @@ export const spec = {
       ],
       "get": {
         "operationId": "getSchedule",
+        "tags": [
+          "Schedules"
+        ],
+        "summary": "Get a schedule",
+        "description": "Returns a schedule with its next run times and the spec of the workloads that it launches.",
         "responses": {
           "200": {
             "description": "OK",
@@ -3613,7 +4314,11 @@ export const spec = {
       },
       "patch": {
         "operationId": "changeSchedule",
-        "description": "Changes when a schedule launches workloads, and what it launches. The caller becomes their requester. Replaces the whole timing.",
+        "tags": [
+          "Schedules"
+        ],
+        "summary": "Update a schedule",
+        "description": "Replaces the schedule's whole `timing`, and optionally what it launches. The caller becomes the requester of its future workloads.",
         "requestBody": {
           "required": true,
           "content": {
@@ -3642,14 +4347,18 @@ export const spec = {
       },
       "delete": {
         "operationId": "deleteSchedule",
-        "description": "Deletes a schedule. Its workloads stay.",
+        "tags": [
+          "Schedules"
+        ],
+        "summary": "Delete a schedule",
+        "description": "Deletes a schedule, but not the workloads that it has launched.",
         "parameters": [
           {
             "name": "uid",
             "in": "query",
             "allowReserved": true,
             "required": true,
-            "description": "Of the schedule that the caller saw. Another one of the same name stays.",
+            "description": "The UID of the schedule to delete. Prevents deleting a newer schedule with the same name.",
             "schema": {
               "type": "string",
               "maxLength": 64
@@ -3672,6 +4381,7 @@ export const spec = {
           "name": "cluster",
           "in": "path",
           "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3681,6 +4391,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes namespace: an environment or a connected namespace.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3690,6 +4401,7 @@ export const spec = {
           "name": "name",
           "in": "path",
           "required": true,
+          "description": "The Kubernetes resource name of the schedule.",
           "schema": {
             "type": "string",
             "maxLength": 253
@@ -3699,7 +4411,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "Of the workload that is meant. Without it, the newest one of this name.",
+          "description": "The UID of the schedule. Only deleting a schedule uses it, and other operations ignore it.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -3708,11 +4420,16 @@ export const spec = {
       ],
       "post": {
         "operationId": "runSchedule",
-        "description": "Launches the workload of a schedule now, with the caller as its requester. It is a run of the schedule, so there is at most one in a minute: with the concurrency policy Allow, another call returns that run while it is active. Otherwise it gets a 409. The same user and Idempotency-Key is the same run: repeating it returns that run.",
+        "tags": [
+          "Schedules"
+        ],
+        "summary": "Run a schedule now",
+        "description": "Launches the schedule's workload immediately, with the caller as its requester. A schedule runs at most once a minute. A second call in that minute returns the same run if it is still active and `concurrencyPolicy` is `Allow`, and 409 otherwise.",
         "parameters": [
           {
             "name": "Idempotency-Key",
             "in": "header",
+            "description": "A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original run.",
             "schema": {
               "type": "string",
               "minLength": 8,
@@ -3750,14 +4467,18 @@ export const spec = {
     "/pull-requests": {
       "get": {
         "operationId": "listPullRequests",
-        "description": "Up to 50 pull requests that runs opened for a catalog entity. The open ones come first, then the latest.",
+        "tags": [
+          "Pull requests"
+        ],
+        "summary": "List an entity's pull requests",
+        "description": "Returns up to 50 pull requests that runs opened for a catalog entity.",
         "parameters": [
           {
             "name": "target",
             "in": "query",
             "required": true,
             "allowReserved": true,
-            "description": "An entity ref.",
+            "description": "The ref of the catalog entity, such as `component:default/shop`.",
             "schema": {
               "type": "string",
               "maxLength": 253
@@ -3777,6 +4498,7 @@ export const spec = {
                   "properties": {
                     "items": {
                       "type": "array",
+                      "description": "The pull requests. Open ones come first, then the most recent.",
                       "items": {
                         "$ref": "#/components/schemas/TargetPullRequest"
                       }
@@ -3795,7 +4517,11 @@ export const spec = {
     "/pull-requests/refresh": {
       "post": {
         "operationId": "refreshPullRequests",
-        "description": "Asks the backend to read these pull requests soon, within the Git server's request budget. Skips those that are merged, or that the caller may not view.",
+        "tags": [
+          "Pull requests"
+        ],
+        "summary": "Refresh pull requests",
+        "description": "Asks the backend to poll the state of these pull requests as soon as its rate limit for the Git server allows. Skips those that are merged, or that the caller may not view.",
         "requestBody": {
           "required": true,
           "content": {
@@ -3811,6 +4537,7 @@ export const spec = {
                     "type": "array",
                     "minItems": 1,
                     "maxItems": 200,
+                    "description": "The URLs of the pull requests to refresh.",
                     "items": {
                       "type": "string",
                       "maxLength": 2048
@@ -3834,13 +4561,17 @@ export const spec = {
     "/batches": {
       "get": {
         "operationId": "listBatches",
-        "description": "The batches that the caller created, newest first.",
+        "tags": [
+          "Batches"
+        ],
+        "summary": "List batches",
+        "description": "Returns the batches that the caller created, newest first.",
         "parameters": [
           {
             "name": "all",
             "in": "query",
             "allowReserved": true,
-            "description": "Also those of others whose workloads the caller may read.",
+            "description": "If true, also lists other users' batches whose workloads the caller may read.",
             "schema": {
               "type": "boolean"
             }
@@ -3849,6 +4580,7 @@ export const spec = {
             "name": "cursor",
             "in": "query",
             "allowReserved": true,
+            "description": "The `nextCursor` of the previous page. Omit it to get the first page.",
             "schema": {
               "type": "string",
               "maxLength": 1024
@@ -3858,6 +4590,7 @@ export const spec = {
             "name": "limit",
             "in": "query",
             "allowReserved": true,
+            "description": "The maximum number of items on a page.",
             "schema": {
               "type": "integer",
               "minimum": 1,
@@ -3884,11 +4617,16 @@ export const spec = {
       },
       "post": {
         "operationId": "createBatch",
-        "description": "Launches one workload for each target. The same user and Idempotency-Key is the same batch.",
+        "tags": [
+          "Batches"
+        ],
+        "summary": "Launch a batch",
+        "description": "Launches the same pipeline for several catalog entities, with one workload for each.",
         "parameters": [
           {
             "name": "Idempotency-Key",
             "in": "header",
+            "description": "A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original batch.",
             "schema": {
               "type": "string",
               "minLength": 8,
@@ -3902,13 +4640,28 @@ export const spec = {
             "application/json": {
               "schema": {
                 "$ref": "#/components/schemas/BatchRequest"
+              },
+              "example": {
+                "launch": {
+                  "cluster": "production",
+                  "namespace": "maintenance",
+                  "pipeline": {
+                    "name": "upgrade-node"
+                  },
+                  "objective": "Upgrade to Node.js 24"
+                },
+                "targets": [
+                  "component:default/shop",
+                  "component:default/billing"
+                ],
+                "tryFirst": true
               }
             }
           }
         },
         "responses": {
           "201": {
-            "description": "The batch",
+            "description": "The batch, with the current state of its targets.",
             "content": {
               "application/json": {
                 "schema": {
@@ -3929,6 +4682,7 @@ export const spec = {
           "name": "id",
           "in": "path",
           "required": true,
+          "description": "The `id` that was returned when the batch was created.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3937,10 +4691,14 @@ export const spec = {
       ],
       "get": {
         "operationId": "getBatch",
-        "description": "The batch's creator sees every target. Others see the targets whose workloads they may read.",
+        "tags": [
+          "Batches"
+        ],
+        "summary": "Get a batch",
+        "description": "Returns a batch with the state of its targets. Its creator sees every target. Others see the targets whose workloads they may read.",
         "responses": {
           "200": {
-            "description": "The batch",
+            "description": "The batch, with the current state of its targets.",
             "content": {
               "application/json": {
                 "schema": {
@@ -3961,6 +4719,7 @@ export const spec = {
           "name": "id",
           "in": "path",
           "required": true,
+          "description": "The `id` that was returned when the batch was created.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3969,7 +4728,11 @@ export const spec = {
       ],
       "post": {
         "operationId": "runBatchTargets",
-        "description": "Launches these targets, or runs them again, with the caller as their requester. It skips those that are under way. If one can't run, its message says why.",
+        "tags": [
+          "Batches"
+        ],
+        "summary": "Run selected targets",
+        "description": "Launches or reruns the given targets of a batch, with the caller as their requester. Skips targets that are in progress. If a target can't run, its `message` says why.",
         "requestBody": {
           "required": true,
           "content": {
@@ -3985,7 +4748,7 @@ export const spec = {
                     "type": "array",
                     "minItems": 1,
                     "maxItems": 200,
-                    "description": "Entity refs.",
+                    "description": "The entity refs of the batch's targets to run.",
                     "items": {
                       "type": "string",
                       "maxLength": 253
@@ -3998,7 +4761,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "The batch",
+            "description": "The batch, with the current state of its targets.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4019,6 +4782,7 @@ export const spec = {
           "name": "id",
           "in": "path",
           "required": true,
+          "description": "The `id` that was returned when the batch was created.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4027,6 +4791,10 @@ export const spec = {
       ],
       "post": {
         "operationId": "remindBatchApprovers",
+        "tags": [
+          "Batches"
+        ],
+        "summary": "Remind a batch's approvers",
         "description": "Sends one reminder to each person who can decide at a gate of the batch, at most once an hour.",
         "responses": {
           "200": {
@@ -4044,6 +4812,7 @@ export const spec = {
           "name": "id",
           "in": "path",
           "required": true,
+          "description": "The `id` that was returned when the batch was created.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4053,6 +4822,7 @@ export const spec = {
           "name": "action",
           "in": "path",
           "required": true,
+          "description": "`launch` launches the targets that are `NotLaunched`. `retry` reruns `Failed` targets and launches `Refused` ones. `stop` stops those that are `Queued`, `Running` or `Waiting`.",
           "schema": {
             "type": "string",
             "enum": [
@@ -4065,10 +4835,14 @@ export const spec = {
       ],
       "post": {
         "operationId": "controlBatch",
-        "description": "launch: launches the targets that are NotLaunched. retry: runs Failed targets again, and launches Refused ones. stop: stops the targets that are Queued, Running or Waiting. Repeating a call is safe. If it fails for one target, that target's message says why.",
+        "tags": [
+          "Batches"
+        ],
+        "summary": "Launch, retry or stop a batch",
+        "description": "Launches, retries or stops all eligible targets of a batch. Safe to repeat. If it fails for a target, that target's `message` says why.",
         "responses": {
           "200": {
-            "description": "The batch",
+            "description": "The batch, with the current state of its targets.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4086,7 +4860,11 @@ export const spec = {
     "/emergency-stops": {
       "get": {
         "operationId": "listEmergencyStops",
-        "description": "The stops that are in force and that concern the caller, and those released in the last 7 days.",
+        "tags": [
+          "Emergency stops"
+        ],
+        "summary": "List emergency stops",
+        "description": "Returns the emergency stops that the caller may view: the active ones, and those released in the last 7 days.",
         "responses": {
           "200": {
             "description": "OK",
@@ -4105,20 +4883,32 @@ export const spec = {
       },
       "post": {
         "operationId": "createEmergencyStop",
-        "description": "Stops everything, one environment or one pipeline. When it returns, nothing starts there any more. If that scope is already stopped, it returns that stop.",
+        "tags": [
+          "Emergency stops"
+        ],
+        "summary": "Create an emergency stop",
+        "description": "Stops the runs of one pipeline, one environment or all environments. Once the call returns, nothing starts in that scope until the stop is released. If the scope is already stopped, returns the existing stop.",
         "requestBody": {
           "required": true,
           "content": {
             "application/json": {
               "schema": {
                 "$ref": "#/components/schemas/EmergencyStopRequest"
+              },
+              "example": {
+                "scope": {
+                  "cluster": "production",
+                  "namespace": "payments",
+                  "pipeline": "refunds"
+                },
+                "reason": "The agent proposes wrong amounts."
               }
             }
           }
         },
         "responses": {
           "201": {
-            "description": "The stop",
+            "description": "The emergency stop in its current state.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4139,6 +4929,7 @@ export const spec = {
           "name": "id",
           "in": "path",
           "required": true,
+          "description": "The `id` that was returned when the emergency stop was created.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4147,10 +4938,14 @@ export const spec = {
       ],
       "post": {
         "operationId": "releaseEmergencyStop",
-        "description": "Restarts nothing, and catches up on no schedule. Repeating it is safe.",
+        "tags": [
+          "Emergency stops"
+        ],
+        "summary": "Release an emergency stop",
+        "description": "Lifts an emergency stop, so that runs can start again. Stopped runs are not restarted, and missed scheduled runs are skipped. Safe to repeat.",
         "responses": {
           "200": {
-            "description": "The stop",
+            "description": "The emergency stop in its current state.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4171,6 +4966,7 @@ export const spec = {
           "name": "id",
           "in": "path",
           "required": true,
+          "description": "The `id` that was returned when the emergency stop was created.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4179,13 +4975,17 @@ export const spec = {
       ],
       "get": {
         "operationId": "listHeldApprovals",
-        "description": "Lists the approved requests that the stop holds and that the caller may read, newest first. It includes those whose workloads were deleted from the cluster. A released stop holds none.",
+        "tags": [
+          "Emergency stops"
+        ],
+        "summary": "List held approvals",
+        "description": "Lists the approved requests that may not proceed because of this emergency stop and that the caller may read, newest first. Includes those whose workloads were deleted from the cluster. Empty once the stop is released.",
         "parameters": [
           {
             "name": "received",
             "in": "query",
             "allowReserved": true,
-            "description": "Lists the approvals that a client has already received, instead of the others.",
+            "description": "If true, lists the approvals that a client has already received, and may have acted on. If false, lists those that no client has received.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -4195,6 +4995,7 @@ export const spec = {
             "name": "cursor",
             "in": "query",
             "allowReserved": true,
+            "description": "The `nextCursor` of the previous page. Omit it to get the first page.",
             "schema": {
               "type": "string",
               "maxLength": 1024
@@ -4204,6 +5005,7 @@ export const spec = {
             "name": "limit",
             "in": "query",
             "allowReserved": true,
+            "description": "The maximum number of items on a page.",
             "schema": {
               "type": "integer",
               "minimum": 1,
@@ -4235,6 +5037,7 @@ export const spec = {
           "name": "id",
           "in": "path",
           "required": true,
+          "description": "The `id` that was returned when the emergency stop was created.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4243,7 +5046,11 @@ export const spec = {
       ],
       "post": {
         "operationId": "revokeHeldApprovals",
-        "description": "Revokes approvals that the stop holds, so that their requests become `Failed`. It can't be undone, and repeating it is safe. Returns 409 after the release.",
+        "tags": [
+          "Emergency stops"
+        ],
+        "summary": "Revoke held approvals",
+        "description": "Revokes approvals that the emergency stop has put on hold, so that their requests become `Failed`. It can't be undone, and is safe to repeat. Returns 409 once the stop is released.",
         "requestBody": {
           "required": true,
           "content": {
@@ -4277,6 +5084,7 @@ export const spec = {
           "name": "id",
           "in": "path",
           "required": true,
+          "description": "The `id` that was returned when the emergency stop was created.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4285,12 +5093,17 @@ export const spec = {
       ],
       "get": {
         "operationId": "listStoppedWorkloads",
-        "description": "The runs that the stop ended, and that the caller may read.",
+        "tags": [
+          "Emergency stops"
+        ],
+        "summary": "List stopped workloads",
+        "description": "Returns the runs that the emergency stop terminated, and that the caller may read.",
         "parameters": [
           {
             "name": "cursor",
             "in": "query",
             "allowReserved": true,
+            "description": "The `nextCursor` of the previous page. Omit it to get the first page.",
             "schema": {
               "type": "string",
               "maxLength": 1024
@@ -4300,6 +5113,7 @@ export const spec = {
             "name": "limit",
             "in": "query",
             "allowReserved": true,
+            "description": "The maximum number of items on a page.",
             "schema": {
               "type": "integer",
               "minimum": 1,
@@ -4327,9 +5141,16 @@ export const spec = {
     }
   },
   "components": {
+    "securitySchemes": {
+      "BackstageToken": {
+        "type": "http",
+        "scheme": "bearer",
+        "description": "A Backstage user token, or a service token such as one from `backend.auth.externalAccess`. Services can use most read operations, and those in `agentWorkloads.approvals.services` can create and withdraw approval requests. Other changes need a user, and Backstage's permission policy applies."
+      }
+    },
     "responses": {
       "Requested": {
-        "description": "The request is recorded, or nothing was left to do.",
+        "description": "The command was accepted, or there was nothing to do. `changed` says which.",
         "content": {
           "application/json": {
             "schema": {
@@ -4339,7 +5160,7 @@ export const spec = {
         }
       },
       "Error": {
-        "description": "An error that says what happened, where and what to do.",
+        "description": "The request failed. `error.message` says why, and what to do.",
         "content": {
           "application/json": {
             "schema": {
@@ -4352,6 +5173,7 @@ export const spec = {
     "schemas": {
       "Error": {
         "type": "object",
+        "description": "Backstage's standard error response.",
         "required": [
           "error",
           "response"
@@ -4359,38 +5181,46 @@ export const spec = {
         "properties": {
           "error": {
             "type": "object",
+            "description": "The type and message of the error.",
             "required": [
               "name",
               "message"
             ],
             "properties": {
               "name": {
-                "type": "string"
+                "type": "string",
+                "description": "The type of error, such as `InputError`, `NotAllowedError` or `ConflictError`."
               },
               "message": {
-                "type": "string"
+                "type": "string",
+                "description": "What went wrong, and how to fix it."
               }
             }
           },
           "request": {
             "type": "object",
+            "description": "The HTTP request that failed.",
             "properties": {
               "method": {
-                "type": "string"
+                "type": "string",
+                "description": "The HTTP method of the failed request."
               },
               "url": {
-                "type": "string"
+                "type": "string",
+                "description": "The path and query of the failed request."
               }
             }
           },
           "response": {
             "type": "object",
+            "description": "Details of the HTTP response.",
             "required": [
               "statusCode"
             ],
             "properties": {
               "statusCode": {
-                "type": "integer"
+                "type": "integer",
+                "description": "The HTTP status code, such as 404."
               }
             }
           }
@@ -4404,11 +5234,12 @@ export const spec = {
           "Suspended",
           "Completed",
           "Failed"
-        ]
+        ],
+        "description": "The lifecycle phase of a workload. `Suspended` means that it is waiting at a gate. `Failed` includes rejected and stopped runs."
       },
       "WorkloadState": {
         "type": "string",
-        "description": "How a run stands, in one word. As its phase, but a run that ended because a gate did not let it pass is Rejected, not Failed.",
+        "description": "The state of a run. It equals the phase, except that a run that ended because a gate wasn't approved is `Rejected` instead of `Failed`. `Suspended` means that it is waiting at a gate.",
         "enum": [
           "Pending",
           "Running",
@@ -4420,7 +5251,7 @@ export const spec = {
       },
       "Standing": {
         "type": "string",
-        "description": "What people should see instead of the state, if there is something. Retrying: a step failed and is tried again. Blocked: the run or a step of it can't start. Differs: the run completed, but its steps did not do exactly what was approved. NothingFound: the run completed, but its agents proposed nothing. Stopped: a person ended the run. Expired: nobody decided at a gate in time.",
+        "description": "A more specific status, which the UI shows instead of the run's `state`. `Retrying`: Argo is retrying a failed step. `Blocked`: the run or one of its steps can't start. `Differs`: the run completed, but did not do exactly what was approved. `NothingFound`: the run completed, and the agent proposed nothing. `Stopped`: somebody stopped the run. `Expired`: nobody decided at a gate in time.",
         "enum": [
           "Retrying",
           "Blocked",
@@ -4432,7 +5263,7 @@ export const spec = {
       },
       "ShownState": {
         "type": "string",
-        "description": "The word that people see: the standing, or else the state.",
+        "description": "The status that the UI displays for a run: its `standing` if it has one, and otherwise its `state`.",
         "enum": [
           "Pending",
           "Running",
@@ -4459,20 +5290,22 @@ export const spec = {
           "Bypassed",
           "Cancelled"
         ],
-        "description": "`Answered` occurs only in connected namespaces: people supplied the outputs of the step, and the run continued with them."
+        "description": "Whether a gate is waiting, or how it ended. `Answered`: approvers supplied the outputs of a suspend step in a connected namespace. `TimedOut`: nobody decided before the deadline. `Bypassed`: somebody ended the step outside Backstage. `Cancelled`: the run ended or was deleted first."
       },
       "SetupReport": {
         "type": "object",
+        "description": "The results of checking the installation, as shown on the Setup page.",
         "required": [
           "sections"
         ],
         "properties": {
           "version": {
             "type": "string",
-            "description": "Of the backend plugin."
+            "description": "The installed version of the backend plugin."
           },
           "sections": {
             "type": "array",
+            "description": "The check results, grouped by cluster.",
             "items": {
               "$ref": "#/components/schemas/SetupSection"
             }
@@ -4481,6 +5314,7 @@ export const spec = {
       },
       "SetupSection": {
         "type": "object",
+        "description": "The setup checks of one cluster, or of Backstage itself.",
         "required": [
           "name",
           "lines"
@@ -4488,10 +5322,11 @@ export const spec = {
         "properties": {
           "name": {
             "type": "string",
-            "description": "The cluster. Empty for the portal itself."
+            "description": "The name of the cluster that was checked. Empty for the checks of Backstage itself."
           },
           "lines": {
             "type": "array",
+            "description": "The result of each check.",
             "items": {
               "$ref": "#/components/schemas/SetupLine"
             }
@@ -4500,6 +5335,7 @@ export const spec = {
       },
       "SetupLine": {
         "type": "object",
+        "description": "The result of one check of the installation or of an environment.",
         "required": [
           "what",
           "healthy"
@@ -4507,26 +5343,27 @@ export const spec = {
         "properties": {
           "what": {
             "type": "string",
-            "description": "What should be true."
+            "description": "The requirement that was checked, as text for display."
           },
           "healthy": {
             "type": "boolean",
-            "description": "Whether it is."
+            "description": "True if the check passed."
           },
           "unchecked": {
             "type": "boolean",
-            "description": "True if the portal could not find out. Then it is not healthy either."
+            "description": "True if the backend could not run the check. `healthy` is then false."
           },
           "warning": {
             "type": "boolean",
-            "description": "True for something that needs attention but is no failure. The line is then healthy, and `what` states the finding."
+            "description": "True if the check found something that needs attention but isn't a failure. `healthy` is then true, and `what` states the finding."
           },
           "reason": {
-            "type": "string"
+            "type": "string",
+            "description": "An explanation of the result, such as why the check failed."
           },
           "cure": {
             "type": "array",
-            "description": "What an administrator can do, e.g. commands.",
+            "description": "Instructions or commands with which an administrator can fix the problem.",
             "items": {
               "type": "string"
             }
@@ -4535,6 +5372,7 @@ export const spec = {
       },
       "Cluster": {
         "type": "object",
+        "description": "A Kubernetes cluster that the backend is configured to use.",
         "required": [
           "name",
           "namespaces",
@@ -4542,42 +5380,44 @@ export const spec = {
         ],
         "properties": {
           "name": {
-            "type": "string"
+            "type": "string",
+            "description": "The cluster's name in app-config, which other routes take as `cluster`."
           },
           "namespaces": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Where workloads are watched and the caller may see environments."
+            "description": "The namespaces that the backend watches for workloads, limited to those that the caller may view."
           },
           "healthy": {
-            "type": "boolean"
+            "type": "boolean",
+            "description": "True if the backend's connection to the cluster works."
           },
           "message": {
             "type": "string",
-            "description": "Why it is not healthy."
+            "description": "Why the cluster is unhealthy."
           },
           "problems": {
             "type": "array",
             "items": {
               "$ref": "#/components/schemas/Gap"
             },
-            "description": "Namespaces that can't be read while the others can."
+            "description": "Namespaces that the backend can't read, although the rest of the cluster works."
           },
           "newNamespaces": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "What templates may call a new namespace, e.g. `team-*`, where * stands for any characters."
+            "description": "The name patterns allowed for new namespaces, such as `team-*`. `*` matches any characters."
           },
           "sharedServices": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "What the platform shares with environments: `s3`, `postgres`, `browserless` or `litellm`."
+            "description": "The shared services that environments can use instead of installing their own: `s3`, `postgres`, `browserless` or `litellm`."
           },
           "offerInstall": {
             "type": "boolean",
@@ -4588,37 +5428,39 @@ export const spec = {
             "additionalProperties": {
               "type": "string"
             },
-            "description": "What the platform uses for empty fields of the environment form, e.g. `proxyUrl`. Only for callers who may apply manifests."
+            "description": "The default values for empty fields of the environment form, such as `proxyUrl`. Returned only to callers who may apply manifests."
           },
           "writeProblem": {
             "type": "string",
-            "description": "Why the portal changes nothing in this cluster, e.g. because another portal holds it."
+            "description": "Why the backend makes no changes in this cluster, for example because another Backstage instance manages it."
           }
         }
       },
       "Gap": {
         "type": "object",
-        "description": "What the portal can't read now. What it tells of it may be old, or missing though it exists.",
+        "description": "A cluster or namespace that the backend can't read at the moment. Its data in the response may be outdated or missing.",
         "required": [
           "cluster",
           "message"
         ],
         "properties": {
           "cluster": {
-            "type": "string"
+            "type": "string",
+            "description": "The name of the affected cluster."
           },
           "namespace": {
             "type": "string",
-            "description": "Absent for the whole cluster."
+            "description": "The namespace that can't be read. Absent if the whole cluster is affected."
           },
           "message": {
-            "type": "string"
+            "type": "string",
+            "description": "Why the backend can't read the cluster or namespace."
           }
         }
       },
       "PolicyEngine": {
         "type": "object",
-        "description": "What is asked at gates, and whether it answers. It is asked anew at most every 15 seconds.",
+        "description": "The health of the engine that evaluates policies at gates. The result is cached for 15 seconds.",
         "required": [
           "engine",
           "healthy"
@@ -4626,19 +5468,21 @@ export const spec = {
         "properties": {
           "engine": {
             "type": "string",
-            "description": "`wasm` or `opa`."
+            "description": "The policy engine in use, such as `built-in` for the embedded OPA, or `opa` for an OPA server."
           },
           "healthy": {
-            "type": "boolean"
+            "type": "boolean",
+            "description": "True if the policy engine responded to the latest health check."
           },
           "message": {
             "type": "string",
-            "description": "Why it is not healthy."
+            "description": "Why the policy engine is unhealthy."
           }
         }
       },
       "ObjectKey": {
         "type": "object",
+        "description": "Identifies a Kubernetes object within a cluster.",
         "required": [
           "apiVersion",
           "kind",
@@ -4647,26 +5491,30 @@ export const spec = {
         "properties": {
           "apiVersion": {
             "type": "string",
-            "maxLength": 316
+            "maxLength": 316,
+            "description": "The object's API group and version, such as `apps/v1`."
           },
           "kind": {
             "type": "string",
-            "maxLength": 63
+            "maxLength": 63,
+            "description": "The Kubernetes kind, such as `Deployment`."
           },
           "namespace": {
             "type": "string",
             "maxLength": 63,
-            "description": "Absent for what belongs to the whole cluster."
+            "description": "The object's namespace. Absent for cluster-scoped objects."
           },
           "name": {
             "type": "string",
-            "maxLength": 253
+            "maxLength": 253,
+            "description": "The Kubernetes object's `metadata.name`."
           }
         }
       },
       "ManifestRequest": {
         "type": "object",
         "additionalProperties": false,
+        "description": "Kubernetes objects to apply, and options for applying them.",
         "required": [
           "manifests"
         ],
@@ -4679,12 +5527,12 @@ export const spec = {
               "type": "object",
               "additionalProperties": true
             },
-            "description": "Whole objects. A Secret may come without values: annotations say where they come from."
+            "description": "The complete Kubernetes objects to apply. A Secret can omit its values if its annotations tell the backend where to get them."
           },
           "namespace": {
             "type": "string",
             "maxLength": 63,
-            "description": "For namespaced objects that name none."
+            "description": "The default namespace for namespaced objects that don't specify one."
           },
           "prune": {
             "type": "object",
@@ -4695,7 +5543,8 @@ export const spec = {
               "labelSelector": {
                 "type": "string",
                 "minLength": 1,
-                "maxLength": 512
+                "maxLength": 512,
+                "description": "A Kubernetes label selector for the objects that may be pruned."
               },
               "data": {
                 "type": "string",
@@ -4703,19 +5552,20 @@ export const spec = {
                   "keep",
                   "delete"
                 ],
-                "description": "keep: StatefulSets stay, with all objects of their names. delete: their volumes go too. Default: they go, and their volumes stay."
+                "description": "How pruning treats stored data. `keep` keeps StatefulSets and all objects with the same names. `delete` deletes StatefulSets and their volumes. By default, StatefulSets are deleted and their volumes are kept."
               }
             },
-            "description": "Deletes what the same person, or the platform, applied earlier with these labels in the same namespaces and no longer asks for."
+            "description": "Deletes objects that are no longer in `manifests`. It affects only objects in the same namespaces that match the selector, and that the same user or the platform applied earlier."
           },
           "replaceEdits": {
             "type": "boolean",
-            "description": "Replaces what somebody edited with kubectl. Fields that another tool applies stay protected."
+            "description": "If true, overwrites manual edits made with `kubectl`. Fields that another tool manages are still protected."
           }
         }
       },
       "ManifestResult": {
         "type": "object",
+        "description": "What applying manifests did, or would do in a dry run.",
         "required": [
           "complete",
           "objects"
@@ -4723,18 +5573,19 @@ export const spec = {
         "properties": {
           "complete": {
             "type": "boolean",
-            "description": "True when nothing failed."
+            "description": "True if none of the objects failed."
           },
           "objects": {
             "type": "array",
             "items": {
               "$ref": "#/components/schemas/ManifestOutcome"
             },
-            "description": "In the order in which they are applied."
+            "description": "The outcome for each object, in the order in which they are applied."
           }
         }
       },
       "ManifestOutcome": {
+        "description": "The result of applying or pruning one Kubernetes object.",
         "allOf": [
           {
             "$ref": "#/components/schemas/ObjectKey"
@@ -4755,11 +5606,11 @@ export const spec = {
                   "failed",
                   "skipped"
                 ],
-                "description": "skipped: not tried, since another one failed before it."
+                "description": "What happened to the object. `configured` means updated, `pruned` means deleted, and `skipped` means not attempted because another object failed first."
               },
               "message": {
                 "type": "string",
-                "description": "Why it failed, and what to do."
+                "description": "Why the object could not be applied, and how to fix that."
               },
               "conflicts": {
                 "type": "array",
@@ -4771,20 +5622,23 @@ export const spec = {
                   ],
                   "properties": {
                     "field": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The path of the conflicting field."
                     },
                     "manager": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The Kubernetes field manager that owns the field, such as `argocd-controller`."
                     }
                   }
                 },
-                "description": "Fields that belong to somebody else; they are never taken by force."
+                "description": "Server-side apply conflicts: fields that another manager owns, and that the backend did not overwrite."
               }
             }
           }
         ]
       },
       "ObjectReadiness": {
+        "description": "Whether a Kubernetes object is ready for use.",
         "allOf": [
           {
             "$ref": "#/components/schemas/ObjectKey"
@@ -4802,10 +5656,12 @@ export const spec = {
                   "Waiting",
                   "Failed",
                   "Missing"
-                ]
+                ],
+                "description": "The object's readiness. `Waiting` means that it isn't ready yet, and `Missing` that it doesn't exist."
               },
               "message": {
-                "type": "string"
+                "type": "string",
+                "description": "What the object is waiting for, or why it failed."
               }
             }
           }
@@ -4813,6 +5669,7 @@ export const spec = {
       },
       "LintProblem": {
         "type": "object",
+        "description": "An error or warning that the linter found in a pipeline.",
         "required": [
           "severity",
           "path",
@@ -4825,23 +5682,25 @@ export const spec = {
               "error",
               "warning"
             ],
-            "description": "Errors would make runs fail or pass a gate unseen; warnings are advice."
+            "description": "An `error` would make runs fail or get past a gate without review. A `warning` is advice."
           },
           "path": {
             "type": "string",
-            "description": "Field, e.g. spec.templates[2].dag.tasks[0].depends."
+            "description": "The path of the field with the problem, such as `spec.templates[2].dag.tasks[0].depends`."
           },
           "rule": {
             "type": "string",
-            "description": "Stable name of the rule."
+            "description": "The stable name of the lint rule, such as `approval-mode`."
           },
           "message": {
-            "type": "string"
+            "type": "string",
+            "description": "An explanation of the problem for the pipeline's author."
           }
         }
       },
       "Environment": {
         "type": "object",
+        "description": "A Kubernetes namespace that is prepared for runs, with service accounts, network policies, Secrets and quotas.",
         "required": [
           "cluster",
           "namespace",
@@ -4851,59 +5710,65 @@ export const spec = {
         ],
         "properties": {
           "cluster": {
-            "type": "string"
+            "type": "string",
+            "description": "The cluster that the environment is in, by its name in app-config."
           },
           "namespace": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes namespace, which is also the environment's name."
           },
           "title": {
-            "type": "string"
+            "type": "string",
+            "description": "The name under which the UI displays the environment."
           },
           "description": {
-            "type": "string"
+            "type": "string",
+            "description": "What the environment is for, as described by its author."
           },
           "owner": {
             "type": "string",
-            "description": "Entity ref."
+            "description": "The entity ref of the user or group that owns the environment, such as `group:default/payments`."
           },
           "system": {
             "type": "string",
-            "description": "Entity ref."
+            "description": "The entity ref of the catalog system that the environment belongs to."
           },
           "bucket": {
-            "type": "string"
+            "type": "string",
+            "description": "The S3 bucket in which the environment's runs store their artifacts."
           },
           "external": {
             "type": "boolean",
-            "description": "True when a repository registers its entity."
+            "description": "True if the environment's catalog entity is registered from a repository, instead of being generated from the cluster."
           },
           "pipelines": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Names of the WorkflowTemplates that may be launched there."
+            "description": "The names of the pipelines that can be launched in the environment."
           },
           "mayLaunch": {
             "type": "boolean",
-            "description": "Whether the caller may launch there."
+            "description": "Whether the caller may launch workloads in the environment."
           },
           "mayChange": {
             "type": "boolean",
-            "description": "Whether the caller may change and test the environment. Only in the list."
+            "description": "Whether the caller may change and test the environment. Returned only by `GET /environments`."
           },
           "mayAddPipeline": {
             "type": "boolean",
-            "description": "Whether the caller may apply a pipeline there. Only in the list."
+            "description": "Whether the caller may add a pipeline to the environment. Returned only by `GET /environments`."
           },
           "mayRemove": {
             "type": "boolean",
-            "description": "Whether the caller may remove the environment. Only in the list."
+            "description": "Whether the caller may remove the environment. Returned only by `GET /environments`."
           }
         }
       },
       "PipelineActivityList": {
         "type": "object",
+        "description": "The unfinished and recent runs of several pipelines.",
         "required": [
           "items",
           "restricted",
@@ -4912,7 +5777,7 @@ export const spec = {
         "properties": {
           "items": {
             "type": "array",
-            "description": "Leaves out pipelines without runs that the caller may read.",
+            "description": "One entry for each requested pipeline that has runs which the caller may read.",
             "items": {
               "type": "object",
               "required": [
@@ -4924,13 +5789,16 @@ export const spec = {
               ],
               "properties": {
                 "cluster": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The cluster that the pipeline is in, by its name in app-config."
                 },
                 "namespace": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The Kubernetes namespace that the pipeline is in."
                 },
                 "name": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The Kubernetes resource name of the pipeline."
                 },
                 "active": {
                   "type": "array",
@@ -4946,7 +5814,8 @@ export const spec = {
                         "$ref": "#/components/schemas/ShownState"
                       },
                       "count": {
-                        "type": "integer"
+                        "type": "integer",
+                        "description": "How many of the pipeline's unfinished runs are in this state."
                       }
                     }
                   }
@@ -4964,10 +5833,12 @@ export const spec = {
                     ],
                     "properties": {
                       "name": {
-                        "type": "string"
+                        "type": "string",
+                        "description": "The name of the run's workload."
                       },
                       "uid": {
-                        "type": "string"
+                        "type": "string",
+                        "description": "The Kubernetes UID of the run's workload."
                       },
                       "state": {
                         "$ref": "#/components/schemas/WorkloadState"
@@ -4977,11 +5848,12 @@ export const spec = {
                       },
                       "target": {
                         "type": "string",
-                        "description": "Ref of the catalog entity that the run worked on."
+                        "description": "The ref of the catalog entity that the run worked on."
                       },
                       "createdAt": {
                         "type": "string",
-                        "format": "date-time"
+                        "format": "date-time",
+                        "description": "When the run's workload was created."
                       }
                     }
                   }
@@ -4995,6 +5867,7 @@ export const spec = {
           },
           "incomplete": {
             "type": "array",
+            "description": "The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated.",
             "items": {
               "$ref": "#/components/schemas/Gap"
             }
@@ -5002,6 +5875,7 @@ export const spec = {
         }
       },
       "EnvironmentDetail": {
+        "description": "An environment with its quotas, health checks and current contents.",
         "allOf": [
           {
             "$ref": "#/components/schemas/Environment"
@@ -5014,7 +5888,7 @@ export const spec = {
             "properties": {
               "limits": {
                 "type": "object",
-                "description": "Absent if the portal could not read them.",
+                "description": "The environment's resource quotas and their usage, by resource, such as `cpu` or `memory`. Absent if the backend could not read them.",
                 "additionalProperties": {
                   "$ref": "#/components/schemas/EnvironmentLimit"
                 }
@@ -5025,7 +5899,7 @@ export const spec = {
                   "current",
                   "older"
                 ],
-                "description": "Whether the environment is as today's template makes it."
+                "description": "Whether the environment uses the `current` environment template and agent image, or an `older` version of either."
               },
               "content": {
                 "$ref": "#/components/schemas/EnvironmentContent"
@@ -5035,21 +5909,21 @@ export const spec = {
                 "items": {
                   "type": "string"
                 },
-                "description": "Sentences that say which stored data a removal deletes and which it keeps. Only for callers who get `content`."
+                "description": "Sentences that say which stored data removing the environment would delete or keep. Returned only to callers who may change or remove it."
               },
               "dataServices": {
                 "type": "array",
                 "items": {
                   "type": "string"
                 },
-                "description": "Installed services that have data, e.g. `postgres`. The environment may not use them any more."
+                "description": "The installed services that store data, such as `postgres`, including those that the environment no longer uses."
               },
               "checks": {
                 "type": "array",
                 "items": {
                   "$ref": "#/components/schemas/SetupLine"
                 },
-                "description": "What runs need there."
+                "description": "The results of checking that the environment has everything that runs need."
               },
               "form": {
                 "$ref": "#/components/schemas/TemplateForm"
@@ -5081,14 +5955,14 @@ export const spec = {
           "startedAt": {
             "type": "string",
             "format": "date-time",
-            "description": "When it started."
+            "description": "When the latest trial run started."
           },
           "checks": {
             "type": "array",
             "items": {
               "$ref": "#/components/schemas/SetupLine"
             },
-            "description": "What it found. Empty until it has ended."
+            "description": "The results of the trial run. Empty until it has ended."
           },
           "network": {
             "type": "array",
@@ -5105,6 +5979,7 @@ export const spec = {
       },
       "NetworkPreview": {
         "type": "object",
+        "description": "The network settings that an environment would get, and warnings about them.",
         "required": [
           "values",
           "warnings"
@@ -5125,11 +6000,11 @@ export const spec = {
                   "strict",
                   "legacy"
                 ],
-                "description": "An existing environment keeps its legacy rules unless the request asks for strict ones."
+                "description": "Which NetworkPolicies the environment gets: the current `strict` ones, or the `legacy` ones of earlier releases. An existing environment keeps legacy rules unless the request asks for strict ones."
               },
               "requireTrial": {
                 "type": "boolean",
-                "description": "Whether steps count as isolated only after a trial run."
+                "description": "If true, the environment counts as network-isolated only after a trial run has confirmed it."
               },
               "discoveredApiServer": {
                 "type": "object",
@@ -5144,14 +6019,14 @@ export const spec = {
                     "items": {
                       "type": "string"
                     },
-                    "description": "One range for each address."
+                    "description": "The addresses of the Kubernetes API server, each as a CIDR range."
                   },
                   "ports": {
                     "type": "array",
                     "items": {
                       "type": "integer"
                     },
-                    "description": "The ports on which it listens."
+                    "description": "The ports on which the Kubernetes API server listens."
                   }
                 }
               }
@@ -5162,28 +6037,30 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "Each names a problem and the value that fixes it."
+            "description": "What the network rules would block or leave open. Each warning names the template value that fixes it."
           }
         }
       },
       "EnvironmentLimit": {
         "type": "object",
+        "description": "An environment's quota for one resource, and its current usage.",
         "required": [
           "limit"
         ],
         "properties": {
           "limit": {
             "type": "string",
-            "description": "A quantity of Kubernetes, e.g. `24Gi`."
+            "description": "The quota, as a Kubernetes quantity such as `24Gi`."
           },
           "used": {
-            "type": "string"
+            "type": "string",
+            "description": "How much of the quota is in use, as a Kubernetes quantity."
           }
         }
       },
       "EnvironmentContent": {
         "type": "object",
-        "description": "What a change can disturb, and a removal ends besides the pipelines. Only callers who may change or remove the environment get it.",
+        "description": "The active workloads and schedules that changing or removing an environment would affect. Returned only to callers who may change or remove it.",
         "required": [
           "waiting",
           "running",
@@ -5195,24 +6072,24 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "Names of workloads that wait for a decision, at most 50."
+            "description": "The names of workloads that wait for a decision, at most 50."
           },
           "running": {
             "type": "integer",
-            "description": "How many other workloads have not ended."
+            "description": "The number of unfinished workloads that aren't waiting for a decision."
           },
           "schedules": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Names of active schedules, at most 50."
+            "description": "The names of active schedules, at most 50."
           }
         }
       },
       "TemplateForm": {
         "type": "object",
-        "description": "What exists, as answers of the template that makes it.",
+        "description": "An existing environment or pipeline, expressed as input for the software template that creates it. Used to prefill the form for editing it.",
         "required": [
           "template",
           "answers",
@@ -5223,64 +6100,66 @@ export const spec = {
         "properties": {
           "template": {
             "type": "string",
-            "description": "Entity ref of the template."
+            "description": "The entity ref of the software template to run for an edit."
           },
           "answers": {
             "type": "object",
-            "additionalProperties": true
+            "additionalProperties": true,
+            "description": "The current value of each form field, by field name."
           },
           "values": {
             "type": "object",
             "additionalProperties": true,
-            "description": "Values of the manifests for which the form has no field. The template keeps them."
+            "description": "Current settings for which the form has no field. The template preserves them."
           },
           "basis": {
             "type": "string",
-            "description": "Version of what exists. The template refuses to change another version."
+            "description": "Identifies the version of the objects from which the form was filled. The template refuses the edit if they have changed since."
           },
           "managers": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Tools that own the objects, e.g. argocd-controller. The portal does not change these objects."
+            "description": "External tools that manage the objects, such as `argocd-controller`. Backstage doesn't change such objects."
           },
           "notInForm": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "What the template would not make, in words. A change would replace it."
+            "description": "Descriptions of customizations that the template can't reproduce. Submitting the form would overwrite them."
           },
           "missing": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Parts of the template that somebody has deleted. A change makes them again."
+            "description": "Objects of the template that were deleted from the cluster. Submitting the form recreates them."
           },
           "locked": {
             "type": "boolean",
-            "description": "True if the caller isn't the pipeline's author, a member of its owner or a governor. Absent if a GitOps tool manages it."
+            "description": "True if the caller may not edit the pipeline, which requires being its author, belonging to its owner, or having `agentworkload.pipeline.govern`. Absent if a GitOps tool manages it."
           },
           "lockedFields": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Answers that the caller may not change."
+            "description": "The names of the form fields that the caller may not change."
           },
           "cappedFields": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Limits that the caller may lower, but not raise or remove."
+            "description": "The names of the form fields with limits that the caller may lower, but not raise or remove."
           }
         }
       },
       "EnvironmentRemoval": {
         "type": "object",
+        "description": "The progress of removing an environment.",
         "required": [
           "state",
           "remaining"
@@ -5292,17 +6171,19 @@ export const spec = {
               "Planned",
               "Removing",
               "Removed"
-            ]
+            ],
+            "description": "`Planned` after a dry run, `Removing` while objects are being deleted, and `Removed` once the environment is gone."
           },
           "message": {
-            "type": "string"
+            "type": "string",
+            "description": "The progress of the removal, as text for display."
           },
           "remaining": {
             "type": "array",
             "items": {
               "$ref": "#/components/schemas/ObjectKey"
             },
-            "description": "What is still there, at most 50 of it."
+            "description": "Up to 50 of the environment's objects that still exist."
           },
           "dataLoss": {
             "type": "array",
@@ -5315,6 +6196,7 @@ export const spec = {
       },
       "PipelineRemoval": {
         "type": "object",
+        "description": "The result of removing a pipeline, or of a dry run, with the schedules and unfinished runs that depend on it.",
         "required": [
           "state",
           "problems",
@@ -5327,7 +6209,8 @@ export const spec = {
             "enum": [
               "Planned",
               "Removed"
-            ]
+            ],
+            "description": "`Planned` after a dry run, and `Removed` once the pipeline is gone."
           },
           "uid": {
             "type": "string",
@@ -5348,17 +6231,17 @@ export const spec = {
           },
           "hasBatches": {
             "type": "boolean",
-            "description": "True if it has batches. They can't launch or retry targets afterwards."
+            "description": "True if batches use the pipeline. After its removal, they can't launch or retry targets."
           },
           "handlesRequests": {
             "type": "boolean",
-            "description": "True if approval requests use it by default. They fail afterwards."
+            "description": "True if this is the default pipeline for approval requests. After its removal, those requests fail."
           }
         }
       },
       "PipelineDependents": {
         "type": "object",
-        "description": "A pipeline's schedules, or its unfinished runs and requests.",
+        "description": "Objects that depend on a pipeline: either its schedules, or its unfinished runs and approval requests.",
         "required": [
           "items",
           "hasMore"
@@ -5366,7 +6249,7 @@ export const spec = {
         "properties": {
           "items": {
             "type": "array",
-            "description": "Those that the caller may read, at most 50.",
+            "description": "Up to 50 of the dependent schedules or workloads that the caller may read.",
             "items": {
               "type": "object",
               "required": [
@@ -5375,42 +6258,49 @@ export const spec = {
               ],
               "properties": {
                 "name": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The Kubernetes resource name of the schedule or workload."
                 },
                 "objective": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The task for the agent, in natural language. It also serves as the workload's title."
                 }
               }
             }
           },
           "hasMore": {
             "type": "boolean",
-            "description": "True if there are others."
+            "description": "True if more objects depend on the pipeline than `items` lists."
           }
         }
       },
       "PipelineParameter": {
         "type": "object",
+        "description": "An input of a pipeline that can be set at launch.",
         "required": [
           "name",
           "required"
         ],
         "properties": {
           "name": {
-            "type": "string"
+            "type": "string",
+            "description": "The key under which a launch passes the value in `parameters`."
           },
           "description": {
-            "type": "string"
+            "type": "string",
+            "description": "The help text that the launch form shows for the parameter."
           },
           "default": {
-            "type": "string"
+            "type": "string",
+            "description": "The value that is used if a launch omits the parameter."
           },
           "preselected": {
             "type": "string",
-            "description": "What the form for a new launch starts with and sends. A launch without the parameter gets `default`."
+            "description": "The initial value in the launch form. A launch that omits the parameter gets `default` instead."
           },
           "enum": {
             "type": "array",
+            "description": "The allowed values, if the parameter is a choice.",
             "items": {
               "type": "string"
             }
@@ -5424,15 +6314,15 @@ export const spec = {
               "number",
               "boolean"
             ],
-            "description": "How people enter it; text has several lines. Argo passes strings. Default: string."
+            "description": "The kind of form field to show, where `text` is multiline. Argo always receives the value as a string. Default: `string`."
           },
           "required": {
             "type": "boolean",
-            "description": "True when it has no default and the portal does not fill it from the workload's own fields."
+            "description": "True if a launch must supply a value, because the parameter has no default and isn't filled from a field of the workload."
           },
           "maxLength": {
             "type": "integer",
-            "description": "How many characters forms accept. Default: 768, or 32768 for the type text."
+            "description": "The maximum number of characters that launch forms accept. Default: 768, or 32768 if `type` is `text`."
           },
           "filledFrom": {
             "type": "string",
@@ -5442,12 +6332,13 @@ export const spec = {
               "objective",
               "targetPrefix"
             ],
-            "description": "The workload field it is filled from."
+            "description": "The field of the workload's spec that supplies this parameter's value automatically."
           }
         }
       },
       "Pipeline": {
         "type": "object",
+        "description": "An Argo WorkflowTemplate that can be launched as a workload.",
         "required": [
           "cluster",
           "namespace",
@@ -5460,29 +6351,36 @@ export const spec = {
         ],
         "properties": {
           "cluster": {
-            "type": "string"
+            "type": "string",
+            "description": "The cluster that the pipeline is in, by its name in app-config."
           },
           "namespace": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes namespace that the pipeline is in."
           },
           "name": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes resource name of the pipeline."
           },
           "kind": {
             "type": "string",
             "enum": [
               "WorkflowTemplate",
               "ClusterWorkflowTemplate"
-            ]
+            ],
+            "description": "Whether the pipeline is a namespaced or a cluster-wide Argo template."
           },
           "title": {
-            "type": "string"
+            "type": "string",
+            "description": "The name under which the UI displays the pipeline."
           },
           "description": {
-            "type": "string"
+            "type": "string",
+            "description": "What the pipeline is for, as described by its author."
           },
           "parameters": {
             "type": "array",
+            "description": "The inputs that can be set at launch.",
             "items": {
               "$ref": "#/components/schemas/PipelineParameter"
             }
@@ -5492,29 +6390,29 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "Names of parameters that nobody can set, if the pipeline does not say which ones people may set. Its owner can open them."
+            "description": "The names of parameters that can't be set at launch until the pipeline's owner lists them in the annotation `agent-workloads.io/user-parameters`. Absent if the pipeline has that annotation."
           },
           "gates": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Names of its gates."
+            "description": "The names of the steps at which the pipeline waits for approval."
           },
           "owner": {
             "type": "string",
-            "description": "Entity ref."
+            "description": "The entity ref of the user or group that owns the pipeline, such as `group:default/payments`."
           },
           "system": {
             "type": "string",
-            "description": "Entity ref."
+            "description": "The entity ref of the catalog system that the pipeline belongs to."
           },
           "dependencyOf": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Refs of the components it works for."
+            "description": "The entity refs of the catalog components that depend on the pipeline."
           },
           "targetParameter": {
             "type": "string",
@@ -5522,15 +6420,15 @@ export const spec = {
           },
           "launchable": {
             "type": "boolean",
-            "description": "True when the catalog shows it as a software template."
+            "description": "True if the pipeline is also offered as a software template in the catalog."
           },
           "connected": {
             "type": "boolean",
-            "description": "True for a template of a connected namespace. App-config sets its owner and approval rules, and it has no policy, budget or timeouts."
+            "description": "True if the pipeline is a team's own Argo template in a connected namespace. App-config sets its owner and approval rules, and it has no policy, budget or timeouts."
           },
           "mayChange": {
             "type": "boolean",
-            "description": "Whether the caller may change the pipeline, as its author, a governor or a member of its owner. If it is part of its environment, whether they may change that."
+            "description": "Whether the caller may change the pipeline, as its author, as a member of its owner, or with `agentworkload.pipeline.govern`. If `partOfEnvironment` is true, whether they may change the environment."
           },
           "mayRemove": {
             "type": "boolean",
@@ -5546,11 +6444,11 @@ export const spec = {
           },
           "forPrograms": {
             "type": "boolean",
-            "description": "True when people don't start it themselves."
+            "description": "True if the pipeline is meant to be launched by API clients, and not by people in the UI."
           },
           "external": {
             "type": "boolean",
-            "description": "True when a repository registers its entity."
+            "description": "True if the pipeline's catalog entity is registered from a repository, instead of being generated from the cluster."
           },
           "terms": {
             "allOf": [
@@ -5558,42 +6456,46 @@ export const spec = {
                 "$ref": "#/components/schemas/ApprovalRules"
               }
             ],
-            "description": "What holds at its gates when a launch asks for nothing else."
+            "description": "The approval settings that apply at the pipeline's gates unless a launch specifies others."
           },
           "budget": {
             "type": "object",
-            "description": "Its limits on model usage. Absent if they can't be read.",
+            "description": "The pipeline's limits on model usage. Absent if they can't be read.",
             "properties": {
               "runUsd": {
-                "type": "number"
+                "type": "number",
+                "description": "The maximum model cost of one run, in US dollars."
               },
               "runTokens": {
-                "type": "integer"
+                "type": "integer",
+                "description": "The maximum number of model tokens that one run may use."
               },
               "monthUsd": {
-                "type": "number"
+                "type": "number",
+                "description": "The monthly budget for the model cost of all of the pipeline's runs, in US dollars."
               }
             }
           },
           "runSeconds": {
             "type": "integer",
-            "description": "The `timeouts.execution` of a launch that names none. Absent if the pipeline sets no default."
+            "description": "The default time limit of a run in seconds, used if a launch omits `timeouts.execution`. Absent if the pipeline sets no default."
           },
           "gateSeconds": {
             "type": "integer",
-            "description": "How long people have at each gate by default. Forms and templates send it as `timeouts.suspendGate`. A launch without that field gets 30 minutes."
+            "description": "How many seconds approvers have at each gate by default. Forms and templates send it as `timeouts.suspendGate`. A launch without that field gets 30 minutes."
           },
           "problems": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Why the caller can't launch it; empty when they can."
+            "description": "Why the caller can't launch the pipeline. Empty if they can."
           }
         }
       },
       "ApprovalRules": {
         "type": "object",
+        "description": "Who approves at a workload's gates, and what happens at the deadline. Minimum requirements in app-config and on the pipeline override less strict values.",
         "properties": {
           "mode": {
             "type": "string",
@@ -5601,11 +6503,13 @@ export const spec = {
               "Policy",
               "PolicyThenManual",
               "Manual"
-            ]
+            ],
+            "description": "Who decides. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although the policy can still deny."
           },
           "approvers": {
             "type": "array",
             "maxItems": 40,
+            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`.",
             "items": {
               "type": "string",
               "maxLength": 253
@@ -5614,11 +6518,12 @@ export const spec = {
           "requiredApprovals": {
             "type": "integer",
             "minimum": 1,
-            "maximum": 10
+            "maximum": 10,
+            "description": "How many different people must approve. A single rejection is enough to reject."
           },
           "mustInclude": {
             "type": "array",
-            "description": "Groups that must take part.",
+            "description": "The entity refs of groups from each of which at least one member must approve.",
             "maxItems": 12,
             "items": {
               "type": "string",
@@ -5626,11 +6531,12 @@ export const spec = {
             }
           },
           "allowSelfApproval": {
-            "type": "boolean"
+            "type": "boolean",
+            "description": "Whether the requester may approve their own run. It takes effect only if app-config allows it and the pipeline doesn't forbid it."
           },
           "onTimeout": {
             "type": "string",
-            "description": "Escalate: after the deadline the people in escalateTo can decide too, until a second deadline.",
+            "description": "What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting. `Escalate`: those in `escalateTo` can decide too, until a second deadline.",
             "enum": [
               "Reject",
               "Hold",
@@ -5640,24 +6546,28 @@ export const spec = {
           "escalateTo": {
             "type": "array",
             "maxItems": 16,
+            "description": "The entity refs of the users and groups who can also decide after the first deadline, if `onTimeout` is `Escalate`.",
             "items": {
               "type": "string",
               "maxLength": 253
             }
           },
           "threshold": {
-            "type": "string"
+            "type": "string",
+            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string from 0 to 1, such as `0.95`."
           },
           "opaPolicy": {
             "type": "string",
             "enum": [
               "strict",
               "permissive"
-            ]
+            ],
+            "description": "How cautious the default policy is about auto-approving. Unlike `permissive`, `strict` checks every action's confidence, assumes that actions are destructive unless they say otherwise, and tolerates fewer failed pages."
           }
         }
       },
       "GateTerms": {
+        "description": "The approval settings in effect at a gate: the strictest combination of app-config, the pipeline and the workload's spec.",
         "allOf": [
           {
             "$ref": "#/components/schemas/ApprovalRules"
@@ -5674,7 +6584,8 @@ export const spec = {
             ],
             "properties": {
               "requester": {
-                "type": "string"
+                "type": "string",
+                "description": "The entity ref of the user who started the attempt. They can't approve it unless `allowSelfApproval` is true."
               }
             }
           }
@@ -5682,6 +6593,7 @@ export const spec = {
       },
       "WorkloadSummary": {
         "type": "object",
+        "description": "An overview of a workload, which is a task that a pipeline runs, and of its current attempt.",
         "required": [
           "cluster",
           "namespace",
@@ -5698,43 +6610,48 @@ export const spec = {
         ],
         "properties": {
           "cluster": {
-            "type": "string"
+            "type": "string",
+            "description": "The cluster that the workload is in, by its name in app-config."
           },
           "namespace": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes namespace that the workload is in."
           },
           "name": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes resource name of the workload."
           },
           "uid": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes UID of the workload, which distinguishes it from others that had the same name."
           },
           "objective": {
             "type": "string",
-            "description": "Whole in the detail of one workload; lists have its first 200 characters at most, with \"…\" at the end of a cut one."
+            "description": "The workload's task, which also serves as its title. Lists truncate it to 200 characters, ending in \"…\"."
           },
           "owner": {
-            "type": "string"
+            "type": "string",
+            "description": "The entity ref of the user or group that owns the workload, such as `group:default/payments`."
           },
           "requester": {
             "type": "string",
-            "description": "Absent when unknown or when its seal does not hold."
+            "description": "The entity ref of the user who started the attempt. Absent if that is unknown, or can't be verified."
           },
           "target": {
             "type": "string",
-            "description": "Ref of the catalog entity that the run works on."
+            "description": "The ref of the catalog entity that the run works on."
           },
           "batch": {
             "type": "string",
-            "description": "ID of the batch that launched it."
+            "description": "The ID of the batch that launched the workload, if any."
           },
           "schedule": {
             "type": "string",
-            "description": "Name of the schedule that launched it."
+            "description": "The name of the schedule that launched the workload, if any."
           },
           "connection": {
             "type": "object",
-            "description": "Set if the workload is in a connected namespace.",
+            "description": "Present if the workload is in a connected namespace, which holds a team's own Argo workflows.",
             "properties": {
               "argoUrl": {
                 "type": "string",
@@ -5744,40 +6661,44 @@ export const spec = {
           },
           "external": {
             "type": "object",
-            "description": "Set if the run started outside Backstage.",
+            "description": "Present if the run was started outside Backstage.",
             "required": [
               "workflowName"
             ],
             "properties": {
               "workflowName": {
-                "type": "string"
+                "type": "string",
+                "description": "The name of the Argo Workflow that this workload tracks."
               },
               "creator": {
                 "type": "string",
-                "description": "Who started it, according to Argo's labels. It isn't verified."
+                "description": "Who started the Workflow, according to Argo's labels. It isn't verified."
               }
             }
           },
           "pipeline": {
             "type": "object",
+            "description": "The pipeline that the workload runs.",
             "required": [
               "name",
               "kind"
             ],
             "properties": {
               "name": {
-                "type": "string"
+                "type": "string",
+                "description": "The name of the pipeline's WorkflowTemplate or ClusterWorkflowTemplate."
               },
               "kind": {
                 "type": "string",
                 "enum": [
                   "WorkflowTemplate",
                   "ClusterWorkflowTemplate"
-                ]
+                ],
+                "description": "Whether the pipeline is a namespaced or a cluster-wide Argo template."
               },
               "title": {
                 "type": "string",
-                "description": "For people; absent when the pipeline has none or is gone."
+                "description": "The pipeline's display name. Absent if it has none, or no longer exists."
               }
             }
           },
@@ -5791,60 +6712,70 @@ export const spec = {
             "$ref": "#/components/schemas/Standing"
           },
           "argoPhase": {
-            "type": "string"
+            "type": "string",
+            "description": "The phase of the underlying Workflow, as Argo reports it."
           },
           "message": {
-            "type": "string"
+            "type": "string",
+            "description": "An explanation of the workload's state, such as what it is waiting for or why it failed."
           },
           "progress": {
             "type": "object",
+            "description": "How many of the run's steps have finished.",
             "required": [
               "done",
               "total"
             ],
             "properties": {
               "done": {
-                "type": "integer"
+                "type": "integer",
+                "description": "The number of steps that have finished."
               },
               "total": {
-                "type": "integer"
+                "type": "integer",
+                "description": "The number of steps in the run."
               }
             }
           },
           "blocked": {
             "type": "string",
-            "description": "Why the run, or a step of it, can't start. Absent if they can."
+            "description": "Why the run or one of its steps can't start. Absent if nothing is blocked."
           },
           "attempt": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt."
           },
           "createdAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the workload was created."
           },
           "startedAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the attempt started. Absent until then."
           },
           "finishedAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the attempt ended. Absent until then."
           },
           "gates": {
             "type": "array",
-            "description": "Waiting gates only.",
+            "description": "The gates at which the workload is currently waiting for a decision.",
             "items": {
               "$ref": "#/components/schemas/WaitingGate"
             }
           },
           "archived": {
-            "type": "boolean"
+            "type": "boolean",
+            "description": "True if this data comes from the archive in the database, and not from the cluster."
           }
         }
       },
       "WorkloadFilters": {
         "type": "object",
-        "description": "In alphabetical order, at most 500 of each.",
+        "description": "The values by which workloads can be filtered. Each list is sorted alphabetically, and has at most 500 entries.",
         "required": [
           "clusters",
           "namespaces",
@@ -5854,25 +6785,28 @@ export const spec = {
         "properties": {
           "clusters": {
             "type": "array",
+            "description": "The names of the clusters that have workloads.",
             "items": {
               "type": "string"
             }
           },
           "namespaces": {
             "type": "array",
+            "description": "The namespaces that have workloads.",
             "items": {
               "type": "string"
             }
           },
           "owners": {
             "type": "array",
-            "description": "Entity refs in lower case.",
+            "description": "The entity refs of the workloads' owners, in lower case.",
             "items": {
               "type": "string"
             }
           },
           "pipelines": {
             "type": "array",
+            "description": "The pipelines that the workloads use.",
             "items": {
               "type": "object",
               "required": [
@@ -5880,10 +6814,12 @@ export const spec = {
               ],
               "properties": {
                 "name": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The value to pass as the `pipeline` filter."
                 },
                 "title": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The pipeline's display name, if it has one."
                 }
               }
             }
@@ -5892,6 +6828,7 @@ export const spec = {
       },
       "WaitingGate": {
         "type": "object",
+        "description": "A gate at which a run is waiting for a decision.",
         "required": [
           "nodeId",
           "name",
@@ -5900,26 +6837,29 @@ export const spec = {
         ],
         "properties": {
           "nodeId": {
-            "type": "string"
+            "type": "string",
+            "description": "The Argo node ID of the gate, which identifies it within its run."
           },
           "name": {
-            "type": "string"
+            "type": "string",
+            "description": "The name of the gate's step in the pipeline."
           },
           "title": {
             "type": "string",
-            "description": "The name with the groups around it, such as `eu / approve`. Absent if that is only the name."
+            "description": "The gate's name prefixed with its enclosing step groups, such as `eu / approve`. Absent if it would equal `name`."
           },
           "deadline": {
             "type": "string",
             "format": "date-time",
-            "description": "`9999-12-31T00:00:00Z` if the gate has none."
+            "description": "When the time to decide runs out. `9999-12-31T00:00:00Z` if the gate has no deadline."
           },
           "hasQuestions": {
             "type": "boolean",
-            "description": "True if the step has supplied outputs that an approver must answer."
+            "description": "True if an approver must enter values for the suspend step's `supplied` outputs."
           },
           "waitingForMe": {
-            "type": "boolean"
+            "type": "boolean",
+            "description": "True if the caller can decide at this gate."
           },
           "approvers": {
             "type": "array",
@@ -5930,12 +6870,13 @@ export const spec = {
           },
           "actions": {
             "type": "integer",
-            "description": "How many actions it asks for. Absent until the policy has judged them."
+            "description": "The number of proposed actions. Absent until the policy has evaluated them."
           }
         }
       },
       "WorkloadPage": {
         "type": "object",
+        "description": "One page of workloads, with totals.",
         "required": [
           "items",
           "counts",
@@ -5944,17 +6885,18 @@ export const spec = {
         "properties": {
           "items": {
             "type": "array",
+            "description": "The workloads on this page.",
             "items": {
               "$ref": "#/components/schemas/WorkloadSummary"
             }
           },
           "nextCursor": {
             "type": "string",
-            "description": "Absent on the last page."
+            "description": "Pass this value as `cursor` to get the next page. Absent on the last page."
           },
           "total": {
             "type": "integer",
-            "description": "Matches of the whole query."
+            "description": "The number of workloads that match the query, across all pages."
           },
           "batches": {
             "type": "array",
@@ -5968,24 +6910,26 @@ export const spec = {
               ],
               "properties": {
                 "id": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The ID of the batch whose workloads are counted."
                 },
                 "state": {
                   "$ref": "#/components/schemas/ShownState"
                 },
                 "count": {
-                  "type": "integer"
+                  "type": "integer",
+                  "description": "How many of the batch's matching workloads are in this state."
                 }
               }
             }
           },
           "waitingGates": {
             "type": "integer",
-            "description": "Waiting gates of all matches. With `waitingForMe`, only those that it asks for."
+            "description": "The number of waiting gates in all matching workloads. With the `waitingForMe` filter, it counts only gates that match that filter."
           },
           "counts": {
             "type": "object",
-            "description": "For the summary strip, over everything the caller may read, whatever the filter.",
+            "description": "Totals over all workloads that the caller may read, regardless of the filters.",
             "required": [
               "waitingForMe",
               "waiting",
@@ -5996,21 +6940,23 @@ export const spec = {
             "properties": {
               "waitingForMe": {
                 "type": "integer",
-                "description": "Gates. A workload can have several."
+                "description": "The number of waiting gates that the caller can decide. A workload can have several."
               },
               "waiting": {
-                "type": "integer"
+                "type": "integer",
+                "description": "The number of workloads that are waiting at a gate."
               },
               "running": {
-                "type": "integer"
+                "type": "integer",
+                "description": "The number of workloads in the state `Running`."
               },
               "failed24h": {
                 "type": "integer",
-                "description": "Runs whose state is Failed, also those that a person stopped."
+                "description": "The number of runs that ended as `Failed` in the last 24 hours, including those that somebody stopped."
               },
               "failures24h": {
                 "type": "integer",
-                "description": "Without those that a person stopped. In a list of the archive, with those that are deleted."
+                "description": "The number of runs that failed in the last 24 hours, excluding those that somebody stopped. With `archived=true`, it includes deleted workloads."
               }
             }
           }
@@ -6018,6 +6964,7 @@ export const spec = {
       },
       "Condition": {
         "type": "object",
+        "description": "One aspect of a workload's status, in the format of Kubernetes conditions.",
         "required": [
           "type",
           "status",
@@ -6027,24 +6974,30 @@ export const spec = {
         ],
         "properties": {
           "type": {
-            "type": "string"
+            "type": "string",
+            "description": "The aspect that the condition reports, such as `Accepted`."
           },
           "status": {
-            "type": "string"
+            "type": "string",
+            "description": "Whether the condition applies: `True`, `False` or `Unknown`."
           },
           "reason": {
-            "type": "string"
+            "type": "string",
+            "description": "A machine-readable cause in CamelCase, such as `TargetNotFound`."
           },
           "message": {
-            "type": "string"
+            "type": "string",
+            "description": "A human-readable explanation of the condition."
           },
           "lastTransitionTime": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the condition's `status` last changed."
           }
         }
       },
       "WorkloadDetail": {
+        "description": "A workload with its spec, conditions, attempts and gates.",
         "allOf": [
           {
             "$ref": "#/components/schemas/WorkloadSummary"
@@ -6062,35 +7015,36 @@ export const spec = {
               "spec": {
                 "type": "object",
                 "additionalProperties": true,
-                "description": "The resource's spec as applied."
+                "description": "The `spec` of the `AgentWorkload` resource that this attempt runs with."
               },
               "conditions": {
                 "type": "array",
+                "description": "The workload's status conditions, such as whether the controller accepted its spec.",
                 "items": {
                   "$ref": "#/components/schemas/Condition"
                 }
               },
               "attempts": {
                 "type": "array",
-                "description": "Newest first.",
+                "description": "The workload's attempts, newest first.",
                 "items": {
                   "$ref": "#/components/schemas/AttemptSummary"
                 }
               },
               "gateHistory": {
                 "type": "array",
-                "description": "Gates of the current attempt, newest first.",
+                "description": "All gates that have opened in this attempt, including waiting ones, newest first.",
                 "items": {
                   "$ref": "#/components/schemas/Gate"
                 }
               },
               "feedback": {
                 "type": "string",
-                "description": "The comment with which approvers sent back the attempt before."
+                "description": "The comment with which an approver sent the previous attempt back to the agent."
               },
               "nextAttempt": {
                 "type": "integer",
-                "description": "The attempt that follows this one in a moment, because approvers sent the run back or somebody wants to run it again."
+                "description": "The number of the attempt that is about to start, because the run was sent back or somebody chose to run it again."
               },
               "usage": {
                 "$ref": "#/components/schemas/ModelUsage"
@@ -6100,7 +7054,7 @@ export const spec = {
                 "items": {
                   "type": "string"
                 },
-                "description": "Only in the response to a launch: warnings about its gates and approvers."
+                "description": "Possible problems with the gates and approvers, such as an unknown approver. Returned only by a launch."
               },
               "revocation": {
                 "type": "object",
@@ -6111,12 +7065,12 @@ export const spec = {
                 "properties": {
                   "by": {
                     "type": "string",
-                    "description": "A user, or `service SUBJECT`."
+                    "description": "Who revoked the approval: a user's entity ref, or `service SUBJECT` for a service."
                   },
                   "at": {
                     "type": "string",
                     "format": "date-time",
-                    "description": "Absent if an earlier version stored the revocation, or a restored database had lost it."
+                    "description": "When the approval was revoked. Absent if an earlier release recorded the revocation, or a database restore lost the time."
                   }
                 }
               },
@@ -6124,7 +7078,8 @@ export const spec = {
                 "type": "object",
                 "additionalProperties": {
                   "type": "string"
-                }
+                },
+                "description": "The `s3://` URL of each step's stored artifacts, by step name."
               },
               "controls": {
                 "$ref": "#/components/schemas/RunControls"
@@ -6135,7 +7090,7 @@ export const spec = {
       },
       "RunControls": {
         "type": "object",
-        "description": "What the caller can do with a workload in a cluster. Archived workloads have none.",
+        "description": "Whether the caller can rerun, stop or delete a workload, and what a rerun would use. Absent for archived workloads.",
         "required": [
           "specDigest",
           "specChanges",
@@ -6144,7 +7099,7 @@ export const spec = {
         "properties": {
           "specDigest": {
             "type": "string",
-            "description": "Of what the next attempt runs."
+            "description": "A digest of the spec that the next attempt would use. Send it when you run the workload again."
           },
           "specChanges": {
             "type": "object",
@@ -6153,16 +7108,19 @@ export const spec = {
           },
           "refusals": {
             "type": "object",
-            "description": "Why an action is not possible now. The others are.",
+            "description": "The operations that the caller can't perform at the moment, each with the reason. Operations that aren't listed are available.",
             "properties": {
               "runAgain": {
-                "type": "string"
+                "type": "string",
+                "description": "Why the caller can't run the workload again. Absent if they can."
               },
               "stop": {
-                "type": "string"
+                "type": "string",
+                "description": "Why the caller can't stop the workload. Absent if they can."
               },
               "delete": {
-                "type": "string"
+                "type": "string",
+                "description": "Why the caller can't delete the workload. Absent if they can."
               }
             }
           }
@@ -6171,6 +7129,7 @@ export const spec = {
       "RunAgainRequest": {
         "type": "object",
         "additionalProperties": false,
+        "description": "A request to start a new attempt of a workload.",
         "required": [
           "attempt",
           "specDigest"
@@ -6180,26 +7139,28 @@ export const spec = {
             "type": "integer",
             "minimum": 1,
             "maximum": 1001,
-            "description": "The newest attempt that the caller saw."
+            "description": "The number of the workload's latest attempt, as you last read it. It keeps a repeated request from starting two attempts."
           },
           "specDigest": {
             "type": "string",
             "maxLength": 80,
-            "description": "From the workload's `controls`: a spec that was changed since does not run in the caller's name."
+            "description": "The workload's `controls.specDigest`. The request is refused if the spec has changed since, so that nothing runs in your name that you haven't seen."
           },
           "changes": {
             "type": "object",
             "additionalProperties": false,
-            "description": "Other inputs for this attempt. Default: those of the last attempt.",
+            "description": "Inputs to change for the new attempt. Omitted fields keep their values.",
             "properties": {
               "objective": {
                 "type": "string",
                 "minLength": 1,
-                "maxLength": 32768
+                "maxLength": 32768,
+                "description": "The task for the agent, in natural language. It also serves as the workload's title."
               },
               "targetUrls": {
                 "type": "array",
                 "maxItems": 50,
+                "description": "The URLs of the websites for the agent to work on, if the pipeline takes any.",
                 "items": {
                   "type": "string",
                   "maxLength": 1024
@@ -6211,7 +7172,8 @@ export const spec = {
                 "additionalProperties": {
                   "type": "string",
                   "maxLength": 32768
-                }
+                },
+                "description": "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted."
               }
             }
           }
@@ -6220,6 +7182,7 @@ export const spec = {
       "StopRequest": {
         "type": "object",
         "additionalProperties": false,
+        "description": "A request to stop a running attempt.",
         "required": [
           "attempt",
           "strategy"
@@ -6229,7 +7192,7 @@ export const spec = {
             "type": "integer",
             "minimum": 1,
             "maximum": 1001,
-            "description": "The attempt that the caller saw."
+            "description": "The number of the attempt to stop. Prevents stopping a newer attempt by accident."
           },
           "strategy": {
             "type": "string",
@@ -6237,12 +7200,13 @@ export const spec = {
               "Stop",
               "Terminate"
             ],
-            "description": "Stop runs exit handlers, Terminate does not."
+            "description": "How Argo ends the run. `Stop` runs the workflow's exit handlers, and `Terminate` skips them."
           }
         }
       },
       "RequestResult": {
         "type": "object",
+        "description": "The acknowledgement of a command, which may take effect asynchronously.",
         "required": [
           "changed",
           "message"
@@ -6250,16 +7214,17 @@ export const spec = {
         "properties": {
           "changed": {
             "type": "boolean",
-            "description": "False if nothing was left to do, e.g. because somebody else was first."
+            "description": "True if the call had an effect. False if there was nothing to do, for example because somebody else had already done it."
           },
           "message": {
             "type": "string",
-            "description": "What happens now, or why nothing does."
+            "description": "What happens next, or why the call had no effect, as text for display."
           }
         }
       },
       "AttemptSummary": {
         "type": "object",
+        "description": "The state and timing of one execution of a workload.",
         "required": [
           "attempt",
           "phase",
@@ -6267,7 +7232,8 @@ export const spec = {
         ],
         "properties": {
           "attempt": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt."
           },
           "phase": {
             "$ref": "#/components/schemas/Phase"
@@ -6280,16 +7246,19 @@ export const spec = {
           },
           "startedAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the attempt started. Absent until then."
           },
           "finishedAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the attempt ended. Absent until then."
           }
         }
       },
       "Gate": {
         "type": "object",
+        "description": "A step at which a run waits for approval, with its settings, the policy's verdict and the approvers' decisions.",
         "required": [
           "nodeId",
           "workflowUid",
@@ -6307,78 +7276,86 @@ export const spec = {
         ],
         "properties": {
           "nodeId": {
-            "type": "string"
+            "type": "string",
+            "description": "The Argo node ID of the gate, which identifies it within its run."
           },
           "workflowUid": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes UID of the Argo Workflow that the gate belongs to."
           },
           "name": {
-            "type": "string"
+            "type": "string",
+            "description": "The name of the gate's step in the pipeline."
           },
           "attempt": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt."
           },
           "state": {
             "$ref": "#/components/schemas/GateState"
           },
           "reason": {
-            "type": "string"
+            "type": "string",
+            "description": "Why the gate is in its current state."
           },
           "openedAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the run reached the gate and began to wait."
           },
           "title": {
             "type": "string",
-            "description": "The name with the groups around it, such as `eu / approve`. Absent if that is only the name."
+            "description": "The gate's name prefixed with its enclosing step groups, such as `eu / approve`. Absent if it would equal `name`."
           },
           "deadline": {
             "type": "string",
             "format": "date-time",
-            "description": "The deadline in effect, or `9999-12-31T00:00:00Z` if the gate has none."
+            "description": "When the time to decide runs out. `9999-12-31T00:00:00Z` if the gate has no deadline."
           },
           "escalatedAt": {
             "type": "string",
             "format": "date-time",
-            "description": "Set if the first deadline has passed, and more people can decide."
+            "description": "When the gate was escalated to additional approvers, because its first deadline had passed."
           },
           "claimedBy": {
             "type": "string",
-            "description": "Who should decide. Others can too."
+            "description": "The entity ref of the approver to whom the gate is assigned. Other approvers can still decide."
           },
           "resolvedAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the gate ended. Absent while it is waiting."
           },
           "terms": {
             "$ref": "#/components/schemas/GateTerms"
           },
           "evidenceDigest": {
             "type": "string",
-            "description": "Send it with a decision. While the gate waits, it changes if an action that was shown as allowed needs approval."
+            "description": "A digest of what approvers are shown. Send it with a decision, to confirm what you reviewed. It changes if an action that was shown as allowed later needs approval."
           },
           "proposalDigest": {
             "type": "string",
-            "description": "Set if the agent wrote its proposal to a file. Read it with `getProposal`."
+            "description": "The digest of the agent's proposal file, with which `getProposal` fetches it. Absent if the agent wrote no such file."
           },
           "doneBefore": {
             "type": "string",
-            "description": "One character for each action of the proposal: how many attempts ago a step reported it as done, to the base 36, or a dash. 17 more means that it was approved there, and that nobody can read whether it ran. A to Q: that attempt did an action with the same parameters and another id. These actions only run again if the selection includes them. R to Z: that attempt did the action with other parameters."
+            "description": "Encodes which proposed actions already ran in an earlier attempt. Prefer `actions[].before` from `getGate`, which is the decoded form. There is one character per action, whose position in its range says how many attempts ago: `1`-`9` then `a`-`h` if the action ran, `i`-`y` if its outcome is unknown, `A`-`Q` if it ran under another ID, and `R`-`Z` if it ran with other parameters. `-` marks a new action, and a single `-` means that all are new."
           },
           "problem": {
             "type": "string",
-            "description": "Why nobody can approve, e.g. because the proposal is not valid. A rejection counts."
+            "description": "Why the gate can't be approved, for example because the proposal is invalid. It can still be rejected."
           },
           "replacedByBatch": {
             "type": "string",
-            "description": "ID of the corrected batch that has replaced this run. Set while the gate still waits."
+            "description": "The ID of the corrected batch that has replaced this run. Set while the gate still waits."
           },
           "evidenceChanged": {
             "type": "boolean",
-            "description": "What the gate opened with is not there any more: no approval counts, a rejection does."
+            "description": "True if the evidence or the run's steps have changed since the gate opened. The gate can then only be rejected."
           },
           "policy": {
             "type": "object",
+            "description": "The result of the latest policy evaluation. Absent until the policy has been evaluated.",
             "required": [
               "verdict",
               "engine",
@@ -6393,35 +7370,41 @@ export const spec = {
                   "allow",
                   "deny",
                   "review"
-                ]
+                ],
+                "description": "The policy's verdict: `allow` permits auto-approval, `review` requires approval by a person, and `deny` forbids running."
               },
               "engine": {
-                "type": "string"
+                "type": "string",
+                "description": "The policy engine that evaluated the gate, such as `built-in`, or `opa` for an OPA server."
               },
               "revision": {
-                "type": "string"
+                "type": "string",
+                "description": "The revisions of the policies that produced the verdict, separated by spaces."
               },
               "evaluatedAt": {
                 "type": "string",
-                "format": "date-time"
+                "format": "date-time",
+                "description": "When the policy produced this verdict."
               },
               "inputDigest": {
-                "type": "string"
+                "type": "string",
+                "description": "The SHA-256 digest of the input document that the policy evaluated."
               },
               "deniedEdit": {
                 "type": "string",
-                "description": "Why the policy denies what would run after edits, exclusions, denials and answers."
+                "description": "Why the policy denies the final set of actions, after the approvers' edits and answers and without excluded or denied actions. The gate keeps waiting for a different selection."
               },
               "actionVerdicts": {
                 "type": "string",
-                "description": "One letter for each action of the proposal, in its order: a(llow), r(eview), d(eny)."
+                "description": "The policy's verdict on each action, as one letter per action in the proposal's order: `a` (allow), `r` (review) or `d` (deny)."
               },
               "actionReasons": {
                 "type": "string",
-                "description": "For each action the place of its reason in `reasons`, or -."
+                "description": "Links actions to the reasons for their verdicts. It has one character per action, in the proposal's order: a zero-based index into `reasons`, or `-` for none."
               },
               "reasons": {
                 "type": "array",
+                "description": "The reasons that the policy gave for its verdict.",
                 "items": {
                   "type": "object",
                   "required": [
@@ -6430,13 +7413,16 @@ export const spec = {
                   ],
                   "properties": {
                     "code": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "A machine-readable identifier of the policy's reason, such as `action-confidence-low`."
                     },
                     "message": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The policy's reason, as text for display."
                     },
                     "wouldPass": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "A hint from the policy about what would have to change for an auto-approval."
                     }
                   }
                 }
@@ -6445,7 +7431,7 @@ export const spec = {
           },
           "outcome": {
             "type": "object",
-            "description": "What the portal sealed when it ended the gate. Absent if somebody else ended the gate or changed its record.",
+            "description": "How the gate ended, as recorded and signed by the backend. Absent while it is undecided, if it was ended outside Backstage, or if its record was tampered with.",
             "required": [
               "state",
               "by"
@@ -6458,33 +7444,36 @@ export const spec = {
                   "Answered",
                   "Rejected",
                   "TimedOut"
-                ]
+                ],
+                "description": "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that nobody decided in time."
               },
               "by": {
                 "type": "array",
                 "items": {
                   "type": "string"
                 },
-                "description": "Users, or `policy`."
+                "description": "Who decided: the entity refs of users, or `policy` for an automatic decision."
               },
               "comment": {
-                "type": "string"
+                "type": "string",
+                "description": "The explanation of the outcome: the first approver's comment, the rejecting user's comment, or the policy's reason."
               },
               "sentBack": {
                 "type": "boolean",
-                "description": "True if another attempt follows."
+                "description": "True if an approver sent the proposal back for revision, instead of rejecting it for good."
               },
               "selection": {
                 "$ref": "#/components/schemas/Selection"
               },
               "actionVerdicts": {
                 "type": "string",
-                "description": "As in `policy`. An action with d must not run. Absent if there is none."
+                "description": "The policy's verdicts when the gate ended, as one letter per action: `a` (allow), `r` (review) or `d` (deny). Denied actions must not run. Absent if none was denied."
               }
             }
           },
           "decisions": {
             "type": "array",
+            "description": "The decisions that users have submitted at this gate.",
             "items": {
               "$ref": "#/components/schemas/Decision"
             }
@@ -6494,38 +7483,39 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "Who approved and counts."
+            "description": "The entity refs of the users whose approvals currently count."
           },
           "outdated": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Whose approval no longer counts, because an action that they saw as allowed needs approval now. They can approve again."
+            "description": "The users whose approvals no longer count, because an action that was shown to them as allowed now needs approval. They can approve again."
           },
           "missing": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "What is still needed, in words."
+            "description": "What the gate still needs before it is approved, such as another approval, as text for display."
           },
           "approverProblems": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Why approvers can't approve, e.g. that the catalog does not know them. Only of a gate that waits for people."
+            "description": "Problems with the configured approvers, such as a group that isn't in the catalog. Present only while the gate waits for approvers."
           },
           "viewer": {
             "type": "object",
-            "description": "What the caller may do at this gate, told before the click.",
+            "description": "What the caller may do at this gate, so that a UI can disable the other options.",
             "required": [
               "mayDecide"
             ],
             "properties": {
               "mayDecide": {
-                "type": "boolean"
+                "type": "boolean",
+                "description": "Whether the caller may submit a decision now."
               },
               "code": {
                 "type": "string",
@@ -6537,14 +7527,16 @@ export const spec = {
                   "already-decided",
                   "policy-only",
                   "expired"
-                ]
+                ],
+                "description": "Why the caller may not decide, as a machine-readable code. `resolved` means that the gate has ended, and `policy-only` that only the policy decides it."
               },
               "reason": {
-                "type": "string"
+                "type": "string",
+                "description": "Why the caller may not decide, as text for display."
               },
               "mayWithdraw": {
                 "type": "boolean",
-                "description": "True if the caller's approval counts."
+                "description": "True if the caller has given an approval that they can still withdraw."
               }
             }
           }
@@ -6552,34 +7544,34 @@ export const spec = {
       },
       "SuspendDetails": {
         "type": "object",
-        "description": "What a suspend step waits for, and what follows it.",
+        "description": "What an Argo suspend step is waiting for, and which steps follow it.",
         "required": [
           "isGate"
         ],
         "properties": {
           "isGate": {
             "type": "boolean",
-            "description": "False if the step waits for time or a machine. Nobody is asked then."
+            "description": "True if the step waits for approvers. False if it waits for a timer or another system, in which case nobody is asked."
           },
           "description": {
             "type": "string",
-            "description": "The annotation `workflows.argoproj.io/description` of its template, or else of the run."
+            "description": "Explanatory text from the annotation `workflows.argoproj.io/description` on the step's template, or else on the Workflow."
           },
           "continuesAt": {
             "type": "string",
             "format": "date-time",
-            "description": "When Argo continues without anybody."
+            "description": "When Argo resumes the step automatically, if it has a duration."
           },
           "questions": {
             "type": "array",
             "items": {
               "$ref": "#/components/schemas/Question"
             },
-            "description": "Its supplied outputs."
+            "description": "The values that an approver must enter, one for each `supplied` output parameter of the step."
           },
           "next": {
             "type": "object",
-            "description": "What follows a decision. Each list has at most 100 steps.",
+            "description": "The steps that run after an approval or a rejection. Each list has at most 100 steps.",
             "required": [
               "afterApprove",
               "afterReject",
@@ -6589,6 +7581,7 @@ export const spec = {
             "properties": {
               "afterApprove": {
                 "type": "array",
+                "description": "The steps that run if the gate is approved.",
                 "items": {
                   "$ref": "#/components/schemas/NextStep"
                 }
@@ -6598,7 +7591,7 @@ export const spec = {
                 "items": {
                   "$ref": "#/components/schemas/NextStep"
                 },
-                "description": "Empty if a rejection stops the run."
+                "description": "The steps that run if the gate is rejected, such as a rollback. Empty if a rejection stops the run."
               },
               "handlers": {
                 "type": "array",
@@ -6609,7 +7602,7 @@ export const spec = {
               },
               "rejectStopsRun": {
                 "type": "boolean",
-                "description": "False if a rejection fails only this step, so that other branches continue."
+                "description": "True if a rejection stops the whole run. False if it fails only this step, so that other branches continue."
               },
               "isIncomplete": {
                 "type": "boolean",
@@ -6621,22 +7614,24 @@ export const spec = {
       },
       "NextStep": {
         "type": "object",
+        "description": "A step that may run after a gate is decided.",
         "required": [
           "name"
         ],
         "properties": {
           "name": {
-            "type": "string"
+            "type": "string",
+            "description": "The name of the step in the workflow."
           },
           "when": {
             "type": "string",
-            "description": "Its condition, as the template has it. Absent if it has none, or if the decision settles it."
+            "description": "The step's Argo `when` expression, as written in the template. Absent if it has none, or if the decision alone determines its result."
           }
         }
       },
       "GateContext": {
         "type": "object",
-        "description": "What a gate without a proposal asks about. The evidence digest covers these values and files, and secrets are masked as in logs.",
+        "description": "What approvers review at a gate that has no proposal: parameters, and the outputs and files of earlier steps. The gate's `evidenceDigest` covers them, and secrets are masked as in logs.",
         "required": [
           "inputs",
           "parameters",
@@ -6674,13 +7669,16 @@ export const spec = {
               ],
               "properties": {
                 "nodeId": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The Argo node ID of the step, which identifies it within its run."
                 },
                 "step": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The step's display name in the Argo Workflow."
                 },
                 "parameters": {
                   "type": "array",
+                  "description": "The output parameters that the step produced.",
                   "items": {
                     "$ref": "#/components/schemas/Parameter"
                   }
@@ -6700,13 +7698,16 @@ export const spec = {
               ],
               "properties": {
                 "nodeId": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The Argo node ID of the step, which identifies it within its run."
                 },
                 "step": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The step's display name in the Argo Workflow."
                 },
                 "artifact": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The name of the step's output artifact in Argo."
                 },
                 "file": {
                   "type": "string",
@@ -6718,11 +7719,11 @@ export const spec = {
                 },
                 "problem": {
                   "type": "string",
-                  "description": "Why the file isn't shown, or only in part."
+                  "description": "Why the file's content is missing or truncated."
                 },
                 "argoUrl": {
                   "type": "string",
-                  "description": "Where Argo's UI has a file that the backend may not read."
+                  "description": "A link to the file in Argo's UI, if the backend isn't allowed to read it."
                 }
               }
             }
@@ -6738,22 +7739,25 @@ export const spec = {
               ],
               "properties": {
                 "nodeId": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The Argo node ID of the step, which identifies it within its run."
                 },
                 "step": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The step's display name in the Argo Workflow."
                 }
               }
             }
           },
           "problem": {
             "type": "string",
-            "description": "What can't be shown, and why."
+            "description": "Which of the gate's inputs, outputs or files can't be shown, and why."
           }
         }
       },
       "GateDossier": {
         "type": "object",
+        "description": "The complete view of a gate: the proposal, the policy's verdict on each action, and what an approval would run.",
         "required": [
           "gate",
           "isReadable",
@@ -6766,29 +7770,32 @@ export const spec = {
           },
           "isReadable": {
             "type": "boolean",
-            "description": "False if the agent wrote no proposal, or if nobody can read the one of this gate."
+            "description": "True if the gate's proposal could be read. False if it is unreadable, or if the agent wrote none."
           },
           "summary": {
-            "type": "string"
+            "type": "string",
+            "description": "The agent's summary of its proposal, written for approvers."
           },
           "confidence": {
             "type": "number",
             "minimum": 0,
-            "maximum": 1
+            "maximum": 1,
+            "description": "The agent's confidence in the whole proposal, from 0 to 1. The policy compares it with the auto-approval threshold."
           },
           "confidenceBasis": {
             "type": "string",
             "enum": [
               "completeness"
             ],
-            "description": "What the confidences measure. `completeness`: how complete the data is."
+            "description": "What the proposal's confidence values measure. `completeness` means how complete the collected data is."
           },
           "incomplete": {
             "type": "string",
-            "description": "What is missing, if the agent stopped early, e.g. at its budget. Only a person can approve such a proposal."
+            "description": "What the agent left unfinished if it stopped early, for example because it ran out of budget. Such a proposal is never auto-approved."
           },
           "questions": {
             "type": "array",
+            "description": "The questions that an approver must answer in order to approve.",
             "items": {
               "$ref": "#/components/schemas/Question"
             }
@@ -6798,18 +7805,18 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "About the templates of the actions and their values, e.g. a value that the form would not show."
+            "description": "Warnings about the software templates that the actions would run, such as a value that the template's form would not show."
           },
           "context": {
             "$ref": "#/components/schemas/GateContext"
           },
           "mayContinue": {
             "type": "boolean",
-            "description": "True if approved actions wait, and the caller can let them run."
+            "description": "True if approved Backstage actions are paused, and the caller may resume them with `continueActions`."
           },
           "actions": {
             "type": "array",
-            "description": "In the order of the proposal.",
+            "description": "Each proposed action with its verdict and history, in the proposal's order.",
             "items": {
               "type": "object",
               "required": [
@@ -6824,7 +7831,7 @@ export const spec = {
                 },
                 "isRequired": {
                   "type": "boolean",
-                  "description": "True if the template that asks can run the action only as proposed. An approval can't exclude or edit it, and if the policy denies it, the task fails."
+                  "description": "True if the software template that requested approval can run the action only as proposed. Approvers can't exclude or edit it, and if the policy denies it, the scaffolder task fails."
                 },
                 "verdict": {
                   "type": "string",
@@ -6832,36 +7839,42 @@ export const spec = {
                     "allow",
                     "review",
                     "deny"
-                  ]
+                  ],
+                  "description": "The policy's verdict: `allow` permits auto-approval, `review` requires approval by a person, and `deny` forbids running."
                 },
                 "reason": {
                   "type": "object",
+                  "description": "Why the policy gave its verdict on this action.",
                   "required": [
                     "code",
                     "message"
                   ],
                   "properties": {
                     "code": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "A machine-readable identifier of the policy's reason, such as `action-confidence-low`."
                     },
                     "message": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The policy's reason, as text for display."
                     },
                     "wouldPass": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "A hint from the policy about what would have to change for an auto-approval."
                     }
                   }
                 },
                 "before": {
                   "type": "object",
-                  "description": "What an earlier attempt has to do with the action. `done`: it did the action. `unclear`: it may have done it. `same`: it did an action with the same parameters and another id. These only run again if the selection includes them. `changed`: it did the action with other parameters or another kind.",
+                  "description": "Present if an earlier attempt ran this action or a similar one, or may have. Unless `kind` is `changed`, the action runs again only if an approver lists it in `selection.included`.",
                   "required": [
                     "attempt",
                     "kind"
                   ],
                   "properties": {
                     "attempt": {
-                      "type": "integer"
+                      "type": "integer",
+                      "description": "The number of the earlier attempt with the matching action."
                     },
                     "kind": {
                       "type": "string",
@@ -6870,7 +7883,8 @@ export const spec = {
                         "unclear",
                         "same",
                         "changed"
-                      ]
+                      ],
+                      "description": "What the earlier attempt did. `done`: it ran this action. `unclear`: it may have run it. `same`: it ran an action with the same parameters and another ID. `changed`: it ran an action with this ID, but other parameters or another kind."
                     }
                   }
                 },
@@ -6883,7 +7897,7 @@ export const spec = {
                       "$ref": "#/components/schemas/ProposedAction"
                     }
                   ],
-                  "description": "The action as it runs after an approval, with the changes of approvers. Before an approval, as the last approver wants it. Absent if it does not run."
+                  "description": "The action as it will run, including the approvers' edits. While the gate is waiting, it reflects the latest approver's edits. Absent if the action will not run."
                 }
               }
             }
@@ -6892,33 +7906,36 @@ export const spec = {
       },
       "Proposal": {
         "type": "object",
-        "description": "The content of `out/proposal.json`.",
+        "description": "The actions that an agent submits for approval, which it writes to `out/proposal.json`.",
         "required": [
           "actions"
         ],
         "properties": {
           "summary": {
-            "type": "string"
+            "type": "string",
+            "description": "The agent's summary of its proposal, written for approvers."
           },
           "confidence": {
             "type": "number",
             "minimum": 0,
-            "maximum": 1
+            "maximum": 1,
+            "description": "The agent's confidence in the whole proposal, from 0 to 1. The policy compares it with the auto-approval threshold."
           },
           "confidenceBasis": {
             "type": "string",
             "enum": [
               "completeness"
             ],
-            "description": "What the confidences measure. `completeness`: how complete the data is."
+            "description": "What the proposal's confidence values measure. `completeness` means how complete the collected data is."
           },
           "incomplete": {
             "type": "string",
-            "description": "What is missing, if the agent stopped early, e.g. at its budget. Only a person can approve such a proposal."
+            "description": "What the agent left unfinished if it stopped early, for example because it ran out of budget. Such a proposal is never auto-approved."
           },
           "actions": {
             "type": "array",
             "maxItems": 1000,
+            "description": "The actions that the agent wants approved. Empty if it found nothing to do.",
             "items": {
               "$ref": "#/components/schemas/ProposedAction"
             }
@@ -6926,6 +7943,7 @@ export const spec = {
           "questions": {
             "type": "array",
             "maxItems": 20,
+            "description": "The questions that an approver must answer in order to approve.",
             "items": {
               "$ref": "#/components/schemas/Question"
             }
@@ -6934,7 +7952,7 @@ export const spec = {
       },
       "Question": {
         "type": "object",
-        "description": "A question of the agent. An approval needs an answer to each.",
+        "description": "A question that an approver must answer in order to approve.",
         "required": [
           "id",
           "text",
@@ -6942,10 +7960,12 @@ export const spec = {
         ],
         "properties": {
           "id": {
-            "type": "string"
+            "type": "string",
+            "description": "The key under which the answer is stored in `answers`."
           },
           "text": {
-            "type": "string"
+            "type": "string",
+            "description": "The question as it is shown to approvers."
           },
           "type": {
             "type": "string",
@@ -6953,11 +7973,12 @@ export const spec = {
               "string",
               "number",
               "boolean"
-            ]
+            ],
+            "description": "The data type of the answer."
           },
           "enum": {
             "type": "array",
-            "description": "The possible answers. Those to a question of the type number are numbers, as texts.",
+            "description": "The allowed answers. They are written as strings even if `type` is `number`.",
             "items": {
               "type": "string"
             }
@@ -6973,61 +7994,68 @@ export const spec = {
               {
                 "type": "boolean"
               }
-            ]
+            ],
+            "description": "The answer that the form is prefilled with."
           }
         }
       },
       "ProposedAction": {
         "type": "object",
+        "description": "One thing that an agent or client proposes to do.",
         "required": [
           "id",
           "title"
         ],
         "properties": {
           "id": {
-            "type": "string"
+            "type": "string",
+            "description": "Identifies the action within its proposal. Edits, exclusions and results refer to it, so it should stay the same when a step is retried."
           },
           "title": {
-            "type": "string"
+            "type": "string",
+            "description": "What the action does, in a few words for approvers."
           },
           "description": {
-            "type": "string"
+            "type": "string",
+            "description": "Further details that approvers should know about the action."
           },
           "kind": {
             "type": "string",
-            "description": "What kind of action the agent says it is, such as the name of a tool. The executing step must choose what to run by it."
+            "description": "The type of action, as declared by the agent, such as the name of a tool. Rules can match on it, so the executing step must use it to choose what to run."
           },
           "use": {
             "type": "string",
-            "description": "An action of Backstage that the portal runs, e.g. scaffolder:execute-template. The parameters are its input."
+            "description": "The ID of a Backstage action, such as `scaffolder:execute-template`. If set, the backend runs the action itself, with `parameters` as its input."
           },
           "independent": {
             "type": "boolean",
-            "description": "True if it needs no other action. If the rules allow it, the portal then runs it before people decide about the others."
+            "description": "True if the action depends on no other action. If it has `use` and the policy allows it, the backend runs it without waiting for the decision on the others."
           },
           "parameters": {
             "type": "object",
             "additionalProperties": true,
-            "description": "What the acting step gets, unchanged."
+            "description": "The action's input, which is passed to whatever executes it."
           },
           "schema": {
             "type": "object",
             "additionalProperties": true,
-            "description": "A JSON Schema of the parameters. Approvers can edit those that it describes with simple keywords."
+            "description": "A JSON Schema for `parameters`. Approvers can edit the parameters that it describes with simple keywords, such as `type` and `enum`."
           },
           "evidence": {
             "type": "object",
-            "description": "An evidence file that the acting step uses. Nobody can approve unless the file has this SHA-256.",
+            "description": "A file, such as a diff, that approvers review and the executing step then uses. The gate can't be approved unless the file matches `sha256`.",
             "required": [
               "file",
               "sha256"
             ],
             "properties": {
               "file": {
-                "type": "string"
+                "type": "string",
+                "description": "The file's path, relative to `out/evidence` of the proposing step."
               },
               "sha256": {
-                "type": "string"
+                "type": "string",
+                "description": "The SHA-256 checksum that the file must have, in hexadecimal."
               },
               "command": {
                 "type": "string",
@@ -7039,7 +8067,7 @@ export const spec = {
               },
               "ignoresFeedback": {
                 "type": "boolean",
-                "description": "True if comments can't change the file, so the page doesn't offer Send back."
+                "description": "True if approvers' feedback can't influence how the file is generated. The UI then doesn't offer Send back."
               },
               "warnings": {
                 "type": "array",
@@ -7050,16 +8078,18 @@ export const spec = {
               },
               "failedCheck": {
                 "type": "object",
+                "description": "Present if a check of the file, such as a test run, failed. The UI highlights it.",
                 "required": [
                   "message"
                 ],
                 "properties": {
                   "message": {
-                    "type": "string"
+                    "type": "string",
+                    "description": "A summary of how the check failed."
                   },
                   "file": {
                     "type": "string",
-                    "description": "The evidence file with its output."
+                    "description": "The path of the evidence file that contains the check's output."
                   }
                 }
               },
@@ -7069,18 +8099,21 @@ export const spec = {
                 "properties": {
                   "generated": {
                     "type": "array",
+                    "description": "The paths of generated files in the diff, which the UI collapses.",
                     "items": {
                       "type": "string"
                     }
                   },
                   "outsideFolder": {
                     "type": "array",
+                    "description": "The changed paths that are outside the target component's folder.",
                     "items": {
                       "type": "string"
                     }
                   },
                   "otherComponent": {
                     "type": "array",
+                    "description": "The changed paths that are in another component's folder.",
                     "items": {
                       "type": "string"
                     }
@@ -7092,53 +8125,57 @@ export const spec = {
           "confidence": {
             "type": "number",
             "minimum": 0,
-            "maximum": 1
+            "maximum": 1,
+            "description": "The agent's confidence in this action, from 0 to 1."
           },
           "destructive": {
-            "type": "boolean"
+            "type": "boolean",
+            "description": "True if the action can't be undone. The default policy in `strict` mode treats an action without this field as destructive."
           },
           "group": {
-            "type": "string"
+            "type": "string",
+            "description": "A label under which the UI groups related actions."
           }
         }
       },
       "PortalAction": {
         "type": "object",
-        "description": "What the portal runs for an action with `use`. The title is that of the registry or the template, not that of the agent.",
+        "description": "The Backstage action or software template that the backend runs for a proposed action with `use`.",
         "required": [
           "title"
         ],
         "properties": {
           "title": {
-            "type": "string"
+            "type": "string",
+            "description": "The title from Backstage's actions registry or from the software template, which the agent can't influence."
           },
           "template": {
             "type": "string",
-            "description": "Entity ref."
+            "description": "The entity ref of the software template, if the action runs one."
           },
           "result": {
             "$ref": "#/components/schemas/PortalResult"
           },
           "isEarly": {
             "type": "boolean",
-            "description": "True if the rules allowed it, and the portal began it before people decided. Nobody can exclude or edit it."
+            "description": "True if the policy allowed the action, and the backend started it before approvers decided on the rest. It can no longer be excluded or edited."
           },
           "readsUser": {
             "type": "boolean",
-            "description": "True if the template reads `user`. That will be the last approver, not the requester."
+            "description": "True if the software template reads the `user` variable, which will be the last approver and not the requester."
           },
           "otherGates": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Names of the other gates of the run that show this action. It runs once, and only if all of them approve it in the same form."
+            "description": "The names of the other gates of the run that show this action. It runs once, and only if all of them approve it in the same form."
           }
         }
       },
       "Objection": {
         "type": "object",
-        "description": "A person objected to the same action in this pipeline within the last 30 days, so the policy alone can't approve it. The optional fields are present only if the caller may read that run.",
+        "description": "Records that an approver rejected, sent back, excluded or edited the same action in this pipeline within the last 30 days, so it can't be auto-approved. The optional fields are present only if the caller may read that run.",
         "required": [
           "kind",
           "at"
@@ -7151,22 +8188,26 @@ export const spec = {
               "sentBack",
               "excluded",
               "edited"
-            ]
+            ],
+            "description": "How the approver objected to the action."
           },
           "at": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the approver objected to the action."
           },
           "by": {
-            "type": "string"
+            "type": "string",
+            "description": "The entity ref of the approver who objected."
           },
           "comment": {
-            "type": "string"
+            "type": "string",
+            "description": "The comment that the approver gave with the objection."
           },
           "parameters": {
             "type": "object",
             "additionalProperties": true,
-            "description": "With `edited`: the parameters that the person wanted instead."
+            "description": "The parameters that the approver entered instead, if `kind` is `edited`."
           },
           "gate": {
             "$ref": "#/components/schemas/GateLink"
@@ -7175,7 +8216,7 @@ export const spec = {
       },
       "PortalResult": {
         "type": "object",
-        "description": "How far the portal is with an approved action.",
+        "description": "The progress and result of an approved action that the backend runs itself.",
         "required": [
           "state"
         ],
@@ -7191,27 +8232,29 @@ export const spec = {
               "perhapsDone",
               "notDone"
             ],
-            "description": "`waiting`: until an approver selects Continue. `notDone`: the run ended before."
+            "description": "The action's execution state. `waiting`: paused until an approver selects Continue. `perhapsDone`: the outcome is unknown, so check the target system. `notDone`: it never ran, because the run ended first or another gate did not approve it."
           },
           "by": {
             "type": "string",
-            "description": "With whose rights it runs: a user, or `policy` for the portal itself."
+            "description": "Whose permissions the action runs with: a user's entity ref, or `policy` if it runs with the backend's own credentials."
           },
           "message": {
-            "type": "string"
+            "type": "string",
+            "description": "Details of the action's state, such as why it failed or is paused."
           },
           "task": {
             "type": "string",
-            "description": "Id of the task of a template."
+            "description": "The ID of the scaffolder task, if the action runs a software template."
           },
           "output": {
-            "description": "What the action answered, if that has at most 16 KiB. Templates have none here."
+            "description": "The value that the action returned, if it is at most 16 KiB. A software template's output is in its scaffolder task instead."
           }
         }
       },
       "ApprovalRequest": {
         "type": "object",
         "additionalProperties": false,
+        "description": "Actions for which a client, such as a CI job or an agent, requests approval.",
         "required": [
           "title",
           "actions"
@@ -7221,23 +8264,24 @@ export const spec = {
             "type": "string",
             "minLength": 1,
             "maxLength": 1024,
-            "description": "What people decide about."
+            "description": "A short statement of what is to be approved, which approvers see as the heading."
           },
           "description": {
             "type": "string",
             "maxLength": 4096,
-            "nullable": true
+            "nullable": true,
+            "description": "Background that helps approvers decide."
           },
           "confidence": {
             "type": "number",
             "minimum": 0,
             "maximum": 1,
             "nullable": true,
-            "description": "For the policy."
+            "description": "The client's confidence in its actions, from 0 to 1. The policy uses it to decide whether to auto-approve."
           },
           "actions": {
             "type": "array",
-            "description": "As in a proposal.",
+            "description": "The actions to approve, in the format of `ProposedAction`. Each needs an `id` and a `title`.",
             "items": {
               "type": "object",
               "additionalProperties": true
@@ -7246,7 +8290,7 @@ export const spec = {
           "questions": {
             "type": "array",
             "nullable": true,
-            "description": "As in a proposal.",
+            "description": "Questions that an approver must answer in order to approve, in the format of `Question`.",
             "items": {
               "type": "object",
               "additionalProperties": true
@@ -7256,7 +8300,7 @@ export const spec = {
             "type": "array",
             "nullable": true,
             "maxItems": 20,
-            "description": "Evidence. Proposal and files have at most 512 KiB together.",
+            "description": "Supporting files for approvers to review. The proposal and its files can total at most 512 KiB.",
             "items": {
               "type": "object",
               "additionalProperties": false,
@@ -7267,15 +8311,18 @@ export const spec = {
                 "name": {
                   "type": "string",
                   "minLength": 1,
-                  "maxLength": 128
+                  "maxLength": 128,
+                  "description": "The file name that approvers see, such as `plan.md`."
                 },
                 "text": {
                   "type": "string",
-                  "nullable": true
+                  "nullable": true,
+                  "description": "The content of a text file. Set either this or `base64`."
                 },
                 "base64": {
                   "type": "string",
-                  "nullable": true
+                  "nullable": true,
+                  "description": "The Base64-encoded content of a binary file. Set either this or `text`."
                 }
               }
             }
@@ -7284,6 +8331,7 @@ export const spec = {
             "type": "array",
             "nullable": true,
             "maxItems": 40,
+            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`.",
             "items": {
               "type": "string",
               "maxLength": 253
@@ -7293,13 +8341,14 @@ export const spec = {
             "type": "integer",
             "nullable": true,
             "minimum": 1,
-            "maximum": 10
+            "maximum": 10,
+            "description": "How many different people must approve. A single rejection is enough to reject."
           },
           "mustInclude": {
             "type": "array",
             "nullable": true,
             "maxItems": 12,
-            "description": "Groups that must take part.",
+            "description": "The entity refs of groups from each of which at least one member must approve.",
             "items": {
               "type": "string",
               "maxLength": 253
@@ -7313,60 +8362,65 @@ export const spec = {
               "PolicyThenManual",
               null
             ],
-            "description": "Default: Manual, people always decide."
+            "description": "Who decides. With `Manual`, approvers always do. With `PolicyThenManual`, the policy can auto-approve. Default: `Manual`."
           },
           "timeout": {
             "type": "integer",
             "nullable": true,
             "minimum": 30,
             "maximum": 604800,
-            "description": "Seconds that people have. Default: those of the pipeline or the portal, three days."
+            "description": "How many seconds approvers have to decide. Default: the pipeline's setting, or else `agentWorkloads.defaults.gateSeconds` (three days)."
           },
           "webhook": {
             "type": "string",
             "nullable": true,
             "maxLength": 2048,
-            "description": "Gets the answer. The config of the portal must list its origin."
+            "description": "A URL to which the backend posts the decision. Its origin must be allowed in app-config."
           },
           "metadata": {
             "type": "object",
             "nullable": true,
             "additionalProperties": true,
-            "description": "Your own data, at most 4 KiB of JSON. It comes back in answers and webhooks. The gate and the policy do not get it."
+            "description": "Your own data, at most 4 KiB of JSON, which is returned with the decision and in webhooks. It is not shown at the gate or passed to the policy."
           },
           "cluster": {
             "type": "string",
             "nullable": true,
             "maxLength": 63,
-            "description": "Default: agentWorkloads.approvals of the config."
+            "description": "The cluster in which to create the request. Default: the one in `agentWorkloads.approvals` in app-config."
           },
           "namespace": {
             "type": "string",
             "nullable": true,
-            "maxLength": 63
+            "maxLength": 63,
+            "description": "The namespace in which to create the request. Default: the one in `agentWorkloads.approvals` in app-config."
           },
           "pipeline": {
             "type": "string",
             "nullable": true,
-            "maxLength": 253
+            "maxLength": 253,
+            "description": "The pipeline that handles the request, and whose policy applies. Default: the one in `agentWorkloads.approvals` in app-config."
           },
           "origin": {
             "type": "object",
             "nullable": true,
             "additionalProperties": false,
-            "description": "What the caller says about the template that asks. People and the policy see it.",
+            "description": "The software template that is requesting approval, as stated by the caller. Approvers and the policy see it.",
             "properties": {
               "template": {
                 "type": "string",
-                "maxLength": 512
+                "maxLength": 512,
+                "description": "The entity ref of the software template that is requesting approval."
               },
               "task": {
                 "type": "string",
-                "pattern": "^[-\\w]{1,64}$"
+                "pattern": "^[-\\w]{1,64}$",
+                "description": "The ID of the scaffolder task that is waiting for the decision."
               },
               "parameters": {
                 "type": "object",
-                "additionalProperties": true
+                "additionalProperties": true,
+                "description": "The values that the user entered in the template's form."
               },
               "requiredActions": {
                 "type": "array",
@@ -7375,11 +8429,11 @@ export const spec = {
                   "type": "string",
                   "maxLength": 128
                 },
-                "description": "IDs of the actions that the template's later steps can run only as proposed. An approval can't exclude or edit them."
+                "description": "The IDs of the actions that the template's later steps can run only as proposed. An approval can't exclude or edit them."
               },
               "readsWholeOutput": {
                 "type": "boolean",
-                "description": "True if the template reads some actions only as part of the approval's whole output. The gate then shows a warning."
+                "description": "True if the template's later steps use the approval step's whole output instead of individual actions, so it is unknown whether they respect edits and exclusions. The gate then shows a warning."
               }
             }
           }
@@ -7387,6 +8441,7 @@ export const spec = {
       },
       "AskedApproval": {
         "type": "object",
+        "description": "Identifies an approval request, and links to its page.",
         "required": [
           "id",
           "url",
@@ -7394,14 +8449,16 @@ export const spec = {
         ],
         "properties": {
           "id": {
-            "type": "string"
+            "type": "string",
+            "description": "The ID of the approval request, for use in `/approvals/{id}`."
           },
           "url": {
             "type": "string",
-            "description": "The page of the gate."
+            "description": "The URL of the Backstage page on which approvers decide."
           },
           "workload": {
             "type": "object",
+            "description": "The `AgentWorkload` that represents the request in the cluster.",
             "required": [
               "cluster",
               "namespace",
@@ -7410,22 +8467,27 @@ export const spec = {
             ],
             "properties": {
               "cluster": {
-                "type": "string"
+                "type": "string",
+                "description": "The cluster that the workload is in, by its name in app-config."
               },
               "namespace": {
-                "type": "string"
+                "type": "string",
+                "description": "The Kubernetes namespace that the workload is in."
               },
               "name": {
-                "type": "string"
+                "type": "string",
+                "description": "The Kubernetes resource name of the workload."
               },
               "uid": {
-                "type": "string"
+                "type": "string",
+                "description": "The Kubernetes UID of the workload, which distinguishes it from others that had the same name."
               }
             }
           }
         }
       },
       "ApprovalReceipt": {
+        "description": "The confirmation that an approval request exists, with the ID to poll.",
         "allOf": [
           {
             "$ref": "#/components/schemas/AskedApproval"
@@ -7439,20 +8501,21 @@ export const spec = {
             "properties": {
               "isNew": {
                 "type": "boolean",
-                "description": "False if an earlier call with this key made the request, which may already be decided."
+                "description": "True if this call created the request. False if an earlier call with the same idempotency key did, in which case it may already be decided."
               },
               "warnings": {
                 "type": "array",
                 "items": {
                   "type": "string"
                 },
-                "description": "The same as in a dry run."
+                "description": "Possible problems that did not prevent the request, such as an unknown approver."
               }
             }
           }
         ]
       },
       "AnsweredAction": {
+        "description": "An approved action, including the approvers' edits, and its result if the backend runs it.",
         "allOf": [
           {
             "$ref": "#/components/schemas/ProposedAction"
@@ -7465,7 +8528,7 @@ export const spec = {
             "properties": {
               "isEdited": {
                 "type": "boolean",
-                "description": "True if approvers changed its parameters."
+                "description": "True if approvers changed the action's parameters."
               },
               "result": {
                 "$ref": "#/components/schemas/PortalResult"
@@ -7475,6 +8538,7 @@ export const spec = {
         ]
       },
       "Approval": {
+        "description": "The state of an approval request, and the decision once there is one.",
         "allOf": [
           {
             "$ref": "#/components/schemas/AskedApproval"
@@ -7496,7 +8560,8 @@ export const spec = {
             ],
             "properties": {
               "title": {
-                "type": "string"
+                "type": "string",
+                "description": "The title with which the request was created."
               },
               "state": {
                 "type": "string",
@@ -7509,15 +8574,15 @@ export const spec = {
                   "Expired",
                   "Failed"
                 ],
-                "description": "`Pending`: it may end without anybody. `Waiting`: for people. `Failed`: it ended without a decision, or its run was stopped or failed after the approval."
+                "description": "The request's state. Check `mayProceed` before you act. `Pending`: it is being evaluated, and may be decided automatically. `Waiting`: approvers must decide. `SentBack`: an approver wants the revisions in `changes` and `comment`. `Failed`: it ended without a decision, or was stopped, revoked or failed after the approval."
               },
               "message": {
                 "type": "string",
-                "description": "What it waits for, or how it ended."
+                "description": "What the request is waiting for, or how it ended, as text for display."
               },
               "mayProceed": {
                 "type": "boolean",
-                "description": "True if it is approved with nothing edited or excluded, was not stopped, is not held, and every action with `use` is `done`."
+                "description": "True if the client may go ahead exactly as it proposed: the request is approved, no action was edited, excluded or denied, it isn't stopped or on hold, and every action with `use` is `done`."
               },
               "isStopped": {
                 "type": "boolean",
@@ -7525,37 +8590,38 @@ export const spec = {
               },
               "isEnded": {
                 "type": "boolean",
-                "description": "False while people decide, while it is held, and while an action runs, also after a stop."
+                "description": "True once the request has finished, so that you can stop polling. False while it is undecided or on hold, and while the backend is still running an action, even after a stop."
               },
               "isHeld": {
                 "type": "boolean",
-                "description": "True while an emergency stop covers a request that is undecided or approved, or the stops can't be read. After the release, it stays true while the current policy denies the approval or is unavailable. `message` says why. `state` stays as it is, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty."
+                "description": "True while an undecided or approved request is on hold, because an emergency stop covers it or the backend can't check for stops. After the stop's release, the hold lasts while the current policy denies the approval or is unavailable. During a hold, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty."
               },
               "metadata": {
                 "type": "object",
                 "additionalProperties": true,
-                "description": "As in the request."
+                "description": "The client's own `metadata` from the request, returned unchanged."
               },
               "policyReasons": {
                 "type": "array",
                 "items": {
                   "type": "string"
                 },
-                "description": "Why the policy denies the request, single actions or the approvers' selection. With `Waiting`, also why it didn't approve."
+                "description": "Why the policy denies the request, individual actions or the approvers' changes. While `state` is `Waiting`, it also says why the request wasn't auto-approved."
               },
               "excluded": {
                 "type": "array",
                 "items": {
                   "type": "string"
                 },
-                "description": "Ids of the actions that approvers excluded from an approval or that the policy denied."
+                "description": "The IDs of the actions that approvers excluded from an approval or that the policy denied."
               },
               "changes": {
                 "$ref": "#/components/schemas/Selection"
               },
               "deadline": {
                 "type": "string",
-                "format": "date-time"
+                "format": "date-time",
+                "description": "When the approvers' time to decide runs out."
               },
               "proposal": {
                 "$ref": "#/components/schemas/Proposal"
@@ -7565,14 +8631,15 @@ export const spec = {
                 "items": {
                   "type": "string"
                 },
-                "description": "Who decided: users, or `policy`."
+                "description": "Who decided: the entity refs of users, or `policy` for an automatic decision."
               },
               "comment": {
                 "type": "string",
-                "description": "That of the outcome: of the first approver who wrote one, of who rejected, or of the policy."
+                "description": "The explanation of the outcome: the first approver's comment, the rejecting user's comment, or the policy's reason."
               },
               "comments": {
                 "type": "array",
+                "description": "All comments that approvers submitted with their decisions.",
                 "items": {
                   "type": "object",
                   "required": [
@@ -7581,24 +8648,26 @@ export const spec = {
                   ],
                   "properties": {
                     "by": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The entity ref of the comment's author."
                     },
                     "text": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The comment as the approver wrote it."
                     }
                   }
                 }
               },
               "actions": {
                 "type": "array",
-                "description": "Only what is approved, with the changes of approvers. After a stop, only the actions with `use`, for their results.",
+                "description": "The approved actions, including the approvers' edits. The backend runs those with `use`, so the client must not. If the request was stopped, only those are listed, to report their results.",
                 "items": {
                   "$ref": "#/components/schemas/AnsweredAction"
                 }
               },
               "early": {
                 "type": "array",
-                "description": "What the rules allowed, and the portal began before people decided. It is here in every state, also after a rejection. Don't run it again, and don't ask for it again if it is done.",
+                "description": "Actions that the policy allowed, and that the backend started before approvers decided. They are listed in every state, even after a rejection. Don't run them yourself, or request those that are done again.",
                 "items": {
                   "$ref": "#/components/schemas/AnsweredAction"
                 }
@@ -7617,7 +8686,8 @@ export const spec = {
                       "type": "boolean"
                     }
                   ]
-                }
+                },
+                "description": "The approvers' answers to the request's questions, by question ID. Empty unless the request is approved."
               },
               "webhookProblem": {
                 "type": "string",
@@ -7629,7 +8699,7 @@ export const spec = {
       },
       "SignedRecord": {
         "type": "object",
-        "description": "A Sigstore bundle.",
+        "description": "Signed proof of what happened at a gate: a Sigstore bundle with an in-toto statement in a DSSE envelope.",
         "required": [
           "mediaType",
           "verificationMaterial",
@@ -7637,23 +8707,26 @@ export const spec = {
         ],
         "properties": {
           "mediaType": {
-            "type": "string"
+            "type": "string",
+            "description": "Identifies the version of the Sigstore bundle format."
           },
           "verificationMaterial": {
             "type": "object",
+            "description": "Tells a verifier which key signed the record.",
             "required": [
               "publicKey"
             ],
             "properties": {
               "publicKey": {
                 "type": "object",
+                "description": "A reference to the public key. Get the key itself from `GET /signing-keys`.",
                 "required": [
                   "hint"
                 ],
                 "properties": {
                   "hint": {
                     "type": "string",
-                    "description": "Id of the key."
+                    "description": "The `keyId` of the key that signed the record."
                   }
                 }
               }
@@ -7661,6 +8734,7 @@ export const spec = {
           },
           "dsseEnvelope": {
             "type": "object",
+            "description": "The statement and its signature, in the Dead Simple Signing Envelope (DSSE) format.",
             "required": [
               "payloadType",
               "payload",
@@ -7668,14 +8742,16 @@ export const spec = {
             ],
             "properties": {
               "payloadType": {
-                "type": "string"
+                "type": "string",
+                "description": "The media type of the payload, `application/vnd.in-toto+json`."
               },
               "payload": {
                 "type": "string",
-                "description": "The statement, in Base64."
+                "description": "The in-toto statement about the gate, as Base64-encoded JSON."
               },
               "signatures": {
                 "type": "array",
+                "description": "The signatures over the payload and its type.",
                 "items": {
                   "type": "object",
                   "required": [
@@ -7683,7 +8759,8 @@ export const spec = {
                   ],
                   "properties": {
                     "sig": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The signature, encoded in Base64."
                     }
                   }
                 }
@@ -7694,6 +8771,7 @@ export const spec = {
       },
       "SigningKey": {
         "type": "object",
+        "description": "A public key that verifies the signed records of gates.",
         "required": [
           "keyId",
           "publicKey",
@@ -7702,21 +8780,21 @@ export const spec = {
         "properties": {
           "keyId": {
             "type": "string",
-            "description": "SHA-256 of the public key in DER."
+            "description": "The key's identifier, which is the SHA-256 hash of the DER-encoded public key."
           },
           "publicKey": {
             "type": "string",
-            "description": "In PEM."
+            "description": "The public key in PEM format."
           },
           "retired": {
             "type": "boolean",
-            "description": "True if the portal signs no new records with it."
+            "description": "True if the key only verifies older records, and no longer signs new ones."
           }
         }
       },
       "StepResult": {
         "type": "object",
-        "description": "The content of `out/result.json` of a step.",
+        "description": "What a step reported in `out/result.json` about the actions that it executed.",
         "required": [
           "nodeId",
           "step",
@@ -7724,14 +8802,16 @@ export const spec = {
         ],
         "properties": {
           "nodeId": {
-            "type": "string"
+            "type": "string",
+            "description": "The Argo node ID of the step, which identifies it within its run."
           },
           "step": {
             "type": "string",
-            "description": "Display name of the step."
+            "description": "The step's display name in the Argo Workflow."
           },
           "done": {
             "type": "array",
+            "description": "The result of each action that the step attempted.",
             "items": {
               "type": "object",
               "required": [
@@ -7741,10 +8821,11 @@ export const spec = {
               "properties": {
                 "id": {
                   "type": "string",
-                  "description": "Of the proposed action."
+                  "description": "The ID of the action in the proposal."
                 },
                 "ok": {
-                  "type": "boolean"
+                  "type": "boolean",
+                  "description": "True if the action succeeded."
                 },
                 "url": {
                   "type": "string",
@@ -7752,30 +8833,33 @@ export const spec = {
                 },
                 "recorded": {
                   "type": "boolean",
-                  "description": "The step has only written the action down, and changed nothing."
+                  "description": "True if the step only logged the action, without carrying it out."
                 },
                 "message": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The step's description of the result or the error."
                 }
               }
             }
           },
           "problem": {
             "type": "string",
-            "description": "Why the file is not readable."
+            "description": "Why the step's `result.json` can't be read."
           },
           "notification": {
             "type": "object",
-            "description": "For the owner of the workload. It is only sent from a step after an approved gate.",
+            "description": "A notification from the step to the workload's owner. It is sent only if the step follows an approved gate.",
             "required": [
               "title"
             ],
             "properties": {
               "title": {
-                "type": "string"
+                "type": "string",
+                "description": "The headline of the notification."
               },
               "text": {
-                "type": "string"
+                "type": "string",
+                "description": "The body of the notification."
               }
             }
           },
@@ -7788,12 +8872,13 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "Only of the portal itself. Ids of actions that may have run."
+            "description": "The IDs of actions whose outcome is unknown, so they may or may not have run. Reported only for actions that the backend runs itself."
           }
         }
       },
       "Decision": {
         "type": "object",
+        "description": "A decision that a user submitted at a gate.",
         "required": [
           "id",
           "by",
@@ -7802,10 +8887,12 @@ export const spec = {
         ],
         "properties": {
           "id": {
-            "type": "string"
+            "type": "string",
+            "description": "Identifies the decision. A retry with the same idempotency key gets the same ID."
           },
           "by": {
-            "type": "string"
+            "type": "string",
+            "description": "The entity ref of the user who decided."
           },
           "decision": {
             "type": "string",
@@ -7817,27 +8904,30 @@ export const spec = {
               "claim",
               "release"
             ],
-            "description": "sendBack rejects, and starts another attempt with the comment. withdraw takes back the own approval. claim says who should decide."
+            "description": "What the user does at the gate. `approve` adds an approval. `reject` rejects the gate. `sendBack` returns the proposal to the agent with the comment as feedback. `withdraw` takes back the user's own approval. `claim` assigns the gate to the user or to `assignee`, and `release` removes the assignment."
           },
           "selection": {
             "$ref": "#/components/schemas/Selection"
           },
           "assignee": {
             "type": "string",
-            "description": "Who should decide. Only of a claim for somebody else."
+            "description": "The entity ref of the user to whom a `claim` assigned the gate. Absent if users assigned it to themselves."
           },
           "comment": {
-            "type": "string"
+            "type": "string",
+            "description": "The user's explanation of the decision."
           },
           "at": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the decision was recorded."
           }
         }
       },
       "DecisionRequest": {
         "type": "object",
         "additionalProperties": false,
+        "description": "A decision to submit at a waiting gate.",
         "required": [
           "decision",
           "evidenceDigest"
@@ -7853,7 +8943,7 @@ export const spec = {
               "claim",
               "release"
             ],
-            "description": "sendBack rejects, and starts another attempt with the comment. withdraw takes back the own approval. claim says who should decide."
+            "description": "What the user does at the gate. `approve` adds an approval. `reject` rejects the gate. `sendBack` returns the proposal to the agent with the comment as feedback. `withdraw` takes back the user's own approval. `claim` assigns the gate to the user or to `assignee`, and `release` removes the assignment."
           },
           "selection": {
             "$ref": "#/components/schemas/Selection"
@@ -7862,33 +8952,33 @@ export const spec = {
             "type": "string",
             "maxLength": 191,
             "pattern": "^user:[^/]+/[^/]+$",
-            "description": "Only with claim: somebody else who should decide. They must be able to."
+            "description": "With `claim`, the entity ref of the user to assign the gate to, who must be able to decide it. Default: the caller."
           },
           "comment": {
             "type": "string",
             "maxLength": 1024,
-            "description": "At most 1 KiB of UTF-8."
+            "description": "An explanation of the decision, at most 1 KiB of UTF-8. Required to reject or send back. With `sendBack`, the agent receives it as feedback."
           },
           "evidenceDigest": {
             "type": "string",
             "pattern": "^sha256:[0-9a-f]{64}$",
-            "description": "The evidence the caller has seen; another digest than the gate's is a conflict."
+            "description": "The gate's `evidenceDigest` at the time that you reviewed it. The call returns 409 if it no longer matches."
           },
           "onPage": {
             "type": "boolean",
-            "description": "True if the person decides on the page of the gate, and not in a list. The form for a team rule says how many approvals came from a list."
+            "description": "True if the user decided on the gate's own page, and not from a list of gates. Previews of auto-approval rules report how many approvals came from a list."
           }
         }
       },
       "Selection": {
         "type": "object",
         "additionalProperties": false,
-        "description": "What an approver changes about the proposal, at most 8 KiB of JSON. Approvals count together only if their selections are the same. With `sendBack`, the agent gets it as a request for changes.",
+        "description": "An approver's changes to a proposal and answers to its questions, at most 8 KiB of JSON. Several approvals add up only if their selections are identical. With `sendBack`, the agent receives it as a request for changes.",
         "properties": {
           "excluded": {
             "type": "array",
             "maxItems": 1000,
-            "description": "Ids of proposed actions that must not run.",
+            "description": "The IDs of proposed actions that must not run.",
             "items": {
               "type": "string",
               "minLength": 1,
@@ -7898,7 +8988,7 @@ export const spec = {
           "included": {
             "type": "array",
             "maxItems": 1000,
-            "description": "Ids of proposed actions that must run again. An earlier attempt did them.",
+            "description": "The IDs of proposed actions to run even though an earlier attempt ran them, or may have. Such actions are skipped otherwise.",
             "items": {
               "type": "string",
               "minLength": 1,
@@ -7908,7 +8998,7 @@ export const spec = {
           "edited": {
             "type": "object",
             "maxProperties": 1000,
-            "description": "All parameters of an edited action by its id. They fit the schema of the action.",
+            "description": "The complete new `parameters` of each edited action, by action ID. They must match the action's `schema`.",
             "additionalProperties": {
               "type": "object",
               "additionalProperties": true
@@ -7917,7 +9007,7 @@ export const spec = {
           "answers": {
             "type": "object",
             "maxProperties": 20,
-            "description": "The answer to each question of the agent by the id of the question.",
+            "description": "The answers to the gate's questions, by question ID.",
             "additionalProperties": {
               "oneOf": [
                 {
@@ -7937,6 +9027,7 @@ export const spec = {
       },
       "DecidedGate": {
         "type": "object",
+        "description": "A gate that has ended, and the workload that it belongs to.",
         "required": [
           "cluster",
           "namespace",
@@ -7951,43 +9042,52 @@ export const spec = {
         ],
         "properties": {
           "cluster": {
-            "type": "string"
+            "type": "string",
+            "description": "The cluster that the workload is in, by its name in app-config."
           },
           "namespace": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes namespace that the workload is in."
           },
           "name": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes resource name of the workload."
           },
           "pipeline": {
-            "type": "string"
+            "type": "string",
+            "description": "The name of the pipeline that the workload ran."
           },
           "objective": {
-            "type": "string"
+            "type": "string",
+            "description": "The task for the agent, in natural language. It also serves as the workload's title."
           },
           "requester": {
-            "type": "string"
+            "type": "string",
+            "description": "The entity ref of the user who started the attempt, if known."
           },
           "target": {
             "type": "string",
-            "description": "Ref of the catalog entity that the run worked on."
+            "description": "The ref of the catalog entity that the run worked on."
           },
           "uid": {
             "type": "string",
-            "description": "Of the workload. Absent if the portal did not record it yet."
+            "description": "The Kubernetes UID of the workload. Absent in older records."
           },
           "gateName": {
-            "type": "string"
+            "type": "string",
+            "description": "The name of the gate's step in the pipeline."
           },
           "nothingProposed": {
             "type": "boolean",
-            "description": "True if the policy passed the gate because there was nothing to approve."
+            "description": "True if the gate was auto-approved because the agent proposed no actions."
           },
           "nodeId": {
-            "type": "string"
+            "type": "string",
+            "description": "The Argo node ID of the gate, which identifies it within its run."
           },
           "attempt": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt."
           },
           "outcome": {
             "type": "string",
@@ -7996,30 +9096,33 @@ export const spec = {
               "Answered",
               "Rejected",
               "TimedOut"
-            ]
+            ],
+            "description": "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that nobody decided in time."
           },
           "answers": {
             "type": "object",
             "additionalProperties": {
               "type": "string"
             },
-            "description": "The outputs that people supplied."
+            "description": "The values that approvers entered for a suspend step's outputs, by output name."
           },
           "by": {
             "type": "array",
+            "description": "Who decided: the entity refs of users, or `policy` for an automatic decision.",
             "items": {
               "type": "string"
             }
           },
           "at": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the gate was decided or expired."
           }
         }
       },
       "GateStatistics": {
         "type": "object",
-        "description": "The times are those of people's decisions.",
+        "description": "The outcomes and decision times of a group of gates that have ended.",
         "required": [
           "name",
           "gates",
@@ -8030,40 +9133,46 @@ export const spec = {
         ],
         "properties": {
           "name": {
-            "type": "string"
+            "type": "string",
+            "description": "The pipeline, approvers or policy reason that the gates in this group share. Empty for the overall total."
           },
           "gates": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The total number of gates in the group."
           },
           "byPolicy": {
             "type": "integer",
-            "description": "Ended without people."
+            "description": "The number of gates that the policy approved or rejected automatically."
           },
           "approved": {
             "type": "integer",
-            "description": "By people."
+            "description": "The number of gates that people approved."
           },
           "answered": {
             "type": "integer",
-            "description": "Gates at which people supplied the outputs of a step. Absent if there is none."
+            "description": "The number of gates at which people supplied a suspend step's outputs. Absent if zero."
           },
           "rejected": {
             "type": "integer",
-            "description": "By people."
+            "description": "The number of gates that people rejected."
           },
           "expired": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of gates at which nobody decided before the deadline."
           },
           "medianSeconds": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The median time that people took to decide, in seconds. Absent if they decided no gate."
           },
           "p95Seconds": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The 95th percentile of the time that people took to decide, in seconds. Absent if they decided no gate."
           }
         }
       },
       "GateReport": {
         "type": "object",
+        "description": "Statistics on gates that have ended, in total (`all`) and in three groupings.",
         "required": [
           "all",
           "pipelines",
@@ -8076,19 +9185,21 @@ export const spec = {
           },
           "pipelines": {
             "type": "array",
+            "description": "The statistics for each pipeline, largest group first.",
             "items": {
               "$ref": "#/components/schemas/GateStatistics"
             }
           },
           "approvers": {
             "type": "array",
+            "description": "The statistics for each list of configured approvers, largest group first.",
             "items": {
               "$ref": "#/components/schemas/GateStatistics"
             }
           },
           "rules": {
             "type": "array",
-            "description": "By the first reason of the policy.",
+            "description": "The statistics grouped by the first reason that the policy gave, largest group first.",
             "items": {
               "$ref": "#/components/schemas/GateStatistics"
             }
@@ -8097,7 +9208,7 @@ export const spec = {
       },
       "LongestWait": {
         "type": "object",
-        "description": "The gate that waited longest for people.",
+        "description": "The gate that waited longest for a decision by approvers.",
         "required": [
           "cluster",
           "namespace",
@@ -8110,38 +9221,46 @@ export const spec = {
         ],
         "properties": {
           "cluster": {
-            "type": "string"
+            "type": "string",
+            "description": "The cluster that the workload is in, by its name in app-config."
           },
           "namespace": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes namespace that the workload is in."
           },
           "name": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes resource name of the workload."
           },
           "uid": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes UID of the workload, which distinguishes it from others that had the same name."
           },
           "attempt": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt."
           },
           "nodeId": {
-            "type": "string"
+            "type": "string",
+            "description": "The Argo node ID of the gate, which identifies it within its run."
           },
           "objective": {
             "type": "string",
-            "description": "The start of its first line."
+            "description": "The beginning of the first line of the workload's task, for use as a title."
           },
           "seconds": {
-            "type": "integer"
+            "type": "integer",
+            "description": "How long the gate waited, or has waited so far, in seconds."
           },
           "isWaiting": {
-            "type": "boolean"
+            "type": "boolean",
+            "description": "True if the gate is still waiting for a decision."
           }
         }
       },
       "InsightFigures": {
         "type": "object",
-        "description": "An attempt counts on the day that it started, and a gate once, on the day that it ended.",
+        "description": "Totals of runs, gate outcomes and cost. An attempt counts on the day that it started, and a gate on the day that it ended.",
         "required": [
           "runs",
           "autoApproved",
@@ -8154,53 +9273,56 @@ export const spec = {
         ],
         "properties": {
           "runs": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of attempts that started."
           },
           "failed": {
             "type": "integer",
-            "description": "Runs that failed. Not those that were rejected, expired or stopped."
+            "description": "The number of runs that failed, excluding those that were rejected, expired or stopped."
           },
           "autoApproved": {
             "type": "integer",
-            "description": "Without the gates at which nothing was proposed."
+            "description": "The number of gates that the policy auto-approved, excluding those at which nothing was proposed."
           },
           "rejectedByPolicy": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of gates that the policy rejected automatically."
           },
           "approved": {
             "type": "integer",
-            "description": "By people, as proposed."
+            "description": "The number of gates that people approved without changes."
           },
           "answered": {
             "type": "integer",
-            "description": "Gates at which people supplied the outputs of a step. Absent if there is none."
+            "description": "The number of gates at which people supplied a suspend step's outputs. Absent if zero."
           },
           "changed": {
             "type": "integer",
-            "description": "Approved with edited or excluded actions, or sent back."
+            "description": "The number of gates that people sent back, or approved with edited or excluded actions."
           },
           "rejected": {
             "type": "integer",
-            "description": "By people."
+            "description": "The number of gates that people rejected."
           },
           "expired": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of gates at which nobody decided before the deadline."
           },
           "merged": {
             "type": "integer",
-            "description": "Pull requests, on the day of their merge. Absent if there is none."
+            "description": "The number of pull requests that were merged, counted on the day of the merge. Absent if zero."
           },
           "costUsd": {
             "type": "number",
-            "description": "Absent if no cost is known."
+            "description": "The cost of model calls, in US dollars. Absent if no cost is known."
           },
           "isCostLowerBound": {
             "type": "boolean",
-            "description": "True if some or all of the cost is unknown."
+            "description": "True if some or all of the cost is unknown, so the real cost may exceed `costUsd`."
           },
           "medianSeconds": {
             "type": "integer",
-            "description": "How long people took to decide, to within 5%."
+            "description": "The median time that people took to decide, in seconds, accurate to within 5%."
           },
           "longestWait": {
             "$ref": "#/components/schemas/LongestWait"
@@ -8209,6 +9331,7 @@ export const spec = {
       },
       "Insights": {
         "type": "object",
+        "description": "Runs, cost and gate outcomes of one week, in total and by day, pipeline and team.",
         "required": [
           "from",
           "to",
@@ -8226,34 +9349,35 @@ export const spec = {
         "properties": {
           "from": {
             "type": "string",
-            "description": "The first day, e.g. 2026-12-20."
+            "description": "The first day of the reported week, as `YYYY-MM-DD`."
           },
           "to": {
             "type": "string",
-            "description": "The last day."
+            "description": "The last day of the reported week, as `YYYY-MM-DD`."
           },
           "timeZone": {
-            "type": "string"
+            "type": "string",
+            "description": "The IANA time zone that determines where days begin and end."
           },
           "prunedBefore": {
             "type": "string",
-            "description": "Present if retention has deleted days of this week. They are not in `days`."
+            "description": "The date before which data was deleted by the retention period. Present only if that affects this week, whose earlier days are then missing from `days`."
           },
           "isCatchingUp": {
             "type": "boolean",
-            "description": "True while archived attempts are still being added, e.g. after an upgrade."
+            "description": "True while the figures are incomplete because archived attempts are still being counted, for example after an upgrade."
           },
           "isPartial": {
             "type": "boolean",
-            "description": "True if the caller's permissions use a custom rule that sums can't apply. Runs that depend on it are left out."
+            "description": "True if runs may be left out, because the caller's access to them depends on a custom permission rule that can't be applied to totals."
           },
           "unknownPullRequests": {
             "type": "integer",
-            "description": "How many have an unknown state, and may be missing from `merged`."
+            "description": "The number of pull requests whose state is unknown, and that may therefore be missing from `merged`."
           },
           "incomplete": {
             "type": "array",
-            "description": "Clusters whose waiting gates may be missing.",
+            "description": "The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated.",
             "items": {
               "$ref": "#/components/schemas/Gap"
             }
@@ -8263,6 +9387,7 @@ export const spec = {
           },
           "days": {
             "type": "array",
+            "description": "The figures for each day of the week.",
             "items": {
               "allOf": [
                 {
@@ -8275,7 +9400,8 @@ export const spec = {
                   ],
                   "properties": {
                     "day": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The date that the figures cover, as `YYYY-MM-DD`."
                     }
                   }
                 }
@@ -8284,7 +9410,7 @@ export const spec = {
           },
           "pipelines": {
             "type": "array",
-            "description": "The 100 with the most runs.",
+            "description": "The figures for each pipeline, limited to the 100 with the most runs.",
             "items": {
               "allOf": [
                 {
@@ -8299,16 +9425,20 @@ export const spec = {
                   ],
                   "properties": {
                     "cluster": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The cluster that the pipeline is in, by its name in app-config."
                     },
                     "namespace": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The Kubernetes namespace that the pipeline is in."
                     },
                     "pipeline": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The name of the pipeline that the figures cover."
                     },
                     "title": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The name under which the UI displays the pipeline."
                     }
                   }
                 }
@@ -8316,11 +9446,12 @@ export const spec = {
             }
           },
           "pipelineCount": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of pipelines with activity in this week, including those that `pipelines` omits."
           },
           "teams": {
             "type": "array",
-            "description": "The 100 owners with the most runs.",
+            "description": "The figures for each workload owner, limited to the 100 with the most runs.",
             "items": {
               "allOf": [
                 {
@@ -8330,7 +9461,8 @@ export const spec = {
                   "type": "object",
                   "properties": {
                     "owner": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The entity ref of the owner that the figures cover. Absent for workloads without an owner."
                     }
                   }
                 }
@@ -8338,12 +9470,14 @@ export const spec = {
             }
           },
           "teamCount": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of owners with activity in this week, including those that `teams` omits."
           }
         }
       },
       "PolicyDraft": {
         "type": "object",
+        "description": "A pipeline's policy and its tests, to be saved or tried out.",
         "required": [
           "text",
           "tests"
@@ -8352,17 +9486,18 @@ export const spec = {
           "text": {
             "type": "string",
             "maxLength": 65536,
-            "description": "Rego. Without text, the pipeline has no own policy."
+            "description": "The Rego source of the pipeline's policy. If it is empty, only the platform policy applies."
           },
           "tests": {
             "type": "string",
             "maxLength": 65536,
-            "description": "Rego with rules `test_…`."
+            "description": "The Rego source of the policy's tests, which are rules whose names start with `test_`."
           }
         }
       },
       "PipelinePolicy": {
         "type": "object",
+        "description": "A pipeline's own policy, which applies at its gates in addition to the platform policy.",
         "required": [
           "text",
           "tests",
@@ -8372,22 +9507,24 @@ export const spec = {
         ],
         "properties": {
           "text": {
-            "type": "string"
+            "type": "string",
+            "description": "The Rego source of the pipeline's policy. If it is empty, only the platform policy applies."
           },
           "tests": {
-            "type": "string"
+            "type": "string",
+            "description": "The Rego source of the policy's tests, which are rules whose names start with `test_`."
           },
           "version": {
             "type": "string",
-            "description": "Send it when you save."
+            "description": "A token that detects concurrent edits. Send it back when you save or confirm the policy."
           },
           "revision": {
             "type": "string",
-            "description": "The gates that this text judged name it."
+            "description": "Identifies this text of the policy. Gates that were evaluated with it include the value in their `policy.revision`."
           },
           "problem": {
             "type": "string",
-            "description": "Why the portal can't use the policy that the pipeline has. Nothing passes until then."
+            "description": "Why the backend can't use the pipeline's policy. No gate of the pipeline passes until this is fixed."
           },
           "upgradeReview": {
             "type": "object",
@@ -8398,6 +9535,7 @@ export const spec = {
             "properties": {
               "findings": {
                 "type": "array",
+                "description": "The parts of the policy that OPA rejects, or may evaluate differently.",
                 "items": {
                   "type": "object",
                   "required": [
@@ -8405,10 +9543,12 @@ export const spec = {
                   ],
                   "properties": {
                     "line": {
-                      "type": "integer"
+                      "type": "integer",
+                      "description": "The line number in the policy's source."
                     },
                     "message": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "What OPA rejects or treats differently at this place."
                     },
                     "isError": {
                       "type": "boolean",
@@ -8421,17 +9561,18 @@ export const spec = {
           },
           "warnings": {
             "type": "array",
-            "description": "Parts of the policy that fail or have no effect, e.g. an invalid pattern or a rule that nothing reads. A trial adds the errors at the gates that it evaluates.",
+            "description": "Parts of the policy that fail or have no effect, such as an invalid pattern or an unused rule. Testing a draft also reports the errors from evaluating past gates.",
             "items": {
               "type": "string"
             }
           },
           "mayEdit": {
-            "type": "boolean"
+            "type": "boolean",
+            "description": "Whether the caller may change the pipeline's policy."
           },
           "changes": {
             "type": "array",
-            "description": "The last changes in the portal, the newest first.",
+            "description": "The most recent versions of the policy that were saved through Backstage, newest first.",
             "items": {
               "type": "object",
               "required": [
@@ -8443,23 +9584,27 @@ export const spec = {
               "properties": {
                 "at": {
                   "type": "string",
-                  "format": "date-time"
+                  "format": "date-time",
+                  "description": "When this version was saved."
                 },
                 "author": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The entity ref of the user who saved this version."
                 },
                 "revision": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "Identifies the policy text of this version."
                 },
                 "policy": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The Rego source of this version."
                 }
               }
             }
           },
           "leftOvers": {
             "type": "array",
-            "description": "Policies of this environment whose pipeline is gone. Absent if there are none.",
+            "description": "Policies in this environment whose pipeline was deleted or renamed. Absent if there are none.",
             "items": {
               "type": "object",
               "required": [
@@ -8470,18 +9615,20 @@ export const spec = {
               ],
               "properties": {
                 "pipeline": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The name of the former pipeline that the policy belonged to."
                 },
                 "text": {
                   "type": "string",
-                  "description": "Empty if the portal can't read it."
+                  "description": "The Rego source of the leftover policy. Empty if the backend can't read it."
                 },
                 "tests": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The Rego source of the leftover policy's tests."
                 },
                 "isAsked": {
                   "type": "boolean",
-                  "description": "True if this pipeline waits for people until somebody says whether the policy is for it."
+                  "description": "True if the leftover policy may be meant for this pipeline, as after a rename. The pipeline auto-approves nothing until somebody says whether it is."
                 }
               }
             }
@@ -8490,6 +9637,7 @@ export const spec = {
       },
       "PolicyTrial": {
         "type": "object",
+        "description": "The results of testing a draft policy without saving it.",
         "required": [
           "tests"
         ],
@@ -8500,13 +9648,14 @@ export const spec = {
           },
           "warnings": {
             "type": "array",
-            "description": "Parts of the policy that fail or have no effect, e.g. an invalid pattern or a rule that nothing reads. A trial adds the errors at the gates that it evaluates.",
+            "description": "Parts of the policy that fail or have no effect, such as an invalid pattern or an unused rule. Testing a draft also reports the errors from evaluating past gates.",
             "items": {
               "type": "string"
             }
           },
           "tests": {
             "type": "array",
+            "description": "The result of each of the policy's tests.",
             "items": {
               "type": "object",
               "required": [
@@ -8515,10 +9664,12 @@ export const spec = {
               ],
               "properties": {
                 "name": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The name of the Rego test rule."
                 },
                 "passed": {
-                  "type": "boolean"
+                  "type": "boolean",
+                  "description": "True if the test passed with the draft policy."
                 }
               }
             }
@@ -8528,6 +9679,7 @@ export const spec = {
           },
           "proposed": {
             "type": "object",
+            "description": "How the draft policy evaluates the sample proposal, if the request had one.",
             "required": [
               "verdict",
               "actionVerdicts",
@@ -8540,13 +9692,16 @@ export const spec = {
                   "allow",
                   "deny",
                   "review"
-                ]
+                ],
+                "description": "The policy's verdict: `allow` permits auto-approval, `review` requires approval by a person, and `deny` forbids running."
               },
               "actionVerdicts": {
-                "type": "string"
+                "type": "string",
+                "description": "The policy's verdict on each action, as one letter per action in the proposal's order: `a` (allow), `r` (review) or `d` (deny)."
               },
               "reasons": {
                 "type": "array",
+                "description": "The reasons that the policy gave for its verdict.",
                 "items": {
                   "type": "object",
                   "required": [
@@ -8555,20 +9710,23 @@ export const spec = {
                   ],
                   "properties": {
                     "code": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "A machine-readable identifier of the policy's reason, such as `action-confidence-low`."
                     },
                     "message": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The policy's reason, as text for display."
                     },
                     "wouldPass": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "A hint from the policy about what would have to change for an auto-approval."
                     }
                   }
                 }
               },
               "notes": {
                 "type": "array",
-                "description": "What the author of the proposal should correct, although people can approve it.",
+                "description": "Flaws in the sample proposal that its author should fix, but that don't prevent an approval.",
                 "items": {
                   "type": "string"
                 }
@@ -8579,7 +9737,7 @@ export const spec = {
       },
       "GateLink": {
         "type": "object",
-        "description": "A past gate of a pipeline.",
+        "description": "Identifies a past gate of the same pipeline, so that a client can link to it.",
         "required": [
           "workload",
           "attempt",
@@ -8588,32 +9746,38 @@ export const spec = {
         ],
         "properties": {
           "workload": {
-            "type": "string"
+            "type": "string",
+            "description": "The name of the workload that the gate belongs to."
           },
           "uid": {
             "type": "string",
-            "description": "Of the workload."
+            "description": "The Kubernetes UID of the workload, which distinguishes it from others that had the same name."
           },
           "attempt": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt."
           },
           "nodeId": {
-            "type": "string"
+            "type": "string",
+            "description": "The Argo node ID of the gate, which identifies it within its run."
           },
           "at": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the gate was decided."
           }
         }
       },
       "DailyLimits": {
         "type": "object",
+        "description": "Limits on how much may be auto-approved in one day.",
         "required": [
           "amountPerDay"
         ],
         "properties": {
           "amountPerDay": {
             "type": "array",
+            "description": "The maximum total amount that may be auto-approved in one day, for each currency.",
             "items": {
               "type": "object",
               "required": [
@@ -8622,21 +9786,25 @@ export const spec = {
               ],
               "properties": {
                 "value": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The amount of money as a decimal string, such as `20.00`."
                 },
                 "currency": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The currency code of the amount, such as `EUR`."
                 }
               }
             }
           },
           "actionsPerDay": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The maximum number of actions that may be auto-approved in one day."
           }
         }
       },
       "PipelineRules": {
         "type": "object",
+        "description": "A readable summary of the rules and limits that apply at a pipeline's gates.",
         "required": [
           "rules",
           "teamRules",
@@ -8645,21 +9813,23 @@ export const spec = {
         ],
         "properties": {
           "mayEdit": {
-            "type": "boolean"
+            "type": "boolean",
+            "description": "Whether the caller may change the pipeline's policy."
           },
           "server": {
             "type": "string",
-            "description": "The OPA server, or the name of another engine, if the portal has no text of the platform's policy."
+            "description": "The OPA server or custom engine that evaluates the platform policy. Present if the backend doesn't have that policy's source."
           },
           "problems": {
             "type": "array",
-            "description": "What the portal could not read.",
+            "description": "Errors from reading the policies. If there are any, rules may be missing from the response.",
             "items": {
               "type": "string"
             }
           },
           "rules": {
             "type": "array",
+            "description": "The rules of the platform policy and of the pipeline's policy.",
             "items": {
               "type": "object",
               "required": [
@@ -8673,25 +9843,27 @@ export const spec = {
                   "enum": [
                     "platform",
                     "pipeline"
-                  ]
+                  ],
+                  "description": "Whether the rule is in the platform policy or in the pipeline's own."
                 },
                 "codes": {
                   "type": "array",
-                  "description": "Of the reasons that the rule gives.",
+                  "description": "The reason codes that the rule can report, such as `action-confidence-low`.",
                   "items": {
                     "type": "string"
                   }
                 },
                 "title": {
                   "type": "string",
-                  "description": "From its METADATA."
+                  "description": "The rule's title, from its `METADATA` comment in Rego."
                 },
                 "message": {
                   "type": "string",
-                  "description": "Of its last reason, if it has given one."
+                  "description": "The message that the rule most recently reported at a gate, if any."
                 },
                 "wouldPass": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "A hint from the policy about what would have to change for an auto-approval."
                 },
                 "verdict": {
                   "type": "string",
@@ -8700,17 +9872,17 @@ export const spec = {
                     "review",
                     "deny"
                   ],
-                  "description": "What the rule decides, if its source shows that."
+                  "description": "The verdict that the rule produces, if that can be determined from its source."
                 },
                 "mayOverrule": {
                   "type": "boolean",
-                  "description": "True if the frame lets team rules overrule it."
+                  "description": "True if the platform policy lets a pipeline's auto-approval rules approve actions that this rule flags for review."
                 }
               }
             }
           },
           "frame": {
-            "description": "Up to which limits team rules may pass actions. Absent if they may pass none.",
+            "description": "The daily limits that the platform policy sets for the pipeline's auto-approval rules, and today's usage. Absent if it allows no such rules.",
             "allOf": [
               {
                 "$ref": "#/components/schemas/DailyLimits"
@@ -8723,17 +9895,19 @@ export const spec = {
                 "properties": {
                   "today": {
                     "type": "object",
-                    "description": "What was auto-approved.",
+                    "description": "What was auto-approved in the period: the number of actions, and their total amounts.",
                     "required": [
                       "actions",
                       "sums"
                     ],
                     "properties": {
                       "actions": {
-                        "type": "integer"
+                        "type": "integer",
+                        "description": "The number of actions that were auto-approved."
                       },
                       "sums": {
                         "type": "array",
+                        "description": "The total amount of the auto-approved actions, for each currency.",
                         "items": {
                           "type": "object",
                           "required": [
@@ -8742,10 +9916,12 @@ export const spec = {
                           ],
                           "properties": {
                             "value": {
-                              "type": "string"
+                              "type": "string",
+                              "description": "The amount of money as a decimal string, such as `20.00`."
                             },
                             "currency": {
-                              "type": "string"
+                              "type": "string",
+                              "description": "The currency code of the amount, such as `EUR`."
                             }
                           }
                         }
@@ -8758,13 +9934,14 @@ export const spec = {
           },
           "teamRules": {
             "type": "array",
+            "description": "The auto-approval rules in the pipeline's policy.",
             "items": {
               "$ref": "#/components/schemas/TeamRule"
             }
           },
           "autoApprovals": {
             "type": "object",
-            "description": "Everything that the pipeline auto-approves, with or without a team rule.",
+            "description": "Today's usage and the daily limits for all of the pipeline's auto-approvals, whether or not an auto-approval rule made them.",
             "required": [
               "today",
               "limits"
@@ -8772,17 +9949,19 @@ export const spec = {
             "properties": {
               "today": {
                 "type": "object",
-                "description": "What was auto-approved.",
+                "description": "What was auto-approved in the period: the number of actions, and their total amounts.",
                 "required": [
                   "actions",
                   "sums"
                 ],
                 "properties": {
                   "actions": {
-                    "type": "integer"
+                    "type": "integer",
+                    "description": "The number of actions that were auto-approved."
                   },
                   "sums": {
                     "type": "array",
+                    "description": "The total amount of the auto-approved actions, for each currency.",
                     "items": {
                       "type": "object",
                       "required": [
@@ -8791,10 +9970,12 @@ export const spec = {
                       ],
                       "properties": {
                         "value": {
-                          "type": "string"
+                          "type": "string",
+                          "description": "The amount of money as a decimal string, such as `20.00`."
                         },
                         "currency": {
-                          "type": "string"
+                          "type": "string",
+                          "description": "The currency code of the amount, such as `EUR`."
                         }
                       }
                     }
@@ -8807,7 +9988,7 @@ export const spec = {
               },
               "limits": {
                 "type": "array",
-                "description": "The `autoApprovalLimits` of the pipeline's and the platform's policy. Each applies.",
+                "description": "The daily limits that the platform policy and the pipeline's policy set with `autoApprovalLimits`. All of them apply.",
                 "items": {
                   "$ref": "#/components/schemas/DailyLimits"
                 }
@@ -8817,7 +9998,7 @@ export const spec = {
         }
       },
       "TeamRule": {
-        "description": "A rule in the policy of a pipeline that lets actions pass alone. The reasons that it gives have the code `rule:NAME`.",
+        "description": "An auto-approval rule: a rule in a pipeline's policy that approves actions for which the platform policy would ask people. Its verdicts have the reason code `rule:NAME`.",
         "allOf": [
           {
             "$ref": "#/components/schemas/DailyLimits"
@@ -8834,14 +10015,16 @@ export const spec = {
             ],
             "properties": {
               "name": {
-                "type": "string"
+                "type": "string",
+                "description": "Identifies the rule within the pipeline's policy. Pass it as `rule` to change the rule."
               },
               "title": {
-                "type": "string"
+                "type": "string",
+                "description": "What the rule approves, as text for display."
               },
               "until": {
                 "type": "string",
-                "description": "Its last day, e.g. 2027-03-26."
+                "description": "The last day on which the rule applies unless it is renewed, as `YYYY-MM-DD`."
               },
               "state": {
                 "type": "string",
@@ -8852,11 +10035,11 @@ export const spec = {
                   "noFrame",
                   "paused"
                 ],
-                "description": "`unknownAuthor`: it counts when somebody saves the policy in the portal."
+                "description": "Whether the rule is in effect. `counts`: it is active. `ended`: it has expired. `unknownAuthor`: it is inactive until somebody saves the policy in Backstage. `noFrame`: the platform policy allows no auto-approval rules. `paused`: it is inactive until somebody resumes it."
               },
               "people": {
                 "type": "array",
-                "description": "Who proposed, accepted or changed it. It does not pass their runs.",
+                "description": "The users who proposed, accepted or changed the rule. It never auto-approves their own runs.",
                 "items": {
                   "type": "string"
                 }
@@ -8864,21 +10047,23 @@ export const spec = {
               "since": {
                 "type": "string",
                 "format": "date-time",
-                "description": "It counts for gates that opened later."
+                "description": "When the rule took effect. It applies only to gates that opened later."
               },
               "week": {
                 "type": "object",
-                "description": "What was auto-approved.",
+                "description": "What was auto-approved in the period: the number of actions, and their total amounts.",
                 "required": [
                   "actions",
                   "sums"
                 ],
                 "properties": {
                   "actions": {
-                    "type": "integer"
+                    "type": "integer",
+                    "description": "The number of actions that were auto-approved."
                   },
                   "sums": {
                     "type": "array",
+                    "description": "The total amount of the auto-approved actions, for each currency.",
                     "items": {
                       "type": "object",
                       "required": [
@@ -8887,10 +10072,12 @@ export const spec = {
                       ],
                       "properties": {
                         "value": {
-                          "type": "string"
+                          "type": "string",
+                          "description": "The amount of money as a decimal string, such as `20.00`."
                         },
                         "currency": {
-                          "type": "string"
+                          "type": "string",
+                          "description": "The currency code of the amount, such as `EUR`."
                         }
                       }
                     }
@@ -8899,25 +10086,25 @@ export const spec = {
               },
               "examples": {
                 "type": "array",
-                "description": "Some gates that it passed in the last seven days. Only for its people, and for who may govern.",
+                "description": "Some gates that the rule auto-approved in the last seven days. Returned only to the rule's authors, and to callers with `agentworkload.pipeline.govern`.",
                 "items": {
                   "$ref": "#/components/schemas/GateLink"
                 }
               },
               "gates": {
                 "type": "array",
-                "description": "The newest of the gates that it was made from. For the same people.",
+                "description": "The most recent of the gates from whose decisions the rule was drafted. Returned only to the rule's authors, and to callers with `agentworkload.pipeline.govern`.",
                 "items": {
                   "$ref": "#/components/schemas/GateLink"
                 }
               },
               "needsReview": {
                 "type": "boolean",
-                "description": "True for a rule from an earlier version that may approve more than people did, such as a command that they mostly rejected, until somebody keeps or renews it."
+                "description": "True if an earlier release drafted the rule, and it may approve more than people did, such as a command that they mostly rejected. Keeping or renewing the rule clears the flag."
               },
               "spotChecks": {
                 "type": "object",
-                "description": "The last 30 spot checks that people decided. Absent if the rule has no spot checks.",
+                "description": "The results of the last 30 spot checks, which are gates sent to approvers to measure how often the rule is wrong. Absent if the rule has no spot checks.",
                 "required": [
                   "acceptedRate",
                   "gates",
@@ -8928,22 +10115,23 @@ export const spec = {
                 "properties": {
                   "acceptedRate": {
                     "type": "number",
-                    "description": "The share of rejected actions that the authors accepted, from 0 to 1."
+                    "description": "The error rate that the rule's authors accepted: the share of its actions that approvers would reject, from 0 to 1."
                   },
                   "gates": {
-                    "type": "integer"
+                    "type": "integer",
+                    "description": "The number of gates that were spot-checked."
                   },
                   "actions": {
                     "type": "integer",
-                    "description": "The rule's actions at these gates."
+                    "description": "The number of spot-checked actions that the rule would have approved."
                   },
                   "rejected": {
                     "type": "integer",
-                    "description": "How many of them people rejected, sent back, excluded or edited."
+                    "description": "The number of spot-checked actions that approvers rejected, sent back, excluded or edited."
                   },
                   "examples": {
                     "type": "array",
-                    "description": "The gates with rejected actions. For the same people as the rule's examples.",
+                    "description": "The spot-checked gates at which approvers disagreed with the rule. Returned only to the rule's authors, and to callers with `agentworkload.pipeline.govern`.",
                     "items": {
                       "$ref": "#/components/schemas/GateLink"
                     }
@@ -8956,12 +10144,12 @@ export const spec = {
       },
       "RuleChoices": {
         "type": "object",
-        "description": "What a person has changed in a rule. The backend fills in the rest.",
+        "description": "A user's adjustments to a drafted auto-approval rule. The backend chooses values for omitted fields.",
         "additionalProperties": false,
         "properties": {
           "free": {
             "type": "array",
-            "description": "Names of the parameters that may have any value.",
+            "description": "The names of the action parameters for which the rule accepts any value.",
             "maxItems": 100,
             "items": {
               "type": "string",
@@ -8970,7 +10158,7 @@ export const spec = {
           },
           "combinations": {
             "type": "array",
-            "description": "IDs of the combinations to approve. They change with `free`.",
+            "description": "The IDs of the combinations of parameter values that the rule approves, from the preview's `combinations`. The IDs change when `free` changes.",
             "maxItems": 100,
             "items": {
               "type": "string",
@@ -8979,30 +10167,32 @@ export const spec = {
           },
           "suggested": {
             "type": "boolean",
-            "description": "Without `combinations`, selects those of the suggested rule. Otherwise the rule starts from the action's own values."
+            "description": "Applies if `combinations` is omitted. If true, the rule approves the parameter values that the backend suggests. Otherwise it starts from the values of the chosen action."
           },
           "limit": {
             "type": "number",
-            "description": "The highest amount of one action."
+            "description": "The highest amount of money that the rule approves for a single action."
           },
           "dailyLimit": {
             "type": "number",
-            "description": "An amount, or a number of actions if they have no amount."
+            "description": "The most that the rule approves in one day: a total amount in the currency of `limit`, or a number of actions if they have no amount."
           }
         }
       },
       "RuleSuggestions": {
         "type": "object",
+        "description": "Which kinds of action in a pipeline are candidates for an auto-approval rule.",
         "required": [
           "kinds"
         ],
         "properties": {
           "reason": {
             "type": "string",
-            "description": "Why no rule is suggested for any kind."
+            "description": "Why no auto-approval rule can be suggested for this pipeline at all."
           },
           "kinds": {
             "type": "array",
+            "description": "The kinds of action that approvers decided most often.",
             "items": {
               "type": "object",
               "required": [
@@ -9011,19 +10201,20 @@ export const spec = {
               ],
               "properties": {
                 "kind": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "What the actions have in common: their software template, `use` or `kind`, or else their title with `#` in place of each number."
                 },
                 "decided": {
                   "type": "integer",
-                  "description": "How many such actions people decided."
+                  "description": "The number of actions of this kind that approvers decided."
                 },
                 "reason": {
                   "type": "string",
-                  "description": "Why no rule is suggested. Absent if one is."
+                  "description": "Why no rule is suggested for this kind of action. Absent if one is suggested."
                 },
                 "action": {
                   "type": "object",
-                  "description": "An action to preview a rule for. Only for those who may govern the pipeline.",
+                  "description": "A sample action to pass to `previewRule`. Returned only to callers with `agentworkload.pipeline.govern`.",
                   "required": [
                     "workflowUid",
                     "nodeId",
@@ -9031,13 +10222,16 @@ export const spec = {
                   ],
                   "properties": {
                     "workflowUid": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The Kubernetes UID of the Argo Workflow that the gate belongs to."
                     },
                     "nodeId": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The Argo node ID of the gate, which identifies it within its run."
                     },
                     "actionId": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The ID of the action in the gate's proposal."
                     }
                   }
                 }
@@ -9047,7 +10241,7 @@ export const spec = {
         }
       },
       "RuleOffer": {
-        "description": "A rule that isn't saved yet, and what it would have done.",
+        "description": "A draft of an auto-approval rule, with the results of replaying the pipeline's past gates against it.",
         "allOf": [
           {
             "$ref": "#/components/schemas/DailyLimits"
@@ -9078,15 +10272,16 @@ export const spec = {
             ],
             "properties": {
               "id": {
-                "type": "string"
+                "type": "string",
+                "description": "Identifies this exact draft. Send it to add the rule to the policy."
               },
               "actionId": {
                 "type": "string",
-                "description": "The action of the gate that the rule is drafted for."
+                "description": "The ID of the action from which the rule was drafted."
               },
               "kind": {
                 "type": "string",
-                "description": "The template, `use` or `kind` of the actions, or their title with `#` for each number."
+                "description": "What the actions have in common: their software template, `use` or `kind`, or else their title with `#` in place of each number."
               },
               "kindSource": {
                 "type": "string",
@@ -9094,38 +10289,41 @@ export const spec = {
                   "use",
                   "kind",
                   "title"
-                ]
+                ],
+                "description": "The field by which the rule recognizes matching actions."
               },
               "limit": {
                 "type": "object",
-                "description": "For each action. Absent if they have no amount.",
+                "description": "The highest amount that the rule approves for a single action. Absent if the actions have no amount.",
                 "required": [
                   "value",
                   "currency"
                 ],
                 "properties": {
                   "value": {
-                    "type": "string"
+                    "type": "string",
+                    "description": "The amount of money as a decimal string, such as `20.00`."
                   },
                   "currency": {
-                    "type": "string"
+                    "type": "string",
+                    "description": "The currency code of the amount, such as `EUR`."
                   }
                 }
               },
               "dailyLimit": {
                 "type": "number",
-                "description": "In the currency of `limit`, or else a number of actions."
+                "description": "The most that the rule approves in one day: a total amount in the currency of `limit`, or a number of actions if they have no amount."
               },
               "free": {
                 "type": "array",
-                "description": "What the rule does not limit to what people approved, e.g. `any customer`.",
+                "description": "Phrases for display that say what the rule leaves unrestricted, such as `any customer`.",
                 "items": {
                   "type": "string"
                 }
               },
               "parameters": {
                 "type": "array",
-                "description": "All but the amount and its currency.",
+                "description": "The action parameters that the rule can restrict, apart from the amount and its currency.",
                 "items": {
                   "type": "object",
                   "required": [
@@ -9134,17 +10332,19 @@ export const spec = {
                   ],
                   "properties": {
                     "name": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The name of the parameter in the action's `parameters`."
                     },
                     "isFree": {
-                      "type": "boolean"
+                      "type": "boolean",
+                      "description": "True if the rule accepts any value for this parameter."
                     }
                   }
                 }
               },
               "combinations": {
                 "type": "array",
-                "description": "Values that people approved together, at most 100. The rule approves only the selected ones.",
+                "description": "Up to 100 combinations of parameter values that people have approved. The rule approves only the selected ones.",
                 "items": {
                   "type": "object",
                   "required": [
@@ -9156,24 +10356,27 @@ export const spec = {
                   ],
                   "properties": {
                     "id": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The value to put in `choices.combinations` to select this combination."
                     },
                     "values": {
                       "type": "array",
-                      "description": "For display, e.g. `method: \"card\"`, `quantity: 1 to 3` or `up to 20.00 EUR`. Empty if nothing needs to match.",
+                      "description": "The combination's conditions as text for display, such as `method: \"card\"` or `up to 20.00 EUR`. Empty if it has no conditions.",
                       "items": {
                         "type": "string"
                       }
                     },
                     "approved": {
-                      "type": "integer"
+                      "type": "integer",
+                      "description": "The number of past actions with these values that people approved."
                     },
                     "rejected": {
                       "type": "integer",
-                      "description": "Includes rejections of the same command with other parameters."
+                      "description": "The number of past actions with these values that people rejected. It includes rejections of the same command with other parameters."
                     },
                     "isSelected": {
-                      "type": "boolean"
+                      "type": "boolean",
+                      "description": "True if the drafted rule approves this combination."
                     }
                   }
                 }
@@ -9192,27 +10395,27 @@ export const spec = {
               },
               "isPaused": {
                 "type": "boolean",
-                "description": "True if the rule that it replaces is paused. The new one is too, until somebody resumes it."
+                "description": "True if this draft replaces a paused rule. The new rule is then also paused until somebody resumes it."
               },
               "approved": {
                 "type": "integer",
-                "description": "Of the actions that people decided and that the rule would have approved, how many people approved."
+                "description": "The number of past actions that match the rule, and that people approved."
               },
               "rejected": {
                 "type": "integer",
-                "description": "How many they rejected, sent back, excluded or edited."
+                "description": "The number of past actions that match the rule, but that people rejected, sent back, excluded or edited."
               },
               "expectedRate": {
                 "type": "number",
-                "description": "The share of its actions that people would probably reject, from 0 to 1. It can be higher than in the replay, because rare values may have been lucky, or people rejected the same command with other parameters. Saving the rule accepts it. Absent if the rule would have approved nothing that people approved."
+                "description": "The rule's estimated error rate: the share of the actions it approves that people would reject, from 0 to 1. It can exceed the past rate, because it allows for small samples and for rejections of the same command with other parameters. Saving the rule accepts this rate. Absent if no approved past action matches."
               },
               "overDailyLimit": {
                 "type": "integer",
-                "description": "How many of the approved and the rejected actions the daily limit would have held back."
+                "description": "The number of matching past actions that would still have needed approval because of the daily limit."
               },
               "sums": {
                 "type": "array",
-                "description": "Of the approved and the rejected actions.",
+                "description": "The total amount of all past actions that match the rule, for each currency.",
                 "items": {
                   "type": "object",
                   "required": [
@@ -9221,17 +10424,19 @@ export const spec = {
                   ],
                   "properties": {
                     "value": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The amount of money as a decimal string, such as `20.00`."
                     },
                     "currency": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The currency code of the amount, such as `EUR`."
                     }
                   }
                 }
               },
               "rejections": {
                 "type": "array",
-                "description": "The newest 20 rejected actions, if the caller may read their workloads.",
+                "description": "The 20 most recent actions that match the rule but that people rejected, limited to workloads that the caller may read.",
                 "items": {
                   "type": "object",
                   "required": [
@@ -9240,20 +10445,24 @@ export const spec = {
                   ],
                   "properties": {
                     "title": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The title of the rejected action."
                     },
                     "amount": {
                       "type": "object",
+                      "description": "The amount of money in the rejected action, if it had one.",
                       "required": [
                         "value",
                         "currency"
                       ],
                       "properties": {
                         "value": {
-                          "type": "string"
+                          "type": "string",
+                          "description": "The amount of money as a decimal string, such as `20.00`."
                         },
                         "currency": {
-                          "type": "string"
+                          "type": "string",
+                          "description": "The currency code of the amount, such as `EUR`."
                         }
                       }
                     },
@@ -9265,35 +10474,35 @@ export const spec = {
               },
               "fromList": {
                 "type": "integer",
-                "description": "How many of the approved actions nobody approved on the page of their gate."
+                "description": "The number of matching past actions that were approved only from a list of gates, and not on the gate's own page."
               },
               "people": {
                 "type": "integer",
-                "description": "How many people approved them."
+                "description": "The number of different users who approved the matching past actions."
               },
               "days": {
                 "type": "integer",
-                "description": "How many days the replay covers: 90, or fewer if the pipeline is newer or has more than 2,000 gates in them."
+                "description": "How many days of past gates were replayed: 90, or fewer if the pipeline is newer or had more than 2,000 gates in that time."
               },
               "gates": {
                 "type": "integer",
-                "description": "How many gates people decided in these days."
+                "description": "The number of gates that people decided in the replayed period."
               },
               "spared": {
                 "type": "integer",
-                "description": "How many of them the rule would have approved, without spot checks."
+                "description": "The number of manually decided gates that the rule would have auto-approved, ignoring spot checks."
               },
               "until": {
                 "type": "string",
-                "description": "Its last day, unless somebody renews it."
+                "description": "The last day on which the rule applies unless it is renewed, as `YYYY-MM-DD`."
               },
               "text": {
                 "type": "string",
-                "description": "The rule in Rego."
+                "description": "The Rego source that would be added to the policy."
               },
               "mayTake": {
                 "type": "boolean",
-                "description": "True if the caller may govern the pipeline. Otherwise it becomes a request."
+                "description": "True if the caller may add the rule directly, which needs `agentworkload.pipeline.govern`. Otherwise, adding it creates an approval request."
               }
             }
           }
@@ -9301,7 +10510,7 @@ export const spec = {
       },
       "PolicyReplay": {
         "type": "object",
-        "description": "What a policy would have said at past gates, together with the platform's policy.",
+        "description": "How a draft policy, combined with the platform policy, would have decided the pipeline's past gates.",
         "required": [
           "gates",
           "automatic",
@@ -9310,14 +10519,16 @@ export const spec = {
         ],
         "properties": {
           "gates": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of past gates that were evaluated."
           },
           "automatic": {
             "type": "integer",
-            "description": "How many of them passed without people."
+            "description": "How many of the evaluated gates were auto-approved at the time."
           },
           "verdicts": {
             "type": "object",
+            "description": "The past gates, counted by the verdict that the draft would give, and then by their actual outcome.",
             "required": [
               "allow",
               "review",
@@ -9326,7 +10537,7 @@ export const spec = {
             "properties": {
               "allow": {
                 "type": "object",
-                "description": "Number of gates by how they ended.",
+                "description": "The past gates that would get this verdict, counted by their actual outcome.",
                 "required": [
                   "Approved",
                   "Rejected",
@@ -9334,19 +10545,22 @@ export const spec = {
                 ],
                 "properties": {
                   "Approved": {
-                    "type": "integer"
+                    "type": "integer",
+                    "description": "The number of gates with this verdict that were in fact approved."
                   },
                   "Rejected": {
-                    "type": "integer"
+                    "type": "integer",
+                    "description": "The number of gates with this verdict that were in fact rejected."
                   },
                   "TimedOut": {
-                    "type": "integer"
+                    "type": "integer",
+                    "description": "The number of gates with this verdict that in fact expired."
                   }
                 }
               },
               "review": {
                 "type": "object",
-                "description": "Number of gates by how they ended.",
+                "description": "The past gates that would get this verdict, counted by their actual outcome.",
                 "required": [
                   "Approved",
                   "Rejected",
@@ -9354,19 +10568,22 @@ export const spec = {
                 ],
                 "properties": {
                   "Approved": {
-                    "type": "integer"
+                    "type": "integer",
+                    "description": "The number of gates with this verdict that were in fact approved."
                   },
                   "Rejected": {
-                    "type": "integer"
+                    "type": "integer",
+                    "description": "The number of gates with this verdict that were in fact rejected."
                   },
                   "TimedOut": {
-                    "type": "integer"
+                    "type": "integer",
+                    "description": "The number of gates with this verdict that in fact expired."
                   }
                 }
               },
               "deny": {
                 "type": "object",
-                "description": "Number of gates by how they ended.",
+                "description": "The past gates that would get this verdict, counted by their actual outcome.",
                 "required": [
                   "Approved",
                   "Rejected",
@@ -9374,13 +10591,16 @@ export const spec = {
                 ],
                 "properties": {
                   "Approved": {
-                    "type": "integer"
+                    "type": "integer",
+                    "description": "The number of gates with this verdict that were in fact approved."
                   },
                   "Rejected": {
-                    "type": "integer"
+                    "type": "integer",
+                    "description": "The number of gates with this verdict that were in fact rejected."
                   },
                   "TimedOut": {
-                    "type": "integer"
+                    "type": "integer",
+                    "description": "The number of gates with this verdict that in fact expired."
                   }
                 }
               }
@@ -9400,11 +10620,12 @@ export const spec = {
               ],
               "properties": {
                 "code": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "A machine-readable identifier of the policy's reason, such as `action-confidence-low`."
                 },
                 "message": {
                   "type": "string",
-                  "description": "The title of the rule, or else its last reason."
+                  "description": "The title of the rule that requires approval, or else its most recent message."
                 },
                 "source": {
                   "type": "string",
@@ -9412,14 +10633,16 @@ export const spec = {
                     "platform",
                     "pipeline",
                     "portal"
-                  ]
+                  ],
+                  "description": "Where the reason comes from: the platform policy, the pipeline's policy, or a check built into the backend (`portal`)."
                 },
                 "count": {
-                  "type": "integer"
+                  "type": "integer",
+                  "description": "The number of past gates that would need approval for this reason."
                 },
                 "gates": {
                   "type": "array",
-                  "description": "The newest of them.",
+                  "description": "The most recent gates that would need approval for this reason.",
                   "items": {
                     "$ref": "#/components/schemas/GateLink"
                   }
@@ -9429,7 +10652,7 @@ export const spec = {
           },
           "changed": {
             "type": "array",
-            "description": "Some gates that would end differently.",
+            "description": "A sample of the past gates that would have ended differently with the draft.",
             "items": {
               "type": "object",
               "required": [
@@ -9441,21 +10664,24 @@ export const spec = {
               ],
               "properties": {
                 "workload": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The name of the workload that the gate belongs to."
                 },
                 "uid": {
                   "type": "string",
-                  "description": "Of the workload."
+                  "description": "The Kubernetes UID of the workload, which distinguishes it from others that had the same name."
                 },
                 "attempt": {
-                  "type": "integer"
+                  "type": "integer",
+                  "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt."
                 },
                 "nodeId": {
                   "type": "string",
-                  "description": "Of the gate."
+                  "description": "The Argo node ID of the gate, which identifies it within its run."
                 },
                 "at": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "When the gate was decided or expired."
                 },
                 "outcome": {
                   "type": "string",
@@ -9463,7 +10689,8 @@ export const spec = {
                     "Approved",
                     "Rejected",
                     "TimedOut"
-                  ]
+                  ],
+                  "description": "How the gate actually ended."
                 },
                 "verdict": {
                   "type": "string",
@@ -9471,11 +10698,12 @@ export const spec = {
                     "allow",
                     "deny",
                     "review"
-                  ]
+                  ],
+                  "description": "The verdict that the gate would get with the draft policy."
                 },
                 "reasons": {
                   "type": "array",
-                  "description": "Why the policies would say so.",
+                  "description": "The reasons for the verdict that the gate would get with the draft policy.",
                   "items": {
                     "type": "string"
                   }
@@ -9488,6 +10716,7 @@ export const spec = {
       "LaunchRequest": {
         "type": "object",
         "additionalProperties": false,
+        "description": "The pipeline to run as a workload, with its inputs and approval settings.",
         "required": [
           "cluster",
           "namespace",
@@ -9497,33 +10726,39 @@ export const spec = {
         "properties": {
           "cluster": {
             "type": "string",
-            "maxLength": 63
+            "maxLength": 63,
+            "description": "The cluster to launch in, by its name in app-config."
           },
           "namespace": {
             "type": "string",
-            "maxLength": 63
+            "maxLength": 63,
+            "description": "The namespace to launch in, which must be an environment or a connected namespace."
           },
           "name": {
             "type": "string",
             "maxLength": 52,
-            "description": "Default: the pipeline's name and a suffix, which is the same for the same Idempotency-Key."
+            "description": "The name of the workload to create. Default: the pipeline's name with a generated suffix, which is the same for the same idempotency key."
           },
           "objective": {
             "type": "string",
             "minLength": 1,
-            "maxLength": 32768
+            "maxLength": 32768,
+            "description": "The task for the agent, in natural language. It also serves as the workload's title."
           },
           "owner": {
             "type": "string",
-            "maxLength": 253
+            "maxLength": 253,
+            "description": "The entity ref of the user or group that owns the workload, such as `group:default/payments`."
           },
           "jobId": {
             "type": "string",
-            "maxLength": 63
+            "maxLength": 63,
+            "description": "An identifier for the job that is passed to the pipeline, and stays the same across attempts. Default: the workload's name."
           },
           "targetUrls": {
             "type": "array",
             "maxItems": 50,
+            "description": "The URLs of the websites for the agent to work on, if the pipeline takes any.",
             "items": {
               "type": "string",
               "maxLength": 1024
@@ -9531,29 +10766,34 @@ export const spec = {
           },
           "targetBucket": {
             "type": "string",
-            "maxLength": 63
+            "maxLength": 63,
+            "description": "The S3 bucket for the run's artifacts. It must be the environment's bucket, which is the default."
           },
           "targetPrefix": {
             "type": "string",
-            "maxLength": 200
+            "maxLength": 200,
+            "description": "The prefix of the S3 keys under which the run's artifacts are stored."
           },
           "pipeline": {
             "type": "object",
             "additionalProperties": false,
+            "description": "The pipeline that the workload runs.",
             "required": [
               "name"
             ],
             "properties": {
               "name": {
                 "type": "string",
-                "maxLength": 253
+                "maxLength": 253,
+                "description": "The name of the pipeline's WorkflowTemplate or ClusterWorkflowTemplate."
               },
               "kind": {
                 "type": "string",
                 "enum": [
                   "WorkflowTemplate",
                   "ClusterWorkflowTemplate"
-                ]
+                ],
+                "description": "Whether the pipeline is a namespaced or a cluster-wide Argo template."
               }
             }
           },
@@ -9563,17 +10803,20 @@ export const spec = {
             "additionalProperties": {
               "type": "string",
               "maxLength": 32768
-            }
+            },
+            "description": "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted."
           },
           "autoApproveThreshold": {
-            "type": "string"
+            "type": "string",
+            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string such as `0.95`. Takes precedence over `approval.threshold`."
           },
           "opaPolicy": {
             "type": "string",
             "enum": [
               "strict",
               "permissive"
-            ]
+            ],
+            "description": "How cautious the default policy is about auto-approving. Unlike `permissive`, `strict` checks every action's confidence, assumes that actions are destructive unless they say otherwise, and tolerates fewer failed pages."
           },
           "approval": {
             "$ref": "#/components/schemas/ApprovalRules"
@@ -9581,16 +10824,19 @@ export const spec = {
           "timeouts": {
             "type": "object",
             "additionalProperties": false,
+            "description": "Time limits for the run and for its gates.",
             "properties": {
               "execution": {
                 "type": "integer",
                 "minimum": 30,
-                "maximum": 86400
+                "maximum": 86400,
+                "description": "How many seconds the run may take, not counting time at gates. Default: the pipeline's `runSeconds`, or else 1800."
               },
               "suspendGate": {
                 "type": "integer",
                 "minimum": 30,
-                "maximum": 604800
+                "maximum": 604800,
+                "description": "How many seconds each gate waits for a decision. Default: 1800, or in a batch the pipeline's `gateSeconds`."
               }
             }
           }
@@ -9599,6 +10845,7 @@ export const spec = {
       "BatchRequest": {
         "type": "object",
         "additionalProperties": false,
+        "description": "A request to run one pipeline for each of several catalog entities.",
         "required": [
           "launch",
           "targets"
@@ -9610,13 +10857,13 @@ export const spec = {
                 "$ref": "#/components/schemas/LaunchRequest"
               }
             ],
-            "description": "What to launch for each target, without `name`, `jobId` and the target parameter of the pipeline."
+            "description": "The workload to launch for each target. Omit `name`, `jobId` and the pipeline's target parameter."
           },
           "targets": {
             "type": "array",
             "minItems": 1,
             "maxItems": 200,
-            "description": "Entity refs.",
+            "description": "The refs of the catalog entities to run the pipeline for, such as `component:default/shop`.",
             "items": {
               "type": "string",
               "maxLength": 253
@@ -9625,16 +10872,17 @@ export const spec = {
           "copiedFrom": {
             "type": "string",
             "maxLength": 64,
-            "description": "ID of the batch that this one corrects. The caller must have created it, or may run its targets again. The steps of both get the same `batch` in request.json. Launching a target stops its unfinished runs in the earlier batches, if the caller may stop them."
+            "description": "The ID of an earlier batch that this one corrects. The caller must have created it, or be allowed to rerun its targets. Steps of both batches get the same `batch` in `request.json`. Launching a target stops its unfinished runs in the earlier batches, if the caller may stop them."
           },
           "tryFirst": {
             "type": "boolean",
-            "description": "Launches only the first target. The action `launch` launches the rest."
+            "description": "If true, launches only the first target, so that you can check its result. `POST /batches/{id}/launch` launches the rest."
           }
         }
       },
       "BatchSummary": {
         "type": "object",
+        "description": "An overview of a batch, which runs one pipeline for each of several catalog entities.",
         "required": [
           "id",
           "objective",
@@ -9644,43 +10892,50 @@ export const spec = {
         ],
         "properties": {
           "id": {
-            "type": "string"
+            "type": "string",
+            "description": "The ID of the batch, for use in `/batches/{id}`."
           },
           "objective": {
             "type": "string",
-            "description": "Its first 200 characters at most."
+            "description": "The task that the batch's workloads share, truncated to 200 characters."
           },
           "createdBy": {
-            "type": "string"
+            "type": "string",
+            "description": "The entity ref of the user who created the batch."
           },
           "createdAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the batch was created."
           },
           "targetCount": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of catalog entities in the batch."
           }
         }
       },
       "BatchPage": {
         "type": "object",
+        "description": "One page of the list of batches.",
         "required": [
           "items"
         ],
         "properties": {
           "items": {
             "type": "array",
+            "description": "The batches on this page, newest first.",
             "items": {
               "$ref": "#/components/schemas/BatchSummary"
             }
           },
           "nextCursor": {
             "type": "string",
-            "description": "Absent on the last page."
+            "description": "Pass this value as `cursor` to get the next page. Absent on the last page."
           }
         }
       },
       "Batch": {
+        "description": "A batch, with what it launches and the state of each target.",
         "allOf": [
           {
             "$ref": "#/components/schemas/BatchSummary"
@@ -9698,17 +10953,18 @@ export const spec = {
               },
               "targets": {
                 "type": "array",
+                "description": "The catalog entities in the batch, each with the state of its run.",
                 "items": {
                   "$ref": "#/components/schemas/BatchTarget"
                 }
               },
               "canControl": {
                 "type": "boolean",
-                "description": "True if the caller created it, or has the permission to run some of its targets again."
+                "description": "True if the caller created the batch, or may rerun some of its targets."
               },
               "isPartial": {
                 "type": "boolean",
-                "description": "True if it has other targets, which the caller may not read."
+                "description": "True if `targets` omits entries that the caller may not read."
               }
             }
           }
@@ -9716,17 +10972,19 @@ export const spec = {
       },
       "BatchTarget": {
         "type": "object",
+        "description": "One catalog entity in a batch, and the state of its run.",
         "required": [
           "entityRef",
           "state"
         ],
         "properties": {
           "entityRef": {
-            "type": "string"
+            "type": "string",
+            "description": "The ref of the catalog entity, such as `component:default/shop`."
           },
           "state": {
             "type": "string",
-            "description": "Refused: the launch was refused. Unknown: its workload can't be read now.",
+            "description": "The progress of the target's run. `Refused`: its workload could not be launched. `Queued`: it is waiting for its turn. `Waiting`: it needs approval. `NothingToChange`: the agent proposed nothing. `Unknown`: its workload can't be read at the moment.",
             "enum": [
               "NotLaunched",
               "Refused",
@@ -9744,52 +11002,55 @@ export const spec = {
           },
           "message": {
             "type": "string",
-            "description": "Why it is in this state, or what its last step reported."
+            "description": "Why the target is in this state, or what the last step of its run reported."
           },
           "workload": {
             "type": "string",
-            "description": "Name of its workload, in the cluster and namespace of `launch`."
+            "description": "The name of the target's workload, which is in the cluster and namespace of the batch's `launch`."
           },
           "waitingFor": {
             "type": "array",
-            "description": "Refs of the approvers.",
+            "description": "The entity refs of the approvers whose decision the target's run is waiting for.",
             "items": {
               "type": "string"
             }
           },
           "canDecide": {
             "type": "boolean",
-            "description": "True if it waits for the caller."
+            "description": "True if the target's run is waiting at a gate that the caller can decide."
           },
           "url": {
             "type": "string",
-            "description": "The link that its last step reported, such as a pull request."
+            "description": "The link that the run's last step reported, such as a pull request."
           },
           "pullRequest": {
             "$ref": "#/components/schemas/PullRequest"
           },
           "failedCheck": {
             "type": "string",
-            "description": "How the check of its latest proposal failed."
+            "description": "The failure message, if a check of the target's latest proposed change failed."
           },
           "continuedIn": {
             "type": "string",
-            "description": "ID of the copy of the batch that has taken it over."
+            "description": "The ID of the corrected copy of this batch that has taken over the target."
           },
           "canRun": {
             "type": "boolean",
-            "description": "True if the caller can launch it, or run it again."
+            "description": "True if the caller can launch or rerun this target."
           },
           "canStop": {
-            "type": "boolean"
+            "type": "boolean",
+            "description": "True if the caller can stop this target's run."
           },
           "canRemind": {
-            "type": "boolean"
+            "type": "boolean",
+            "description": "True if the caller can send a reminder to this target's approvers."
           }
         }
       },
       "PullRequest": {
         "type": "object",
+        "description": "A pull request that a run opened, with its last known state on the Git server.",
         "required": [
           "url",
           "number",
@@ -9798,14 +11059,16 @@ export const spec = {
         ],
         "properties": {
           "url": {
-            "type": "string"
+            "type": "string",
+            "description": "The URL of the pull request's page on the Git server."
           },
           "number": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The pull request's number within its repository."
           },
           "state": {
             "type": "string",
-            "description": "`conflicting` and `failing` (its checks) are open too.",
+            "description": "The pull request's state. `conflicting` means open with merge conflicts, and `failing` means open with failing checks.",
             "enum": [
               "open",
               "conflicting",
@@ -9821,21 +11084,22 @@ export const spec = {
           },
           "openedAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the pull request was opened."
           },
           "endedAt": {
             "type": "string",
             "format": "date-time",
-            "description": "When it was merged or closed."
+            "description": "When the pull request was merged or closed."
           },
           "checkedAt": {
             "type": "string",
             "format": "date-time",
-            "description": "When the Git server last reported its state."
+            "description": "When the backend last read the pull request's state from the Git server."
           },
           "ci": {
             "type": "string",
-            "description": "The CI result of an open pull request. `notFailing` includes running checks, and having none.",
+            "description": "The CI result of an open pull request. `notFailing`: its checks have passed or are running, or it has none. `unread`: the backend hasn't read them.",
             "enum": [
               "failing",
               "notFailing",
@@ -9845,11 +11109,11 @@ export const spec = {
           "ciCheckedAt": {
             "type": "string",
             "format": "date-time",
-            "description": "When all of its checks were last read."
+            "description": "When the backend last read all of the pull request's CI checks."
           },
           "isBehind": {
             "type": "boolean",
-            "description": "True if it must be updated from its base branch before it can be merged."
+            "description": "True if the pull request must be updated from its base branch before it can be merged."
           },
           "isOutdated": {
             "type": "boolean",
@@ -9862,6 +11126,7 @@ export const spec = {
         }
       },
       "TargetPullRequest": {
+        "description": "A pull request for a catalog entity, with the task that produced it.",
         "allOf": [
           {
             "$ref": "#/components/schemas/PullRequest"
@@ -9874,7 +11139,7 @@ export const spec = {
             "properties": {
               "objective": {
                 "type": "string",
-                "description": "Of the last run that changed it. Its first 200 characters at most."
+                "description": "The task of the last run that changed the pull request, truncated to 200 characters."
               }
             }
           }
@@ -9883,25 +11148,29 @@ export const spec = {
       "EmergencyStopScope": {
         "type": "object",
         "additionalProperties": false,
-        "description": "Empty: everything. With `cluster` and `namespace`: one environment. With `pipeline` too: one of its pipelines.",
+        "description": "What an emergency stop covers. An empty object covers everything. Set `cluster` and `namespace` for one environment, and also `pipeline` for one of its pipelines.",
         "properties": {
           "cluster": {
             "type": "string",
-            "maxLength": 63
+            "maxLength": 63,
+            "description": "The cluster of the environment to stop. Set it together with `namespace`."
           },
           "namespace": {
             "type": "string",
-            "maxLength": 63
+            "maxLength": 63,
+            "description": "The namespace of the environment to stop. Set it together with `cluster`."
           },
           "pipeline": {
             "type": "string",
-            "maxLength": 253
+            "maxLength": 253,
+            "description": "The name of the pipeline to stop. Omit it to stop the whole environment."
           }
         }
       },
       "EmergencyStopRequest": {
         "type": "object",
         "additionalProperties": false,
+        "description": "What to halt with an emergency stop, and why.",
         "required": [
           "scope",
           "reason"
@@ -9913,12 +11182,14 @@ export const spec = {
           "reason": {
             "type": "string",
             "minLength": 1,
-            "maxLength": 500
+            "maxLength": 500,
+            "description": "Why the emergency stop is needed. It is shown to affected users."
           }
         }
       },
       "EmergencyStop": {
         "type": "object",
+        "description": "An emergency stop, which terminates the runs in its scope, and blocks launches, approvals and actions until it is released.",
         "required": [
           "id",
           "scope",
@@ -9931,24 +11202,28 @@ export const spec = {
         ],
         "properties": {
           "id": {
-            "type": "string"
+            "type": "string",
+            "description": "The ID of the stop, for use in the routes under `/emergency-stops/{id}`."
           },
           "scope": {
             "$ref": "#/components/schemas/EmergencyStopScope"
           },
           "reason": {
-            "type": "string"
+            "type": "string",
+            "description": "Why the emergency stop is needed. It is shown to affected users."
           },
           "by": {
-            "type": "string"
+            "type": "string",
+            "description": "The entity ref of the user who created the stop."
           },
           "at": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the emergency stop was created."
           },
           "state": {
             "type": "string",
-            "description": "Draining: pods or runs in its scope have not ended yet, or that is unknown.",
+            "description": "`Draining`: the stop is active, but pods or runs in its scope may still be running. `Stopped`: it is active, and they have all ended. `Released`: it was lifted.",
             "enum": [
               "Draining",
               "Stopped",
@@ -9957,11 +11232,11 @@ export const spec = {
           },
           "remainingPods": {
             "type": "integer",
-            "description": "Absent if unknown."
+            "description": "The number of pods in the stop's scope that haven't ended yet. Absent if unknown."
           },
           "notStopped": {
             "type": "array",
-            "description": "What it could not stop, such as a scaffolder task or a cluster that did not answer.",
+            "description": "What the emergency stop could not halt, such as a scaffolder task or an unreachable cluster.",
             "items": {
               "type": "object",
               "required": [
@@ -9969,28 +11244,34 @@ export const spec = {
               ],
               "properties": {
                 "message": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "What could not be stopped, as text for display."
                 },
                 "taskId": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The ID of the scaffolder task that could not be stopped, if the entry is about one."
                 }
               }
             }
           },
           "releasedBy": {
-            "type": "string"
+            "type": "string",
+            "description": "The entity ref of the user who released the stop."
           },
           "releasedAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the stop was released. Absent while it is active."
           },
           "canRelease": {
-            "type": "boolean"
+            "type": "boolean",
+            "description": "True if the caller may release this stop."
           }
         }
       },
       "HeldApprovalPage": {
         "type": "object",
+        "description": "One page of the approved requests that an emergency stop has put on hold.",
         "required": [
           "items",
           "counts"
@@ -9998,6 +11279,7 @@ export const spec = {
         "properties": {
           "items": {
             "type": "array",
+            "description": "The held approvals on this page, newest first.",
             "items": {
               "type": "object",
               "required": [
@@ -10010,11 +11292,11 @@ export const spec = {
               "properties": {
                 "id": {
                   "type": "string",
-                  "description": "The ID of the request."
+                  "description": "The ID of the approval request, for use in `/approvals/{id}`."
                 },
                 "workload": {
                   "type": "object",
-                  "description": "The request's workload.",
+                  "description": "The `AgentWorkload` that represents the request in the cluster.",
                   "required": [
                     "cluster",
                     "namespace",
@@ -10023,26 +11305,30 @@ export const spec = {
                   ],
                   "properties": {
                     "cluster": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The cluster that the workload is in, by its name in app-config."
                     },
                     "namespace": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The Kubernetes namespace that the workload is in."
                     },
                     "name": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The Kubernetes resource name of the workload."
                     },
                     "uid": {
-                      "type": "string"
+                      "type": "string",
+                      "description": "The Kubernetes UID of the workload, which distinguishes it from others that had the same name."
                     }
                   }
                 },
                 "title": {
                   "type": "string",
-                  "description": "The title of the request."
+                  "description": "The title with which the request was created."
                 },
                 "pipeline": {
                   "type": "string",
-                  "description": "The name of its pipeline."
+                  "description": "The name of the pipeline that handles the request."
                 },
                 "requester": {
                   "type": "string",
@@ -10053,7 +11339,7 @@ export const spec = {
                   "items": {
                     "type": "string"
                   },
-                  "description": "Entity refs of users, or `policy`."
+                  "description": "Who approved: the entity refs of users, or `policy` for an auto-approval."
                 },
                 "approvedAt": {
                   "type": "string",
@@ -10065,11 +11351,11 @@ export const spec = {
           },
           "nextCursor": {
             "type": "string",
-            "description": "Absent on the last page."
+            "description": "Pass this value as `cursor` to get the next page. Absent on the last page."
           },
           "counts": {
             "type": "object",
-            "description": "How many approvals the stop holds. For callers who may release it, this includes those that they may not read.",
+            "description": "How many approvals the stop has put on hold. For callers who may release the stop, this includes approvals that they may not read.",
             "required": [
               "notReceived",
               "received"
@@ -10077,11 +11363,11 @@ export const spec = {
             "properties": {
               "notReceived": {
                 "type": "integer",
-                "description": "Approvals that no client has received yet."
+                "description": "The number of held approvals that no client has received yet."
               },
               "received": {
                 "type": "integer",
-                "description": "Approvals that a client has received, and may have used."
+                "description": "The number of held approvals that a client has already received, and may have acted on."
               }
             }
           }
@@ -10090,6 +11376,7 @@ export const spec = {
       "RevocationRequest": {
         "type": "object",
         "additionalProperties": false,
+        "description": "Selects which of the approvals held by an emergency stop to revoke.",
         "properties": {
           "ids": {
             "type": "array",
@@ -10108,6 +11395,7 @@ export const spec = {
       },
       "RevocationResult": {
         "type": "object",
+        "description": "The result of revoking approvals held by an emergency stop.",
         "required": [
           "revoked",
           "notHeld"
@@ -10128,6 +11416,7 @@ export const spec = {
       },
       "EmergencyStopList": {
         "type": "object",
+        "description": "The active and recently released emergency stops.",
         "required": [
           "items",
           "problems",
@@ -10136,26 +11425,27 @@ export const spec = {
         "properties": {
           "items": {
             "type": "array",
+            "description": "The active stops that the caller may view, and those released in the last 7 days.",
             "items": {
               "$ref": "#/components/schemas/EmergencyStop"
             }
           },
           "problems": {
             "type": "array",
-            "description": "Clusters whose stops can't be read. Nothing starts there.",
+            "description": "A message for each cluster whose emergency stops can't be read. As a precaution, nothing starts in those clusters.",
             "items": {
               "type": "string"
             }
           },
           "canStop": {
             "type": "boolean",
-            "description": "True if the caller may stop something."
+            "description": "True if the caller may create an emergency stop for at least one scope."
           }
         }
       },
       "ModelUsage": {
         "type": "object",
-        "description": "What the steps of an attempt reported about their model calls.",
+        "description": "The language model usage and cost that an attempt's steps reported.",
         "required": [
           "calls",
           "inputTokens",
@@ -10164,21 +11454,24 @@ export const spec = {
         ],
         "properties": {
           "calls": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of requests made to models."
           },
           "inputTokens": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The total number of tokens sent to models."
           },
           "outputTokens": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The total number of tokens that models generated."
           },
           "costUsd": {
             "type": "number",
-            "description": "Absent if no call has a known price."
+            "description": "The cost of the model calls, in US dollars. Absent if no call has a known price."
           },
           "isLowerBound": {
             "type": "boolean",
-            "description": "True if the real figures may be higher: a step was killed, its file can't be read, or some calls have no price."
+            "description": "True if the real usage may be higher, because a step was killed, its usage report can't be read, or some calls have no known price."
           },
           "limitReached": {
             "type": "boolean",
@@ -10186,7 +11479,7 @@ export const spec = {
           },
           "problem": {
             "type": "string",
-            "description": "Why the figures are a lower bound."
+            "description": "Why the reported usage may be lower than the real usage."
           }
         }
       },
@@ -10202,13 +11495,13 @@ export const spec = {
             "type": "string",
             "minLength": 1,
             "maxLength": 100,
-            "description": "Cron expression with five fields, or a word like `@daily`."
+            "description": "When to launch, as a five-field cron expression such as `0 6 * * 1-5`, or a macro such as `@daily`."
           },
           "timeZone": {
             "type": "string",
             "minLength": 1,
             "maxLength": 64,
-            "description": "IANA name. Default: Etc/UTC."
+            "description": "The IANA time zone of the cron expression, such as `Europe/Berlin`. Default: `Etc/UTC`."
           },
           "concurrencyPolicy": {
             "type": "string",
@@ -10217,31 +11510,36 @@ export const spec = {
               "Forbid",
               "Replace"
             ],
-            "description": "Default: Allow."
+            "description": "What happens if the previous workload is still active. `Allow` launches another, `Forbid` skips this run, and `Replace` stops the previous one first. Default: `Allow`."
           },
           "startingDeadlineSeconds": {
             "type": "integer",
             "minimum": 10,
-            "maximum": 31536000
+            "maximum": 31536000,
+            "description": "How many seconds late a missed run may still be launched. By default, there is no limit."
           },
           "suspend": {
-            "type": "boolean"
+            "type": "boolean",
+            "description": "If true, pauses the schedule. Runs missed during the pause are not launched later. Default: false."
           },
           "successfulWorkloadsHistoryLimit": {
             "type": "integer",
             "minimum": 0,
-            "maximum": 100
+            "maximum": 100,
+            "description": "How many completed workloads to keep in the cluster. Older ones remain in the archive. Default: 3."
           },
           "failedWorkloadsHistoryLimit": {
             "type": "integer",
             "minimum": 0,
-            "maximum": 100
+            "maximum": 100,
+            "description": "How many failed workloads to keep in the cluster. Older ones remain in the archive. Default: 3."
           }
         }
       },
       "ScheduleRequest": {
         "type": "object",
         "additionalProperties": false,
+        "description": "A schedule to create: what it launches, and when.",
         "required": [
           "launch",
           "timing"
@@ -10253,7 +11551,7 @@ export const spec = {
                 "$ref": "#/components/schemas/LaunchRequest"
               }
             ],
-            "description": "What each time launches. `name` is the name of the schedule. Default: made from the pipeline's name."
+            "description": "The workload to launch at each scheduled time. Its `name` becomes the schedule's name, which by default is derived from the pipeline's."
           },
           "timing": {
             "$ref": "#/components/schemas/ScheduleTiming"
@@ -10263,6 +11561,7 @@ export const spec = {
       "ScheduleChange": {
         "type": "object",
         "additionalProperties": false,
+        "description": "New settings for an existing schedule.",
         "required": [
           "generation",
           "timing"
@@ -10271,7 +11570,7 @@ export const spec = {
           "generation": {
             "type": "integer",
             "minimum": 1,
-            "description": "Of the schedule that the caller saw. Another one is a conflict."
+            "description": "The schedule's `generation`, as you last read it. The call returns 409 if the schedule has changed since."
           },
           "timing": {
             "$ref": "#/components/schemas/ScheduleTiming"
@@ -10282,13 +11581,14 @@ export const spec = {
                 "$ref": "#/components/schemas/LaunchRequest"
               }
             ],
-            "description": "What each time launches from now on. `name` does nothing. Default: as before."
+            "description": "The workload to launch from now on. Its `name` is ignored. Omit the field to change only the timing."
           }
         }
       },
       "ScheduleRunRequest": {
         "type": "object",
         "additionalProperties": false,
+        "description": "A request to launch a schedule's workload immediately.",
         "required": [
           "generation"
         ],
@@ -10296,12 +11596,13 @@ export const spec = {
           "generation": {
             "type": "integer",
             "minimum": 1,
-            "description": "Of the schedule that the caller saw. Another one is a conflict."
+            "description": "The schedule's `generation`, as you last read it. The call returns 409 if the schedule has changed since."
           }
         }
       },
       "SchedulePage": {
         "type": "object",
+        "description": "One page of the list of schedules.",
         "required": [
           "items",
           "total"
@@ -10309,28 +11610,31 @@ export const spec = {
         "properties": {
           "items": {
             "type": "array",
+            "description": "The schedules on this page, sorted by name.",
             "items": {
               "$ref": "#/components/schemas/Schedule"
             }
           },
           "incomplete": {
             "type": "array",
-            "description": "Where schedules may be missing here, and why. Absent if none are.",
+            "description": "The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated.",
             "items": {
               "$ref": "#/components/schemas/Gap"
             }
           },
           "nextCursor": {
             "type": "string",
-            "description": "Absent on the last page."
+            "description": "Pass this value as `cursor` to get the next page. Absent on the last page."
           },
           "total": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of schedules that match the query, across all pages."
           }
         }
       },
       "Schedule": {
         "type": "object",
+        "description": "An `AgentWorkloadSchedule`, which launches a workload repeatedly.",
         "required": [
           "cluster",
           "namespace",
@@ -10347,63 +11651,74 @@ export const spec = {
         ],
         "properties": {
           "cluster": {
-            "type": "string"
+            "type": "string",
+            "description": "The cluster that the schedule is in, by its name in app-config."
           },
           "namespace": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes namespace that the schedule is in."
           },
           "name": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes resource name of the schedule."
           },
           "uid": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes UID of the schedule, which distinguishes it from others that had the same name."
           },
           "generation": {
-            "type": "integer"
+            "type": "integer",
+            "description": "A number that increases whenever the schedule's spec changes. Send it when you update or run the schedule."
           },
           "createdAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the schedule was created."
           },
           "objective": {
             "type": "string",
-            "description": "Whole in the detail of one schedule; lists have its first 200 characters at most, with \"…\" at the end of a cut one."
+            "description": "The task of the schedule's workloads. Lists truncate it to 200 characters, ending in \"…\"."
           },
           "owner": {
-            "type": "string"
+            "type": "string",
+            "description": "The entity ref of the user or group that owns the schedule, such as `group:default/payments`."
           },
           "spec": {
             "type": "object",
             "additionalProperties": true,
-            "description": "The spec of its workloads. Only in the detail of one schedule."
+            "description": "The spec of the workloads that the schedule launches. Omitted in lists."
           },
           "manifest": {
             "type": "string",
-            "description": "The spec of its workloads as YAML. Only in the detail of one schedule. Whoever changes the schedule becomes the requester of all this."
+            "description": "The spec of the schedule's workloads as YAML. Review it before an update, because you become their requester. Omitted in lists."
           },
           "requester": {
             "type": "string",
-            "description": "Who last changed it in the portal. Absent after any other change: then its workloads have no requester."
+            "description": "The user who last saved the schedule in Backstage, and in whose name its workloads run. Absent if it was last changed in another way, such as with `kubectl`."
           },
           "pipeline": {
             "type": "object",
+            "description": "The pipeline that the schedule runs.",
             "required": [
               "name",
               "kind"
             ],
             "properties": {
               "name": {
-                "type": "string"
+                "type": "string",
+                "description": "The name of the pipeline's WorkflowTemplate or ClusterWorkflowTemplate."
               },
               "kind": {
                 "type": "string",
                 "enum": [
                   "WorkflowTemplate",
                   "ClusterWorkflowTemplate"
-                ]
+                ],
+                "description": "Whether the pipeline is a namespaced or a cluster-wide Argo template."
               },
               "title": {
-                "type": "string"
+                "type": "string",
+                "description": "The pipeline's display name. Absent if it has none, or no longer exists."
               }
             }
           },
@@ -10412,7 +11727,7 @@ export const spec = {
           },
           "nextRuns": {
             "type": "array",
-            "description": "The next times, at most five. Empty while it is suspended.",
+            "description": "Up to five upcoming launch times. Empty while the schedule is suspended.",
             "items": {
               "type": "string",
               "format": "date-time"
@@ -10420,7 +11735,7 @@ export const spec = {
           },
           "lastRun": {
             "type": "object",
-            "description": "The newest workload that is still in the cluster.",
+            "description": "The schedule's most recent workload that is still in the cluster.",
             "required": [
               "name",
               "state",
@@ -10428,7 +11743,8 @@ export const spec = {
             ],
             "properties": {
               "name": {
-                "type": "string"
+                "type": "string",
+                "description": "The name of the workload, in the schedule's namespace."
               },
               "state": {
                 "$ref": "#/components/schemas/WorkloadState"
@@ -10438,30 +11754,34 @@ export const spec = {
               },
               "createdAt": {
                 "type": "string",
-                "format": "date-time"
+                "format": "date-time",
+                "description": "When the schedule launched the workload."
               }
             }
           },
           "running": {
             "type": "integer",
-            "description": "How many of its workloads have not ended."
+            "description": "The number of the schedule's workloads that haven't finished."
           },
           "problem": {
             "type": "string",
-            "description": "Why it launched nothing last time, or can launch nothing."
+            "description": "Why the schedule's last run wasn't launched, or why it can't launch any."
           },
           "refusals": {
             "type": "object",
-            "description": "Why the caller can't do something now. The rest is possible.",
+            "description": "The operations that the caller can't perform at the moment, each with the reason. Operations that aren't listed are available.",
             "properties": {
               "change": {
-                "type": "string"
+                "type": "string",
+                "description": "Why the caller can't update the schedule. Absent if they can."
               },
               "delete": {
-                "type": "string"
+                "type": "string",
+                "description": "Why the caller can't delete the schedule. Absent if they can."
               },
               "run": {
-                "type": "string"
+                "type": "string",
+                "description": "Why the caller can't run the schedule now. Absent if they can."
               }
             }
           }
@@ -10469,6 +11789,7 @@ export const spec = {
       },
       "LaunchPreview": {
         "type": "object",
+        "description": "The result of a dry run: the workload that would be created, and any problems.",
         "required": [
           "name",
           "manifest",
@@ -10479,18 +11800,18 @@ export const spec = {
         "properties": {
           "name": {
             "type": "string",
-            "description": "Name of the workload."
+            "description": "The name that the workload would get."
           },
           "manifest": {
             "type": "string",
-            "description": "The AgentWorkload as YAML."
+            "description": "The `AgentWorkload` that would be created, as YAML."
           },
           "terms": {
             "$ref": "#/components/schemas/GateTerms"
           },
           "problems": {
             "type": "array",
-            "description": "Why the launch would fail; empty when it would not.",
+            "description": "Why the launch would fail. Empty if it would succeed.",
             "items": {
               "type": "object",
               "required": [
@@ -10498,10 +11819,12 @@ export const spec = {
               ],
               "properties": {
                 "field": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "The field that causes the problem, if it is a specific one."
                 },
                 "message": {
-                  "type": "string"
+                  "type": "string",
+                  "description": "What is wrong with the launch, as text for display."
                 }
               }
             }
@@ -10511,12 +11834,13 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "What may keep its gates from being approved."
+            "description": "Possible problems with the gates that don't prevent the launch, such as an unknown approver."
           }
         }
       },
       "Node": {
         "type": "object",
+        "description": "A step or gate in the graph of a run.",
         "required": [
           "id",
           "name",
@@ -10528,17 +11852,19 @@ export const spec = {
         "properties": {
           "id": {
             "type": "string",
-            "description": "Argo's node id, or `planned:<task>` for a task without a node."
+            "description": "Argo's node ID, which other routes take as `nodeId`. It is `planned:<task>` for a step that Argo hasn't created yet."
           },
           "name": {
-            "type": "string"
+            "type": "string",
+            "description": "The node's full name in the Argo Workflow."
           },
           "displayName": {
-            "type": "string"
+            "type": "string",
+            "description": "The step's short name in Argo, by which policies refer to it."
           },
           "title": {
             "type": "string",
-            "description": "What pages call the step, from the annotation `agent-workloads.io/title` of its template. Policies use `displayName`."
+            "description": "The step's label in the UI, from the annotation `agent-workloads.io/title` on its template."
           },
           "type": {
             "type": "string",
@@ -10556,36 +11882,44 @@ export const spec = {
               "Failed",
               "Error",
               "Omitted"
-            ]
+            ],
+            "description": "The step's phase in Argo, with two additions: `NotStarted` if the run hasn't reached it, and `Waiting` if it is suspended."
           },
           "message": {
-            "type": "string"
+            "type": "string",
+            "description": "Details of the step's phase, such as why it failed."
           },
           "templateName": {
-            "type": "string"
+            "type": "string",
+            "description": "The name of the Argo template that the step runs."
           },
           "startedAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the step started. Absent until then."
           },
           "finishedAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the step ended. Absent until then."
           },
           "children": {
             "type": "array",
+            "description": "The IDs of the steps and gates that directly follow this one.",
             "items": {
               "type": "string"
             }
           },
           "inputs": {
             "type": "array",
+            "description": "The input parameters that the step received.",
             "items": {
               "$ref": "#/components/schemas/Parameter"
             }
           },
           "outputs": {
             "type": "array",
+            "description": "The output parameters that the step produced.",
             "items": {
               "$ref": "#/components/schemas/Parameter"
             }
@@ -10597,11 +11931,12 @@ export const spec = {
             "$ref": "#/components/schemas/SuspendDetails"
           },
           "exitCode": {
-            "type": "string"
+            "type": "string",
+            "description": "The exit code of the step's main container, once it has ended."
           },
           "attempts": {
             "type": "integer",
-            "description": "How often the step was tried."
+            "description": "How many times Argo has tried the step within this run."
           },
           "tries": {
             "type": "array",
@@ -10614,6 +11949,7 @@ export const spec = {
       },
       "Try": {
         "type": "object",
+        "description": "One execution of a step that Argo may retry.",
         "required": [
           "id",
           "phase"
@@ -10621,7 +11957,7 @@ export const spec = {
         "properties": {
           "id": {
             "type": "string",
-            "description": "Argo's node id."
+            "description": "The Argo node ID of this try. Use it as `nodeId` to read its log."
           },
           "phase": {
             "type": "string",
@@ -10633,15 +11969,18 @@ export const spec = {
               "Failed",
               "Error",
               "Omitted"
-            ]
+            ],
+            "description": "The phase that Argo reports for this try."
           },
           "startedAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the try started. Absent until then."
           },
           "finishedAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the try ended. Absent until then."
           },
           "message": {
             "type": "string",
@@ -10658,16 +11997,17 @@ export const spec = {
         "properties": {
           "message": {
             "type": "string",
-            "description": "In plain words, e.g. \"The image ghcr.io/acme/agent:2 does not exist, or the cluster may not read it\"."
+            "description": "What keeps the step from starting, such as an image that can't be pulled."
           },
           "suggestion": {
             "type": "string",
-            "description": "What to do."
+            "description": "How to fix the problem so that the step can start."
           }
         }
       },
       "RunEvent": {
         "type": "object",
+        "description": "A Kubernetes event about a run or one of its pods.",
         "required": [
           "at",
           "count",
@@ -10679,21 +12019,23 @@ export const spec = {
           "at": {
             "type": "string",
             "format": "date-time",
-            "description": "When it happened last."
+            "description": "When the event last occurred."
           },
           "count": {
             "type": "integer",
-            "description": "How often it happened."
+            "description": "How many times the event has occurred."
           },
           "severity": {
             "type": "string",
             "enum": [
               "Normal",
               "Warning"
-            ]
+            ],
+            "description": "The Kubernetes event type. `Warning` indicates a possible problem."
           },
           "about": {
             "type": "object",
+            "description": "The Kubernetes object that the event concerns.",
             "required": [
               "kind",
               "name"
@@ -10701,23 +12043,25 @@ export const spec = {
             "properties": {
               "kind": {
                 "type": "string",
-                "description": "E.g. Pod or Workflow."
+                "description": "The Kubernetes kind of the object, such as `Pod` or `Workflow`."
               },
               "name": {
-                "type": "string"
+                "type": "string",
+                "description": "The Kubernetes object's `metadata.name`."
               },
               "step": {
                 "type": "string",
-                "description": "Display name of the step."
+                "description": "The step's display name in the Argo Workflow."
               },
               "nodeId": {
-                "type": "string"
+                "type": "string",
+                "description": "The Argo node ID of the step, which identifies it within its run."
               }
             }
           },
           "message": {
             "type": "string",
-            "description": "In plain words where the portal knows the event."
+            "description": "What happened. The backend rewrites the events that it recognizes in plain language."
           },
           "original": {
             "type": "string",
@@ -10727,20 +12071,24 @@ export const spec = {
       },
       "Parameter": {
         "type": "object",
+        "description": "An Argo input or output parameter of a step or a run.",
         "required": [
           "name"
         ],
         "properties": {
           "name": {
-            "type": "string"
+            "type": "string",
+            "description": "The parameter's name in the Argo template."
           },
           "value": {
-            "type": "string"
+            "type": "string",
+            "description": "The parameter's value as a string. Absent if it has none yet."
           }
         }
       },
       "Attempt": {
         "type": "object",
+        "description": "One execution of a workload, with the graph of its steps.",
         "required": [
           "attempt",
           "phase",
@@ -10750,7 +12098,8 @@ export const spec = {
         ],
         "properties": {
           "attempt": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The number of the workload's attempt, starting at 1. Each rerun is a new attempt."
           },
           "phase": {
             "$ref": "#/components/schemas/Phase"
@@ -10762,28 +12111,34 @@ export const spec = {
             "$ref": "#/components/schemas/Standing"
           },
           "workflowName": {
-            "type": "string"
+            "type": "string",
+            "description": "The name of the Argo Workflow that runs this attempt."
           },
           "workflowUid": {
-            "type": "string"
+            "type": "string",
+            "description": "The Kubernetes UID of the Argo Workflow that runs this attempt."
           },
           "startedAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the attempt started. Absent until then."
           },
           "finishedAt": {
             "type": "string",
-            "format": "date-time"
+            "format": "date-time",
+            "description": "When the attempt ended. Absent until then."
           },
           "message": {
-            "type": "string"
+            "type": "string",
+            "description": "An explanation of the attempt's state, such as why it failed."
           },
           "archived": {
-            "type": "boolean"
+            "type": "boolean",
+            "description": "True if this data comes from the archive in the database, and not from the cluster."
           },
           "nodes": {
             "type": "array",
-            "description": "Steps and gates only (groups are folded away); `children` are the steps and gates that come next.",
+            "description": "The attempt's steps and gates, linked by their `children`. Argo's grouping nodes, such as DAGs, are omitted.",
             "items": {
               "$ref": "#/components/schemas/Node"
             }
@@ -10792,6 +12147,7 @@ export const spec = {
       },
       "Artifact": {
         "type": "object",
+        "description": "A file that a step stored as an output.",
         "required": [
           "nodeId",
           "step",
@@ -10801,22 +12157,24 @@ export const spec = {
         ],
         "properties": {
           "nodeId": {
-            "type": "string"
+            "type": "string",
+            "description": "The Argo node ID of the step, which identifies it within its run."
           },
           "step": {
             "type": "string",
-            "description": "Display name of the step."
+            "description": "The step's display name in the Argo Workflow."
           },
           "artifact": {
             "type": "string",
-            "description": "The output artifact's name."
+            "description": "The name of the step's output artifact in Argo."
           },
           "file": {
             "type": "string",
-            "description": "The file inside a directory artifact."
+            "description": "The file's path within the artifact, if the artifact is a directory."
           },
           "contentType": {
-            "type": "string"
+            "type": "string",
+            "description": "The file's media type, such as `image/png`."
           },
           "view": {
             "type": "string",
@@ -10829,26 +12187,28 @@ export const spec = {
               "html",
               "text",
               "download"
-            ]
+            ],
+            "description": "Which viewer the UI uses for the file. `download` means that it has no preview."
           },
           "bytes": {
-            "type": "integer"
+            "type": "integer",
+            "description": "The size of the file in bytes, if known."
           },
           "sha256": {
             "type": "string",
-            "description": "Only if the step recorded it."
+            "description": "The file's SHA-256 checksum, if the step recorded one."
           },
           "title": {
             "type": "string",
-            "description": "What it shows, e.g. the URL of a screenshot."
+            "description": "A caption for the file, such as the URL of the page in a screenshot."
           },
           "problem": {
             "type": "string",
-            "description": "Why nobody can read it here."
+            "description": "Why the file can't be read through Backstage."
           },
           "argoUrl": {
             "type": "string",
-            "description": "Where Argo's UI has a file that the backend may not read."
+            "description": "A link to the file in Argo's UI, if the backend isn't allowed to read it."
           }
         }
       }

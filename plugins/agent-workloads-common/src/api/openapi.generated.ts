@@ -8,7 +8,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description The clusters that the portal knows, with the health of its view of each; and that of the policy engine. */
+        /**
+         * List clusters
+         * @description Returns the configured clusters with the health of the backend's connection to each, and the health of the policy engine.
+         */
         get: operations["listClusters"];
         put?: never;
         post?: never;
@@ -25,7 +28,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description What works and what does not, with the repair. Callers who do not see all namespaces of a cluster learn only whether it works. */
+        /**
+         * Check the installation
+         * @description Runs the checks of the Setup page, and says how to fix those that fail. Callers who may not view all namespaces of a cluster learn only whether it works.
+         */
         get: operations["getSetup"];
         put?: never;
         post?: never;
@@ -42,7 +48,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description For probes, without credentials. 503 if a cluster or the policy engine does not answer. */
+        /**
+         * Check the backend's health
+         * @description A health check for monitoring, which needs no credentials. Returns 503 if a cluster or the policy engine is unavailable.
+         */
         get: operations["getHealth"];
         put?: never;
         post?: never;
@@ -59,7 +68,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description WorkflowTemplates in the namespaces that the caller may see, with the parameters people may set. */
+        /**
+         * List pipelines
+         * @description Returns the pipelines in the namespaces that the caller may view, with the parameters that can be set at launch.
+         */
         get: operations["listPipelines"];
         put?: never;
         post?: never;
@@ -76,7 +88,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description The unfinished runs and last results of some pipelines, including archived runs. Counts only runs that the caller may read. */
+        /**
+         * List recent runs of pipelines
+         * @description Returns the unfinished runs and latest results of the given pipelines, including archived runs. Counts only runs that the caller may read.
+         */
         get: operations["listPipelineActivity"];
         put?: never;
         post?: never;
@@ -91,15 +106,24 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
         };
-        /** @description The pipeline's own policy. The platform's policy always counts too. */
+        /**
+         * Get a pipeline's policy
+         * @description Returns the pipeline's own Rego policy, with its tests and recent changes. The platform policy always applies in addition.
+         */
         get: operations["getPolicy"];
-        /** @description Saves a valid policy. It also applies to the gates that are waiting. */
+        /**
+         * Save a pipeline's policy
+         * @description Validates and saves the pipeline's policy. The new policy also applies to gates that are already waiting.
+         */
         put: operations["putPolicy"];
         post?: never;
         delete?: never;
@@ -113,15 +137,21 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Accepts the findings in `upgradeReview`, so that the policy can auto-approve again. A policy that doesn't compile must be corrected instead. */
+        /**
+         * Confirm a policy after an upgrade
+         * @description Accepts the findings in `upgradeReview`, so that the policy can auto-approve again. A policy that doesn't compile must be corrected instead.
+         */
         post: operations["confirmPolicy"];
         delete?: never;
         options?: never;
@@ -134,8 +164,11 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
@@ -143,7 +176,10 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** @description Removes a pipeline with its schedules and auto-approval rules. Its history, denials, limits and emergency stops stay. Returns 409 if a dry run reports problems. Safe to repeat. */
+        /**
+         * Remove a pipeline
+         * @description Removes a pipeline with its schedules and auto-approval rules. Its history, denials, limits and emergency stops stay. Returns 409 if a dry run reports problems. Safe to repeat.
+         */
         delete: operations["deletePipeline"];
         options?: never;
         head?: never;
@@ -155,13 +191,19 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
         };
-        /** @description The answers with which the template "New pipeline" would make this pipeline. Needs the permission to apply pipelines there. */
+        /**
+         * Get the form values of a pipeline
+         * @description Returns the values with which the software template "New pipeline" would recreate this pipeline, to prefill the form for editing it. Requires `agentworkload.pipeline.apply` in its namespace.
+         */
         get: operations["getPipelineForm"];
         put?: never;
         post?: never;
@@ -176,16 +218,25 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
         };
-        /** @description The rules that count at the gates of a pipeline, in words. */
+        /**
+         * List a pipeline's rules
+         * @description Returns a readable summary of the policy rules, auto-approval rules and daily limits that apply at the pipeline's gates.
+         */
         get: operations["getRules"];
         put?: never;
-        /** @description Adds a suggested or previewed rule to the policy. If the caller may not govern the pipeline, it asks those who may. */
+        /**
+         * Add an auto-approval rule
+         * @description Adds a suggested or previewed auto-approval rule to the pipeline's policy. If the caller lacks `agentworkload.pipeline.govern`, it creates an approval request for the rule instead.
+         */
         post: operations["takeOffer"];
         delete?: never;
         options?: never;
@@ -198,15 +249,21 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Renews a team rule for 90 days from now, removes it with its tests, resumes it after a pause, or keeps it after a review. */
+        /**
+         * Change an auto-approval rule
+         * @description Renews, removes, resumes or keeps one of the pipeline's auto-approval rules, and returns the updated rules.
+         */
         post: operations["changeRule"];
         delete?: never;
         options?: never;
@@ -219,13 +276,19 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
         };
-        /** @description Suggests a rule for actions like those of this gate. Only for those who approved there. */
+        /**
+         * Get the rule suggested for a gate
+         * @description Suggests an auto-approval rule for actions like those of the given gate. Only users who approved that gate get a suggestion.
+         */
         get: operations["getOffer"];
         put?: never;
         post?: never;
@@ -240,15 +303,21 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Drafts a rule for actions like one that people decided, and replays the last 90 days with it. Changes nothing. For those who decided the gate, or may govern the pipeline. */
+        /**
+         * Preview an auto-approval rule
+         * @description Drafts an auto-approval rule from an action that approvers decided, and reports what it would have approved in the last 90 days. Saves nothing. The caller must have decided that gate, or have `agentworkload.pipeline.govern`.
+         */
         post: operations["previewRule"];
         delete?: never;
         options?: never;
@@ -261,13 +330,19 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
         };
-        /** @description For the kinds of action that people decided most often, whether a rule is suggested, and otherwise why not. */
+        /**
+         * List suggested auto-approval rules
+         * @description Lists the kinds of action that approvers decided most often, and says for each whether an auto-approval rule is suggested, or why not.
+         */
         get: operations["listRuleSuggestions"];
         put?: never;
         post?: never;
@@ -282,15 +357,21 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Runs the tests of a policy, and judges past gates and a proposal with it. Changes nothing. */
+        /**
+         * Test a draft policy
+         * @description Runs the tests of a draft policy, and evaluates it against past gates and an optional sample proposal. Saves nothing.
+         */
         post: operations["tryPolicy"];
         delete?: never;
         options?: never;
@@ -305,7 +386,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description The last gates that ended, the newest first. */
+        /**
+         * List closed gates
+         * @description Returns gates that were approved, answered or rejected, or that expired, newest first.
+         */
         get: operations["listDecidedGates"];
         put?: never;
         post?: never;
@@ -322,7 +406,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description How gates ended, in the environments that the caller may see. */
+        /**
+         * Get gate statistics
+         * @description Returns the outcomes and decision times of gates in the environments that the caller may view.
+         */
         get: operations["getGateReport"];
         put?: never;
         post?: never;
@@ -339,7 +426,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Runs, cost and gate outcomes of seven days, from the workloads that the caller may read. */
+        /**
+         * Get a weekly summary
+         * @description Returns the runs, model cost and gate outcomes of a seven-day period. Counts only workloads that the caller may read.
+         */
         get: operations["getInsights"];
         put?: never;
         post?: never;
@@ -354,13 +444,17 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description What applying the manifests would do, by the API server's own dry run; nothing is changed. Needs the permission to apply in each namespace that they touch. */
+        /**
+         * Preview applying manifests
+         * @description Reports what applying the manifests would do, using a Kubernetes server-side dry run. Changes nothing. Requires permission to apply in every affected namespace.
+         */
         post: operations["planManifests"];
         delete?: never;
         options?: never;
@@ -373,13 +467,17 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Applies manifests server-side, in the order of their kinds, after a dry run of all of them. Stops at the first that fails; what was applied stays and is told. May be repeated. */
+        /**
+         * Apply manifests
+         * @description Checks all manifests with a dry run, then applies them with server-side apply, ordered by kind. Stops at the first failure without rolling back, and reports the outcome for each object. Safe to repeat.
+         */
         post: operations["applyManifests"];
         delete?: never;
         options?: never;
@@ -392,13 +490,17 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Whether objects are ready, as their kinds understand it. */
+        /**
+         * Check whether objects are ready
+         * @description Returns the readiness of Kubernetes objects, such as whether a Deployment is available. Poll it after applying manifests.
+         */
         post: operations["readManifestStatus"];
         delete?: never;
         options?: never;
@@ -411,13 +513,17 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Reads a WorkflowTemplate as the portal and Argo would, without applying it. */
+        /**
+         * Lint a pipeline
+         * @description Checks a WorkflowTemplate for problems that Argo or the backend would have with it. Does not apply it.
+         */
         post: operations["lintPipeline"];
         delete?: never;
         options?: never;
@@ -432,7 +538,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description The pipeline environments that the portal serves and the caller may see. */
+        /**
+         * List environments
+         * @description Returns the environments that the caller may view.
+         */
         get: operations["listEnvironments"];
         put?: never;
         post?: never;
@@ -447,16 +556,24 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
             };
             cookie?: never;
         };
-        /** @description One environment as it is in its cluster. Only callers who may change it get the form's answers. */
+        /**
+         * Get an environment
+         * @description Returns an environment's current state in the cluster. `form` is included only for callers who may change the environment.
+         */
         get: operations["getEnvironment"];
         put?: never;
         post?: never;
-        /** @description Removes an environment with everything in its namespace. Its workloads go first, so that their runs are archived. Answers at once; ask again until the state is Removed. */
+        /**
+         * Remove an environment
+         * @description Removes an environment and everything in its namespace. Workloads are deleted first, so that their runs are archived. Returns immediately: repeat the call until `state` is `Removed`.
+         */
         delete: operations["deleteEnvironment"];
         options?: never;
         head?: never;
@@ -468,14 +585,19 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Runs the Job again that checks and prepares the bucket and the database. Answers at once. */
+        /**
+         * Prepare an environment's storage again
+         * @description Reruns the Kubernetes Job that checks and prepares the environment's S3 bucket and database. Does not wait for the Job to finish.
+         */
         post: operations["prepareEnvironment"];
         delete?: never;
         options?: never;
@@ -488,14 +610,19 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Returns the network rules that a new or existing environment would get, and warns about what they would block or leave open. Changes nothing, and contacts none of the endpoints. */
+        /**
+         * Preview network rules
+         * @description Returns the network rules that a new or existing environment would get, and warns about what they would block or leave open. Changes nothing, and contacts none of the endpoints.
+         */
         post: operations["previewEnvironmentNetwork"];
         delete?: never;
         options?: never;
@@ -508,15 +635,23 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
             };
             cookie?: never;
         };
-        /** @description Returns the environment's latest trial run, and the current state of its network rules. */
+        /**
+         * Get the latest trial run
+         * @description Returns the environment's latest trial run, and the current state of its network rules.
+         */
         get: operations["getEnvironmentTrial"];
         put?: never;
-        /** @description Starts a trial run, which replaces one that is still running. Returns at once, so poll while the state is Running. An emergency stop refuses it with 409. */
+        /**
+         * Start a trial run
+         * @description Starts a small Workflow that tests the environment's services and network isolation, replacing one that is still running. Returns immediately, so poll while `state` is `Running`. Returns 409 during an emergency stop.
+         */
         post: operations["startEnvironmentTrial"];
         delete?: never;
         options?: never;
@@ -531,10 +666,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description The clusters' workloads, or with archived=true the history of all runs that ended; never a mix. Newest first unless sorted otherwise. */
+        /**
+         * List workloads
+         * @description Returns the workloads that are in the clusters, or with `archived=true` the finished runs in the archive. Includes only those that the caller may read.
+         */
         get: operations["listWorkloads"];
         put?: never;
-        /** @description Launch a workload. With dryRun the API server and the pre-flight check everything and nothing is created. The same user and Idempotency-Key is the same launch as long as its workload exists: repeating it returns that workload. Without a key each call is a launch of its own. */
+        /**
+         * Launch a workload
+         * @description Creates an `AgentWorkload` that runs a pipeline, with the caller as its requester. Requires a user with `agentworkload.create` in the namespace.
+         */
         post: operations["createWorkload"];
         delete?: never;
         options?: never;
@@ -549,7 +690,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description What the list can be filtered by, out of everything that the caller may read. */
+        /**
+         * List filter values
+         * @description Returns the clusters, namespaces, owners and pipelines of all workloads that the caller may read, for use as list filters.
+         */
         get: operations["listWorkloadFilters"];
         put?: never;
         post?: never;
@@ -562,22 +706,31 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
             };
             cookie?: never;
         };
-        /** @description One workload, live or else its newest archived attempt. */
+        /**
+         * Get a workload
+         * @description Returns a workload from its cluster. If it was deleted, returns its latest attempt from the archive.
+         */
         get: operations["getWorkload"];
         put?: never;
         post?: never;
-        /** @description Deletes a workload from its cluster, which ends its run at once. Its attempts and artifacts stay in the archive. */
+        /**
+         * Delete a workload
+         * @description Deletes a workload from its cluster, which ends its run at once. Its attempts and artifacts stay in the archive.
+         */
         delete: operations["deleteWorkload"];
         options?: never;
         head?: never;
@@ -587,20 +740,26 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}/run-again": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Asks for another attempt, with the caller as its requester. Gates ask again. Repeating the request starts no further attempt. */
+        /**
+         * Run a workload again
+         * @description Starts a new attempt, with the caller as its requester. Its gates need new approvals. Repeating the same request does not start a further attempt.
+         */
         post: operations["runAgain"];
         delete?: never;
         options?: never;
@@ -611,20 +770,26 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}/stop": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Ends the run of an attempt. From then on, nobody can approve at its gates. */
+        /**
+         * Stop a workload
+         * @description Stops the running attempt. Its gates can no longer be approved.
+         */
         post: operations["stopRun"];
         delete?: never;
         options?: never;
@@ -635,19 +800,26 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}/attempts/{attempt}": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
             };
             cookie?: never;
         };
-        /** @description The run's graph, steps not started included; live, or archived once Argo has removed the Workflow. */
+        /**
+         * Get an attempt's steps
+         * @description Returns the graph of the attempt's steps, including those that haven't started. It comes from the archive once Argo has removed the Workflow.
+         */
         get: operations["getAttempt"];
         put?: never;
         post?: never;
@@ -660,19 +832,26 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}/attempts/{attempt}/artifacts": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
             };
             cookie?: never;
         };
-        /** @description Files that the attempt's steps stored, from the steps' manifests. */
+        /**
+         * List artifacts
+         * @description Lists the files that the attempt's steps stored.
+         */
         get: operations["listArtifacts"];
         put?: never;
         post?: never;
@@ -685,21 +864,30 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}/attempts/{attempt}/nodes/{nodeId}/artifacts/{artifact}": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
+                /** @description The Argo node ID of the step, which identifies it within its run. */
                 nodeId: string;
+                /** @description The name of the step's output artifact in Argo. */
                 artifact: string;
             };
             cookie?: never;
         };
-        /** @description Streams one file. Ranges are honoured; the content type is a safe one, HTML comes as text. */
+        /**
+         * Download an artifact
+         * @description Streams one file that a step stored. Supports the `Range` header. HTML is served as plain text, so that browsers don't run it.
+         */
         get: operations["readArtifact"];
         put?: never;
         post?: never;
@@ -712,20 +900,28 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}/attempts/{attempt}/gates/{nodeId}": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
+                /** @description The Argo node ID of the gate, which identifies it within its run. */
                 nodeId: string;
             };
             cookie?: never;
         };
-        /** @description Everything about one gate: what the agent proposes, what the policy says about each action, what earlier attempts did, and what runs after an approval. Needs the permission to read the artifacts. */
+        /**
+         * Get a gate
+         * @description Returns what an approver needs to decide: the proposal, the policy's verdict on each action, what earlier attempts did, and what an approval would run. Requires `agentworkload.read` and `agentworkload.artifact.read`.
+         */
         get: operations["getGate"];
         put?: never;
         post?: never;
@@ -738,20 +934,28 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}/attempts/{attempt}/gates/{nodeId}/attestation": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
+                /** @description The Argo node ID of the gate, which identifies it within its run. */
                 nodeId: string;
             };
             cookie?: never;
         };
-        /** @description The signed record of a decided or cancelled gate: an in-toto statement in a DSSE envelope, in a Sigstore bundle. 409 if the gate still waits, or if the portal can't prove what people saw and decided. */
+        /**
+         * Get a gate's signed record
+         * @description Returns signed proof of what happened at a decided or cancelled gate, as a Sigstore bundle. Returns 409 if the gate is still waiting, or if the backend can't prove what the approvers saw and decided.
+         */
         get: operations["getAttestation"];
         put?: never;
         post?: never;
@@ -768,7 +972,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description The public keys of signed records, the current one first. Empty if the portal signs none. */
+        /**
+         * List signing keys
+         * @description Returns the public keys that verify the signed records of gates. The list is empty if signing isn't configured.
+         */
         get: operations["listSigningKeys"];
         put?: never;
         post?: never;
@@ -781,19 +988,26 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}/attempts/{attempt}/events": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
             };
             cookie?: never;
         };
-        /** @description What Kubernetes and Argo reported about the attempt, newest first. A cluster deletes events after about an hour. */
+        /**
+         * List Kubernetes events
+         * @description Returns the events that Kubernetes and Argo reported for the attempt. Clusters usually delete events after an hour.
+         */
         get: operations["listEvents"];
         put?: never;
         post?: never;
@@ -806,21 +1020,28 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}/attempts/{attempt}/nodes/{nodeId}/log": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
-                /** @description A step, or one of its tries. A step stands for its last try. */
+                /** @description The Argo node ID of a step, or of one of its tries. A retried step's ID selects its last try. */
                 nodeId: string;
             };
             cookie?: never;
         };
-        /** @description Streams the log of a step, from its pod or from where Argo stored it. Known secrets and common token formats are masked, and very long lines are cut. Lines in square brackets that start with `portal:` are notes of the portal. */
+        /**
+         * Stream a step's log
+         * @description Streams a step's log from its pod, or from Argo's log archive. Known secrets and common token formats are masked, and very long lines are truncated. Lines that start with `[portal:` are notes added by the backend.
+         */
         get: operations["readLog"];
         put?: never;
         post?: never;
@@ -833,21 +1054,28 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}/attempts/{attempt}/proposals/{digest}": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
-                /** @description The `proposalDigest` of the gate. */
+                /** @description The `proposalDigest` of the gate whose proposal to return. */
                 digest: string;
             };
             cookie?: never;
         };
-        /** @description What the agent proposes at a gate. The digest proves that it is the same as when the gate opened. */
+        /**
+         * Get a proposal
+         * @description Returns the actions that the agent proposed at a gate. The content is checked against the digest, so it is the same as when the gate opened.
+         */
         get: operations["getProposal"];
         put?: never;
         post?: never;
@@ -860,19 +1088,26 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}/attempts/{attempt}/results": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
             };
             cookie?: never;
         };
-        /** @description What the steps of an attempt say that they have done. */
+        /**
+         * List the results of actions
+         * @description Returns which actions the attempt's steps report as done or failed.
+         */
         get: operations["listResults"];
         put?: never;
         post?: never;
@@ -885,21 +1120,28 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}/gates/{nodeId}/decisions": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The Argo node ID of the gate, which identifies it within its run. */
                 nodeId: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Records a person's decision at a waiting gate. The same user, gate and Idempotency-Key is the same decision: repeating it returns what was recorded. Service principals and on-behalf-of tokens are refused. */
+        /**
+         * Approve, reject or assign a gate
+         * @description Records the caller's decision at a waiting gate. The caller must be one of its approvers, and have `agentworkload.gate.decide`. Service tokens and on-behalf-of tokens are refused.
+         */
         post: operations["decideGate"];
         delete?: never;
         options?: never;
@@ -910,21 +1152,28 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}/gates/{nodeId}/reminders": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The Argo node ID of the gate, which identifies it within its run. */
                 nodeId: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description The requester of a run reminds those who can decide at its gate, at most once an hour. */
+        /**
+         * Remind a gate's approvers
+         * @description Notifies the approvers of a waiting gate again. The run's requester can do this at most once an hour.
+         */
         post: operations["remindApprovers"];
         delete?: never;
         options?: never;
@@ -935,21 +1184,28 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}/gates/{nodeId}/continuations": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The Argo node ID of the gate, which identifies it within its run. */
                 nodeId: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description An approver lets the portal run the approved actions that wait, with the rights of this approver. */
+        /**
+         * Continue paused actions
+         * @description Resumes approved Backstage actions that were paused, for example by a restart or a failed action. They run with the permissions of the caller, who must be one of the gate's approvers.
+         */
         post: operations["continueActions"];
         delete?: never;
         options?: never;
@@ -966,7 +1222,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Asks people or the policy. The same caller and Idempotency-Key is the same request. Without a key, each call asks again. With dryRun the backend runs the same checks, and asks nobody. A caller with too many open requests gets 429. */
+        /**
+         * Request approval
+         * @description Asks approvers or the policy to approve a list of actions. Poll `GET /approvals/{id}` or set `webhook` to get the decision. A service must be listed in `agentWorkloads.approvals.services`. Returns 429 if the caller has too many open requests.
+         */
         post: operations["requestApproval"];
         delete?: never;
         options?: never;
@@ -979,15 +1238,22 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the approval request was created. */
                 id: string;
             };
             cookie?: never;
         };
-        /** @description The answer to a request. */
+        /**
+         * Get the decision on a request
+         * @description Returns the state of an approval request. Check `mayProceed` before you act, because `state` is also `Approved` if approvers edited or excluded actions.
+         */
         get: operations["getApproval"];
         put?: never;
         post?: never;
-        /** @description Withdraws a request, and returns its answer. If the request had already ended, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A person must be the requester, or have the permission to stop the workload. */
+        /**
+         * Withdraw a request
+         * @description Withdraws an approval request, and returns its state. If it had already ended, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A user must be the requester, or have `agentworkload.stop`.
+         */
         delete: operations["withdrawApproval"];
         options?: never;
         head?: never;
@@ -997,18 +1263,24 @@ export interface paths {
     "/workloads/{cluster}/{namespace}/{name}/approval": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
             };
             cookie?: never;
         };
-        /** @description The same for a request that somebody launched as a workload. It is about the first gate of the first attempt. */
+        /**
+         * Get the decision on a request by its workload
+         * @description Returns the state of an approval request that was launched as a workload, for example with `kubectl`. It reports the first gate of the first attempt.
+         */
         get: operations["getWorkloadApproval"];
         put?: never;
         post?: never;
@@ -1025,10 +1297,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description The schedules that the caller may read, by name. */
+        /**
+         * List schedules
+         * @description Returns the schedules that the caller may read, sorted by name.
+         */
         get: operations["listSchedules"];
         put?: never;
-        /** @description Creates a schedule, with the caller as the requester of its workloads. Refuses a workload that could not be launched now. The same user and Idempotency-Key is the same schedule: repeating it returns that schedule. */
+        /**
+         * Create a schedule
+         * @description Creates a schedule, with the caller as the requester of its workloads. Fails if the workload could not be launched right now.
+         */
         post: operations["createSchedule"];
         delete?: never;
         options?: never;
@@ -1039,45 +1317,64 @@ export interface paths {
     "/schedules/{cluster}/{namespace}/{name}": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the schedule. Only deleting a schedule uses it, and other operations ignore it. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the schedule. */
                 name: string;
             };
             cookie?: never;
         };
+        /**
+         * Get a schedule
+         * @description Returns a schedule with its next run times and the spec of the workloads that it launches.
+         */
         get: operations["getSchedule"];
         put?: never;
         post?: never;
-        /** @description Deletes a schedule. Its workloads stay. */
+        /**
+         * Delete a schedule
+         * @description Deletes a schedule, but not the workloads that it has launched.
+         */
         delete: operations["deleteSchedule"];
         options?: never;
         head?: never;
-        /** @description Changes when a schedule launches workloads, and what it launches. The caller becomes their requester. Replaces the whole timing. */
+        /**
+         * Update a schedule
+         * @description Replaces the schedule's whole `timing`, and optionally what it launches. The caller becomes the requester of its future workloads.
+         */
         patch: operations["changeSchedule"];
         trace?: never;
     };
     "/schedules/{cluster}/{namespace}/{name}/runs": {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the schedule. Only deleting a schedule uses it, and other operations ignore it. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the schedule. */
                 name: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Launches the workload of a schedule now, with the caller as its requester. It is a run of the schedule, so there is at most one in a minute: with the concurrency policy Allow, another call returns that run while it is active. Otherwise it gets a 409. The same user and Idempotency-Key is the same run: repeating it returns that run. */
+        /**
+         * Run a schedule now
+         * @description Launches the schedule's workload immediately, with the caller as its requester. A schedule runs at most once a minute. A second call in that minute returns the same run if it is still active and `concurrencyPolicy` is `Allow`, and 409 otherwise.
+         */
         post: operations["runSchedule"];
         delete?: never;
         options?: never;
@@ -1092,7 +1389,10 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description Up to 50 pull requests that runs opened for a catalog entity. The open ones come first, then the latest. */
+        /**
+         * List an entity's pull requests
+         * @description Returns up to 50 pull requests that runs opened for a catalog entity.
+         */
         get: operations["listPullRequests"];
         put?: never;
         post?: never;
@@ -1111,7 +1411,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** @description Asks the backend to read these pull requests soon, within the Git server's request budget. Skips those that are merged, or that the caller may not view. */
+        /**
+         * Refresh pull requests
+         * @description Asks the backend to poll the state of these pull requests as soon as its rate limit for the Git server allows. Skips those that are merged, or that the caller may not view.
+         */
         post: operations["refreshPullRequests"];
         delete?: never;
         options?: never;
@@ -1126,10 +1429,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description The batches that the caller created, newest first. */
+        /**
+         * List batches
+         * @description Returns the batches that the caller created, newest first.
+         */
         get: operations["listBatches"];
         put?: never;
-        /** @description Launches one workload for each target. The same user and Idempotency-Key is the same batch. */
+        /**
+         * Launch a batch
+         * @description Launches the same pipeline for several catalog entities, with one workload for each.
+         */
         post: operations["createBatch"];
         delete?: never;
         options?: never;
@@ -1142,11 +1451,15 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the batch was created. */
                 id: string;
             };
             cookie?: never;
         };
-        /** @description The batch's creator sees every target. Others see the targets whose workloads they may read. */
+        /**
+         * Get a batch
+         * @description Returns a batch with the state of its targets. Its creator sees every target. Others see the targets whose workloads they may read.
+         */
         get: operations["getBatch"];
         put?: never;
         post?: never;
@@ -1161,13 +1474,17 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the batch was created. */
                 id: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Launches these targets, or runs them again, with the caller as their requester. It skips those that are under way. If one can't run, its message says why. */
+        /**
+         * Run selected targets
+         * @description Launches or reruns the given targets of a batch, with the caller as their requester. Skips targets that are in progress. If a target can't run, its `message` says why.
+         */
         post: operations["runBatchTargets"];
         delete?: never;
         options?: never;
@@ -1180,13 +1497,17 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the batch was created. */
                 id: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Sends one reminder to each person who can decide at a gate of the batch, at most once an hour. */
+        /**
+         * Remind a batch's approvers
+         * @description Sends one reminder to each person who can decide at a gate of the batch, at most once an hour.
+         */
         post: operations["remindBatchApprovers"];
         delete?: never;
         options?: never;
@@ -1199,14 +1520,19 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the batch was created. */
                 id: string;
+                /** @description `launch` launches the targets that are `NotLaunched`. `retry` reruns `Failed` targets and launches `Refused` ones. `stop` stops those that are `Queued`, `Running` or `Waiting`. */
                 action: "launch" | "retry" | "stop";
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description launch: launches the targets that are NotLaunched. retry: runs Failed targets again, and launches Refused ones. stop: stops the targets that are Queued, Running or Waiting. Repeating a call is safe. If it fails for one target, that target's message says why. */
+        /**
+         * Launch, retry or stop a batch
+         * @description Launches, retries or stops all eligible targets of a batch. Safe to repeat. If it fails for a target, that target's `message` says why.
+         */
         post: operations["controlBatch"];
         delete?: never;
         options?: never;
@@ -1221,10 +1547,16 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** @description The stops that are in force and that concern the caller, and those released in the last 7 days. */
+        /**
+         * List emergency stops
+         * @description Returns the emergency stops that the caller may view: the active ones, and those released in the last 7 days.
+         */
         get: operations["listEmergencyStops"];
         put?: never;
-        /** @description Stops everything, one environment or one pipeline. When it returns, nothing starts there any more. If that scope is already stopped, it returns that stop. */
+        /**
+         * Create an emergency stop
+         * @description Stops the runs of one pipeline, one environment or all environments. Once the call returns, nothing starts in that scope until the stop is released. If the scope is already stopped, returns the existing stop.
+         */
         post: operations["createEmergencyStop"];
         delete?: never;
         options?: never;
@@ -1237,13 +1569,17 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the emergency stop was created. */
                 id: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Restarts nothing, and catches up on no schedule. Repeating it is safe. */
+        /**
+         * Release an emergency stop
+         * @description Lifts an emergency stop, so that runs can start again. Stopped runs are not restarted, and missed scheduled runs are skipped. Safe to repeat.
+         */
         post: operations["releaseEmergencyStop"];
         delete?: never;
         options?: never;
@@ -1256,11 +1592,15 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the emergency stop was created. */
                 id: string;
             };
             cookie?: never;
         };
-        /** @description Lists the approved requests that the stop holds and that the caller may read, newest first. It includes those whose workloads were deleted from the cluster. A released stop holds none. */
+        /**
+         * List held approvals
+         * @description Lists the approved requests that may not proceed because of this emergency stop and that the caller may read, newest first. Includes those whose workloads were deleted from the cluster. Empty once the stop is released.
+         */
         get: operations["listHeldApprovals"];
         put?: never;
         post?: never;
@@ -1275,13 +1615,17 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the emergency stop was created. */
                 id: string;
             };
             cookie?: never;
         };
         get?: never;
         put?: never;
-        /** @description Revokes approvals that the stop holds, so that their requests become `Failed`. It can't be undone, and repeating it is safe. Returns 409 after the release. */
+        /**
+         * Revoke held approvals
+         * @description Revokes approvals that the emergency stop has put on hold, so that their requests become `Failed`. It can't be undone, and is safe to repeat. Returns 409 once the stop is released.
+         */
         post: operations["revokeHeldApprovals"];
         delete?: never;
         options?: never;
@@ -1294,11 +1638,15 @@ export interface paths {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the emergency stop was created. */
                 id: string;
             };
             cookie?: never;
         };
-        /** @description The runs that the stop ended, and that the caller may read. */
+        /**
+         * List stopped workloads
+         * @description Returns the runs that the emergency stop terminated, and that the caller may read.
+         */
         get: operations["listStoppedWorkloads"];
         put?: never;
         post?: never;
@@ -1312,230 +1660,289 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        /** @description Backstage's standard error response. */
         Error: {
+            /** @description The type and message of the error. */
             error: {
+                /** @description The type of error, such as `InputError`, `NotAllowedError` or `ConflictError`. */
                 name: string;
+                /** @description What went wrong, and how to fix it. */
                 message: string;
             };
+            /** @description The HTTP request that failed. */
             request?: {
+                /** @description The HTTP method of the failed request. */
                 method?: string;
+                /** @description The path and query of the failed request. */
                 url?: string;
             };
+            /** @description Details of the HTTP response. */
             response: {
+                /** @description The HTTP status code, such as 404. */
                 statusCode: number;
             };
         };
-        /** @enum {string} */
+        /**
+         * @description The lifecycle phase of a workload. `Suspended` means that it is waiting at a gate. `Failed` includes rejected and stopped runs.
+         * @enum {string}
+         */
         Phase: "Pending" | "Running" | "Suspended" | "Completed" | "Failed";
         /**
-         * @description How a run stands, in one word. As its phase, but a run that ended because a gate did not let it pass is Rejected, not Failed.
+         * @description The state of a run. It equals the phase, except that a run that ended because a gate wasn't approved is `Rejected` instead of `Failed`. `Suspended` means that it is waiting at a gate.
          * @enum {string}
          */
         WorkloadState: "Pending" | "Running" | "Suspended" | "Completed" | "Failed" | "Rejected";
         /**
-         * @description What people should see instead of the state, if there is something. Retrying: a step failed and is tried again. Blocked: the run or a step of it can't start. Differs: the run completed, but its steps did not do exactly what was approved. NothingFound: the run completed, but its agents proposed nothing. Stopped: a person ended the run. Expired: nobody decided at a gate in time.
+         * @description A more specific status, which the UI shows instead of the run's `state`. `Retrying`: Argo is retrying a failed step. `Blocked`: the run or one of its steps can't start. `Differs`: the run completed, but did not do exactly what was approved. `NothingFound`: the run completed, and the agent proposed nothing. `Stopped`: somebody stopped the run. `Expired`: nobody decided at a gate in time.
          * @enum {string}
          */
         Standing: "Retrying" | "Blocked" | "Differs" | "NothingFound" | "Stopped" | "Expired";
         /**
-         * @description The word that people see: the standing, or else the state.
+         * @description The status that the UI displays for a run: its `standing` if it has one, and otherwise its `state`.
          * @enum {string}
          */
         ShownState: "Pending" | "Running" | "Retrying" | "Blocked" | "Suspended" | "Completed" | "Differs" | "NothingFound" | "Failed" | "Rejected" | "Expired" | "Stopped";
         /**
-         * @description `Answered` occurs only in connected namespaces: people supplied the outputs of the step, and the run continued with them.
+         * @description Whether a gate is waiting, or how it ended. `Answered`: approvers supplied the outputs of a suspend step in a connected namespace. `TimedOut`: nobody decided before the deadline. `Bypassed`: somebody ended the step outside Backstage. `Cancelled`: the run ended or was deleted first.
          * @enum {string}
          */
         GateState: "Waiting" | "Approved" | "Answered" | "Rejected" | "TimedOut" | "Bypassed" | "Cancelled";
+        /** @description The results of checking the installation, as shown on the Setup page. */
         SetupReport: {
-            /** @description Of the backend plugin. */
+            /** @description The installed version of the backend plugin. */
             version?: string;
+            /** @description The check results, grouped by cluster. */
             sections: components["schemas"]["SetupSection"][];
         };
+        /** @description The setup checks of one cluster, or of Backstage itself. */
         SetupSection: {
-            /** @description The cluster. Empty for the portal itself. */
+            /** @description The name of the cluster that was checked. Empty for the checks of Backstage itself. */
             name: string;
+            /** @description The result of each check. */
             lines: components["schemas"]["SetupLine"][];
         };
+        /** @description The result of one check of the installation or of an environment. */
         SetupLine: {
-            /** @description What should be true. */
+            /** @description The requirement that was checked, as text for display. */
             what: string;
-            /** @description Whether it is. */
+            /** @description True if the check passed. */
             healthy: boolean;
-            /** @description True if the portal could not find out. Then it is not healthy either. */
+            /** @description True if the backend could not run the check. `healthy` is then false. */
             unchecked?: boolean;
-            /** @description True for something that needs attention but is no failure. The line is then healthy, and `what` states the finding. */
+            /** @description True if the check found something that needs attention but isn't a failure. `healthy` is then true, and `what` states the finding. */
             warning?: boolean;
+            /** @description An explanation of the result, such as why the check failed. */
             reason?: string;
-            /** @description What an administrator can do, e.g. commands. */
+            /** @description Instructions or commands with which an administrator can fix the problem. */
             cure?: string[];
         };
+        /** @description A Kubernetes cluster that the backend is configured to use. */
         Cluster: {
+            /** @description The cluster's name in app-config, which other routes take as `cluster`. */
             name: string;
-            /** @description Where workloads are watched and the caller may see environments. */
+            /** @description The namespaces that the backend watches for workloads, limited to those that the caller may view. */
             namespaces: string[];
+            /** @description True if the backend's connection to the cluster works. */
             healthy: boolean;
-            /** @description Why it is not healthy. */
+            /** @description Why the cluster is unhealthy. */
             message?: string;
-            /** @description Namespaces that can't be read while the others can. */
+            /** @description Namespaces that the backend can't read, although the rest of the cluster works. */
             problems?: components["schemas"]["Gap"][];
-            /** @description What templates may call a new namespace, e.g. `team-*`, where * stands for any characters. */
+            /** @description The name patterns allowed for new namespaces, such as `team-*`. `*` matches any characters. */
             newNamespaces?: string[];
-            /** @description What the platform shares with environments: `s3`, `postgres`, `browserless` or `litellm`. */
+            /** @description The shared services that environments can use instead of installing their own: `s3`, `postgres`, `browserless` or `litellm`. */
             sharedServices?: string[];
             /** @description Whether forms offer to install services in an environment. */
             offerInstall?: boolean;
-            /** @description What the platform uses for empty fields of the environment form, e.g. `proxyUrl`. Only for callers who may apply manifests. */
+            /** @description The default values for empty fields of the environment form, such as `proxyUrl`. Returned only to callers who may apply manifests. */
             environmentDefaults?: {
                 [key: string]: string;
             };
-            /** @description Why the portal changes nothing in this cluster, e.g. because another portal holds it. */
+            /** @description Why the backend makes no changes in this cluster, for example because another Backstage instance manages it. */
             writeProblem?: string;
         };
-        /** @description What the portal can't read now. What it tells of it may be old, or missing though it exists. */
+        /** @description A cluster or namespace that the backend can't read at the moment. Its data in the response may be outdated or missing. */
         Gap: {
+            /** @description The name of the affected cluster. */
             cluster: string;
-            /** @description Absent for the whole cluster. */
+            /** @description The namespace that can't be read. Absent if the whole cluster is affected. */
             namespace?: string;
+            /** @description Why the backend can't read the cluster or namespace. */
             message: string;
         };
-        /** @description What is asked at gates, and whether it answers. It is asked anew at most every 15 seconds. */
+        /** @description The health of the engine that evaluates policies at gates. The result is cached for 15 seconds. */
         PolicyEngine: {
-            /** @description `wasm` or `opa`. */
+            /** @description The policy engine in use, such as `built-in` for the embedded OPA, or `opa` for an OPA server. */
             engine: string;
+            /** @description True if the policy engine responded to the latest health check. */
             healthy: boolean;
-            /** @description Why it is not healthy. */
+            /** @description Why the policy engine is unhealthy. */
             message?: string;
         };
+        /** @description Identifies a Kubernetes object within a cluster. */
         ObjectKey: {
+            /** @description The object's API group and version, such as `apps/v1`. */
             apiVersion: string;
+            /** @description The Kubernetes kind, such as `Deployment`. */
             kind: string;
-            /** @description Absent for what belongs to the whole cluster. */
+            /** @description The object's namespace. Absent for cluster-scoped objects. */
             namespace?: string;
+            /** @description The Kubernetes object's `metadata.name`. */
             name: string;
         };
+        /** @description Kubernetes objects to apply, and options for applying them. */
         ManifestRequest: {
-            /** @description Whole objects. A Secret may come without values: annotations say where they come from. */
+            /** @description The complete Kubernetes objects to apply. A Secret can omit its values if its annotations tell the backend where to get them. */
             manifests: {
                 [key: string]: unknown;
             }[];
-            /** @description For namespaced objects that name none. */
+            /** @description The default namespace for namespaced objects that don't specify one. */
             namespace?: string;
-            /** @description Deletes what the same person, or the platform, applied earlier with these labels in the same namespaces and no longer asks for. */
+            /** @description Deletes objects that are no longer in `manifests`. It affects only objects in the same namespaces that match the selector, and that the same user or the platform applied earlier. */
             prune?: {
+                /** @description A Kubernetes label selector for the objects that may be pruned. */
                 labelSelector: string;
                 /**
-                 * @description keep: StatefulSets stay, with all objects of their names. delete: their volumes go too. Default: they go, and their volumes stay.
+                 * @description How pruning treats stored data. `keep` keeps StatefulSets and all objects with the same names. `delete` deletes StatefulSets and their volumes. By default, StatefulSets are deleted and their volumes are kept.
                  * @enum {string}
                  */
                 data?: "keep" | "delete";
             };
-            /** @description Replaces what somebody edited with kubectl. Fields that another tool applies stay protected. */
+            /** @description If true, overwrites manual edits made with `kubectl`. Fields that another tool manages are still protected. */
             replaceEdits?: boolean;
         };
+        /** @description What applying manifests did, or would do in a dry run. */
         ManifestResult: {
-            /** @description True when nothing failed. */
+            /** @description True if none of the objects failed. */
             complete: boolean;
-            /** @description In the order in which they are applied. */
+            /** @description The outcome for each object, in the order in which they are applied. */
             objects: components["schemas"]["ManifestOutcome"][];
         };
+        /** @description The result of applying or pruning one Kubernetes object. */
         ManifestOutcome: components["schemas"]["ObjectKey"] & {
             /**
-             * @description skipped: not tried, since another one failed before it.
+             * @description What happened to the object. `configured` means updated, `pruned` means deleted, and `skipped` means not attempted because another object failed first.
              * @enum {string}
              */
             outcome: "created" | "configured" | "unchanged" | "pruned" | "failed" | "skipped";
-            /** @description Why it failed, and what to do. */
+            /** @description Why the object could not be applied, and how to fix that. */
             message?: string;
-            /** @description Fields that belong to somebody else; they are never taken by force. */
+            /** @description Server-side apply conflicts: fields that another manager owns, and that the backend did not overwrite. */
             conflicts?: {
+                /** @description The path of the conflicting field. */
                 field: string;
+                /** @description The Kubernetes field manager that owns the field, such as `argocd-controller`. */
                 manager: string;
             }[];
         };
+        /** @description Whether a Kubernetes object is ready for use. */
         ObjectReadiness: components["schemas"]["ObjectKey"] & {
-            /** @enum {string} */
+            /**
+             * @description The object's readiness. `Waiting` means that it isn't ready yet, and `Missing` that it doesn't exist.
+             * @enum {string}
+             */
             state: "Ready" | "Waiting" | "Failed" | "Missing";
+            /** @description What the object is waiting for, or why it failed. */
             message?: string;
         };
+        /** @description An error or warning that the linter found in a pipeline. */
         LintProblem: {
             /**
-             * @description Errors would make runs fail or pass a gate unseen; warnings are advice.
+             * @description An `error` would make runs fail or get past a gate without review. A `warning` is advice.
              * @enum {string}
              */
             severity: "error" | "warning";
-            /** @description Field, e.g. spec.templates[2].dag.tasks[0].depends. */
+            /** @description The path of the field with the problem, such as `spec.templates[2].dag.tasks[0].depends`. */
             path: string;
-            /** @description Stable name of the rule. */
+            /** @description The stable name of the lint rule, such as `approval-mode`. */
             rule?: string;
+            /** @description An explanation of the problem for the pipeline's author. */
             message: string;
         };
+        /** @description A Kubernetes namespace that is prepared for runs, with service accounts, network policies, Secrets and quotas. */
         Environment: {
+            /** @description The cluster that the environment is in, by its name in app-config. */
             cluster: string;
+            /** @description The Kubernetes namespace, which is also the environment's name. */
             namespace: string;
+            /** @description The name under which the UI displays the environment. */
             title: string;
+            /** @description What the environment is for, as described by its author. */
             description?: string;
-            /** @description Entity ref. */
+            /** @description The entity ref of the user or group that owns the environment, such as `group:default/payments`. */
             owner?: string;
-            /** @description Entity ref. */
+            /** @description The entity ref of the catalog system that the environment belongs to. */
             system?: string;
+            /** @description The S3 bucket in which the environment's runs store their artifacts. */
             bucket?: string;
-            /** @description True when a repository registers its entity. */
+            /** @description True if the environment's catalog entity is registered from a repository, instead of being generated from the cluster. */
             external?: boolean;
-            /** @description Names of the WorkflowTemplates that may be launched there. */
+            /** @description The names of the pipelines that can be launched in the environment. */
             pipelines: string[];
-            /** @description Whether the caller may launch there. */
+            /** @description Whether the caller may launch workloads in the environment. */
             mayLaunch: boolean;
-            /** @description Whether the caller may change and test the environment. Only in the list. */
+            /** @description Whether the caller may change and test the environment. Returned only by `GET /environments`. */
             mayChange?: boolean;
-            /** @description Whether the caller may apply a pipeline there. Only in the list. */
+            /** @description Whether the caller may add a pipeline to the environment. Returned only by `GET /environments`. */
             mayAddPipeline?: boolean;
-            /** @description Whether the caller may remove the environment. Only in the list. */
+            /** @description Whether the caller may remove the environment. Returned only by `GET /environments`. */
             mayRemove?: boolean;
         };
+        /** @description The unfinished and recent runs of several pipelines. */
         PipelineActivityList: {
-            /** @description Leaves out pipelines without runs that the caller may read. */
+            /** @description One entry for each requested pipeline that has runs which the caller may read. */
             items: {
+                /** @description The cluster that the pipeline is in, by its name in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace that the pipeline is in. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
                 /** @description The number of unfinished runs in each state. */
                 active: {
                     state: components["schemas"]["ShownState"];
+                    /** @description How many of the pipeline's unfinished runs are in this state. */
                     count: number;
                 }[];
                 /** @description Up to five finished runs, most recently launched first. */
                 lastRuns: {
+                    /** @description The name of the run's workload. */
                     name: string;
+                    /** @description The Kubernetes UID of the run's workload. */
                     uid: string;
                     state: components["schemas"]["WorkloadState"];
                     standing?: components["schemas"]["Standing"];
-                    /** @description Ref of the catalog entity that the run worked on. */
+                    /** @description The ref of the catalog entity that the run worked on. */
                     target?: string;
-                    /** Format: date-time */
+                    /**
+                     * Format: date-time
+                     * @description When the run's workload was created.
+                     */
                     createdAt: string;
                 }[];
             }[];
             /** @description True if the permission policy may hide runs from the caller. */
             restricted: boolean;
+            /** @description The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated. */
             incomplete: components["schemas"]["Gap"][];
         };
+        /** @description An environment with its quotas, health checks and current contents. */
         EnvironmentDetail: components["schemas"]["Environment"] & {
-            /** @description Absent if the portal could not read them. */
+            /** @description The environment's resource quotas and their usage, by resource, such as `cpu` or `memory`. Absent if the backend could not read them. */
             limits?: {
                 [key: string]: components["schemas"]["EnvironmentLimit"];
             };
             /**
-             * @description Whether the environment is as today's template makes it.
+             * @description Whether the environment uses the `current` environment template and agent image, or an `older` version of either.
              * @enum {string}
              */
             version?: "current" | "older";
             content?: components["schemas"]["EnvironmentContent"];
-            /** @description Sentences that say which stored data a removal deletes and which it keeps. Only for callers who get `content`. */
+            /** @description Sentences that say which stored data removing the environment would delete or keep. Returned only to callers who may change or remove it. */
             dataLoss?: string[];
-            /** @description Installed services that have data, e.g. `postgres`. The environment may not use them any more. */
+            /** @description The installed services that store data, such as `postgres`, including those that the environment no longer uses. */
             dataServices?: string[];
-            /** @description What runs need there. */
+            /** @description The results of checking that the environment has everything that runs need. */
             checks: components["schemas"]["SetupLine"][];
             form?: components["schemas"]["TemplateForm"];
         };
@@ -1548,88 +1955,101 @@ export interface components {
             state: "NotRun" | "Running" | "Succeeded" | "Failed";
             /**
              * Format: date-time
-             * @description When it started.
+             * @description When the latest trial run started.
              */
             startedAt?: string;
-            /** @description What it found. Empty until it has ended. */
+            /** @description The results of the trial run. Empty until it has ended. */
             checks: components["schemas"]["SetupLine"][];
             /** @description Checks of the network rules as they are now, including whether the environment counts as isolated. */
             network: components["schemas"]["SetupLine"][];
             /** @description Whether the caller may start a trial run. */
             mayStart: boolean;
         };
+        /** @description The network settings that an environment would get, and warnings about them. */
         NetworkPreview: {
             /** @description The values of the environment template that depend on the cluster. */
             values: {
                 /**
-                 * @description An existing environment keeps its legacy rules unless the request asks for strict ones.
+                 * @description Which NetworkPolicies the environment gets: the current `strict` ones, or the `legacy` ones of earlier releases. An existing environment keeps legacy rules unless the request asks for strict ones.
                  * @enum {string}
                  */
                 networkRules: "strict" | "legacy";
-                /** @description Whether steps count as isolated only after a trial run. */
+                /** @description If true, the environment counts as network-isolated only after a trial run has confirmed it. */
                 requireTrial: boolean;
                 /** @description The current endpoints of the API server. Empty if they are unknown. */
                 discoveredApiServer: {
-                    /** @description One range for each address. */
+                    /** @description The addresses of the Kubernetes API server, each as a CIDR range. */
                     cidrs: string[];
-                    /** @description The ports on which it listens. */
+                    /** @description The ports on which the Kubernetes API server listens. */
                     ports: number[];
                 };
             };
-            /** @description Each names a problem and the value that fixes it. */
+            /** @description What the network rules would block or leave open. Each warning names the template value that fixes it. */
             warnings: string[];
         };
+        /** @description An environment's quota for one resource, and its current usage. */
         EnvironmentLimit: {
-            /** @description A quantity of Kubernetes, e.g. `24Gi`. */
+            /** @description The quota, as a Kubernetes quantity such as `24Gi`. */
             limit: string;
+            /** @description How much of the quota is in use, as a Kubernetes quantity. */
             used?: string;
         };
-        /** @description What a change can disturb, and a removal ends besides the pipelines. Only callers who may change or remove the environment get it. */
+        /** @description The active workloads and schedules that changing or removing an environment would affect. Returned only to callers who may change or remove it. */
         EnvironmentContent: {
-            /** @description Names of workloads that wait for a decision, at most 50. */
+            /** @description The names of workloads that wait for a decision, at most 50. */
             waiting: string[];
-            /** @description How many other workloads have not ended. */
+            /** @description The number of unfinished workloads that aren't waiting for a decision. */
             running: number;
-            /** @description Names of active schedules, at most 50. */
+            /** @description The names of active schedules, at most 50. */
             schedules: string[];
         };
-        /** @description What exists, as answers of the template that makes it. */
+        /** @description An existing environment or pipeline, expressed as input for the software template that creates it. Used to prefill the form for editing it. */
         TemplateForm: {
-            /** @description Entity ref of the template. */
+            /** @description The entity ref of the software template to run for an edit. */
             template: string;
+            /** @description The current value of each form field, by field name. */
             answers: {
                 [key: string]: unknown;
             };
-            /** @description Values of the manifests for which the form has no field. The template keeps them. */
+            /** @description Current settings for which the form has no field. The template preserves them. */
             values?: {
                 [key: string]: unknown;
             };
-            /** @description Version of what exists. The template refuses to change another version. */
+            /** @description Identifies the version of the objects from which the form was filled. The template refuses the edit if they have changed since. */
             basis: string;
-            /** @description Tools that own the objects, e.g. argocd-controller. The portal does not change these objects. */
+            /** @description External tools that manage the objects, such as `argocd-controller`. Backstage doesn't change such objects. */
             managers: string[];
-            /** @description What the template would not make, in words. A change would replace it. */
+            /** @description Descriptions of customizations that the template can't reproduce. Submitting the form would overwrite them. */
             notInForm: string[];
-            /** @description Parts of the template that somebody has deleted. A change makes them again. */
+            /** @description Objects of the template that were deleted from the cluster. Submitting the form recreates them. */
             missing?: string[];
-            /** @description True if the caller isn't the pipeline's author, a member of its owner or a governor. Absent if a GitOps tool manages it. */
+            /** @description True if the caller may not edit the pipeline, which requires being its author, belonging to its owner, or having `agentworkload.pipeline.govern`. Absent if a GitOps tool manages it. */
             locked?: boolean;
-            /** @description Answers that the caller may not change. */
+            /** @description The names of the form fields that the caller may not change. */
             lockedFields?: string[];
-            /** @description Limits that the caller may lower, but not raise or remove. */
+            /** @description The names of the form fields with limits that the caller may lower, but not raise or remove. */
             cappedFields?: string[];
         };
+        /** @description The progress of removing an environment. */
         EnvironmentRemoval: {
-            /** @enum {string} */
+            /**
+             * @description `Planned` after a dry run, `Removing` while objects are being deleted, and `Removed` once the environment is gone.
+             * @enum {string}
+             */
             state: "Planned" | "Removing" | "Removed";
+            /** @description The progress of the removal, as text for display. */
             message?: string;
-            /** @description What is still there, at most 50 of it. */
+            /** @description Up to 50 of the environment's objects that still exist. */
             remaining: components["schemas"]["ObjectKey"][];
             /** @description Sentences that say which stored data is deleted and which is kept. Absent once the environment is gone. */
             dataLoss?: string[];
         };
+        /** @description The result of removing a pipeline, or of a dry run, with the schedules and unfinished runs that depend on it. */
         PipelineRemoval: {
-            /** @enum {string} */
+            /**
+             * @description `Planned` after a dry run, and `Removed` once the pipeline is gone.
+             * @enum {string}
+             */
             state: "Planned" | "Removed";
             /** @description The uid of the WorkflowTemplate. Absent if it was already gone. */
             uid?: string;
@@ -1637,69 +2057,86 @@ export interface components {
             problems: string[];
             schedules: components["schemas"]["PipelineDependents"];
             runs: components["schemas"]["PipelineDependents"];
-            /** @description True if it has batches. They can't launch or retry targets afterwards. */
+            /** @description True if batches use the pipeline. After its removal, they can't launch or retry targets. */
             hasBatches?: boolean;
-            /** @description True if approval requests use it by default. They fail afterwards. */
+            /** @description True if this is the default pipeline for approval requests. After its removal, those requests fail. */
             handlesRequests?: boolean;
         };
-        /** @description A pipeline's schedules, or its unfinished runs and requests. */
+        /** @description Objects that depend on a pipeline: either its schedules, or its unfinished runs and approval requests. */
         PipelineDependents: {
-            /** @description Those that the caller may read, at most 50. */
+            /** @description Up to 50 of the dependent schedules or workloads that the caller may read. */
             items: {
+                /** @description The Kubernetes resource name of the schedule or workload. */
                 name: string;
+                /** @description The task for the agent, in natural language. It also serves as the workload's title. */
                 objective: string;
             }[];
-            /** @description True if there are others. */
+            /** @description True if more objects depend on the pipeline than `items` lists. */
             hasMore: boolean;
         };
+        /** @description An input of a pipeline that can be set at launch. */
         PipelineParameter: {
+            /** @description The key under which a launch passes the value in `parameters`. */
             name: string;
+            /** @description The help text that the launch form shows for the parameter. */
             description?: string;
+            /** @description The value that is used if a launch omits the parameter. */
             default?: string;
-            /** @description What the form for a new launch starts with and sends. A launch without the parameter gets `default`. */
+            /** @description The initial value in the launch form. A launch that omits the parameter gets `default` instead. */
             preselected?: string;
+            /** @description The allowed values, if the parameter is a choice. */
             enum?: string[];
             /**
-             * @description How people enter it; text has several lines. Argo passes strings. Default: string.
+             * @description The kind of form field to show, where `text` is multiline. Argo always receives the value as a string. Default: `string`.
              * @enum {string}
              */
             type?: "string" | "text" | "integer" | "number" | "boolean";
-            /** @description True when it has no default and the portal does not fill it from the workload's own fields. */
+            /** @description True if a launch must supply a value, because the parameter has no default and isn't filled from a field of the workload. */
             required: boolean;
-            /** @description How many characters forms accept. Default: 768, or 32768 for the type text. */
+            /** @description The maximum number of characters that launch forms accept. Default: 768, or 32768 if `type` is `text`. */
             maxLength?: number;
             /**
-             * @description The workload field it is filled from.
+             * @description The field of the workload's spec that supplies this parameter's value automatically.
              * @enum {string}
              */
             filledFrom?: "jobId" | "targetUrls" | "objective" | "targetPrefix";
         };
+        /** @description An Argo WorkflowTemplate that can be launched as a workload. */
         Pipeline: {
+            /** @description The cluster that the pipeline is in, by its name in app-config. */
             cluster: string;
+            /** @description The Kubernetes namespace that the pipeline is in. */
             namespace: string;
+            /** @description The Kubernetes resource name of the pipeline. */
             name: string;
-            /** @enum {string} */
+            /**
+             * @description Whether the pipeline is a namespaced or a cluster-wide Argo template.
+             * @enum {string}
+             */
             kind: "WorkflowTemplate" | "ClusterWorkflowTemplate";
+            /** @description The name under which the UI displays the pipeline. */
             title: string;
+            /** @description What the pipeline is for, as described by its author. */
             description?: string;
+            /** @description The inputs that can be set at launch. */
             parameters: components["schemas"]["PipelineParameter"][];
-            /** @description Names of parameters that nobody can set, if the pipeline does not say which ones people may set. Its owner can open them. */
+            /** @description The names of parameters that can't be set at launch until the pipeline's owner lists them in the annotation `agent-workloads.io/user-parameters`. Absent if the pipeline has that annotation. */
             fixedParameters?: string[];
-            /** @description Names of its gates. */
+            /** @description The names of the steps at which the pipeline waits for approval. */
             gates: string[];
-            /** @description Entity ref. */
+            /** @description The entity ref of the user or group that owns the pipeline, such as `group:default/payments`. */
             owner?: string;
-            /** @description Entity ref. */
+            /** @description The entity ref of the catalog system that the pipeline belongs to. */
             system?: string;
-            /** @description Refs of the components it works for. */
+            /** @description The entity refs of the catalog components that depend on the pipeline. */
             dependencyOf?: string[];
             /** @description The parameter that holds the ref of a component, if the pipeline works on one. The owner of that component must approve. */
             targetParameter?: string;
-            /** @description True when the catalog shows it as a software template. */
+            /** @description True if the pipeline is also offered as a software template in the catalog. */
             launchable?: boolean;
-            /** @description True for a template of a connected namespace. App-config sets its owner and approval rules, and it has no policy, budget or timeouts. */
+            /** @description True if the pipeline is a team's own Argo template in a connected namespace. App-config sets its owner and approval rules, and it has no policy, budget or timeouts. */
             connected?: boolean;
-            /** @description Whether the caller may change the pipeline, as its author, a governor or a member of its owner. If it is part of its environment, whether they may change that. */
+            /** @description Whether the caller may change the pipeline, as its author, as a member of its owner, or with `agentworkload.pipeline.govern`. If `partOfEnvironment` is true, whether they may change the environment. */
             mayChange?: boolean;
             /** @description Whether the caller may remove the pipeline. */
             mayRemove?: boolean;
@@ -1707,373 +2144,500 @@ export interface components {
             managedBy?: string;
             /** @description True if the pipeline was installed with its environment, and is changed and removed with it. */
             partOfEnvironment?: boolean;
-            /** @description True when people don't start it themselves. */
+            /** @description True if the pipeline is meant to be launched by API clients, and not by people in the UI. */
             forPrograms?: boolean;
-            /** @description True when a repository registers its entity. */
+            /** @description True if the pipeline's catalog entity is registered from a repository, instead of being generated from the cluster. */
             external?: boolean;
-            /** @description What holds at its gates when a launch asks for nothing else. */
+            /** @description The approval settings that apply at the pipeline's gates unless a launch specifies others. */
             terms?: components["schemas"]["ApprovalRules"];
-            /** @description Its limits on model usage. Absent if they can't be read. */
+            /** @description The pipeline's limits on model usage. Absent if they can't be read. */
             budget?: {
+                /** @description The maximum model cost of one run, in US dollars. */
                 runUsd?: number;
+                /** @description The maximum number of model tokens that one run may use. */
                 runTokens?: number;
+                /** @description The monthly budget for the model cost of all of the pipeline's runs, in US dollars. */
                 monthUsd?: number;
             };
-            /** @description The `timeouts.execution` of a launch that names none. Absent if the pipeline sets no default. */
+            /** @description The default time limit of a run in seconds, used if a launch omits `timeouts.execution`. Absent if the pipeline sets no default. */
             runSeconds?: number;
-            /** @description How long people have at each gate by default. Forms and templates send it as `timeouts.suspendGate`. A launch without that field gets 30 minutes. */
+            /** @description How many seconds approvers have at each gate by default. Forms and templates send it as `timeouts.suspendGate`. A launch without that field gets 30 minutes. */
             gateSeconds?: number;
-            /** @description Why the caller can't launch it; empty when they can. */
+            /** @description Why the caller can't launch the pipeline. Empty if they can. */
             problems: string[];
         };
+        /** @description Who approves at a workload's gates, and what happens at the deadline. Minimum requirements in app-config and on the pipeline override less strict values. */
         ApprovalRules: {
-            /** @enum {string} */
+            /**
+             * @description Who decides. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although the policy can still deny.
+             * @enum {string}
+             */
             mode?: "Policy" | "PolicyThenManual" | "Manual";
+            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. */
             approvers?: string[];
+            /** @description How many different people must approve. A single rejection is enough to reject. */
             requiredApprovals?: number;
-            /** @description Groups that must take part. */
+            /** @description The entity refs of groups from each of which at least one member must approve. */
             mustInclude?: string[];
+            /** @description Whether the requester may approve their own run. It takes effect only if app-config allows it and the pipeline doesn't forbid it. */
             allowSelfApproval?: boolean;
             /**
-             * @description Escalate: after the deadline the people in escalateTo can decide too, until a second deadline.
+             * @description What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting. `Escalate`: those in `escalateTo` can decide too, until a second deadline.
              * @enum {string}
              */
             onTimeout?: "Reject" | "Hold" | "Escalate";
+            /** @description The entity refs of the users and groups who can also decide after the first deadline, if `onTimeout` is `Escalate`. */
             escalateTo?: string[];
+            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string from 0 to 1, such as `0.95`. */
             threshold?: string;
-            /** @enum {string} */
+            /**
+             * @description How cautious the default policy is about auto-approving. Unlike `permissive`, `strict` checks every action's confidence, assumes that actions are destructive unless they say otherwise, and tolerates fewer failed pages.
+             * @enum {string}
+             */
             opaPolicy?: "strict" | "permissive";
         };
+        /** @description The approval settings in effect at a gate: the strictest combination of app-config, the pipeline and the workload's spec. */
         GateTerms: components["schemas"]["ApprovalRules"] & {
+            /** @description The entity ref of the user who started the attempt. They can't approve it unless `allowSelfApproval` is true. */
             requester?: string;
         };
+        /** @description An overview of a workload, which is a task that a pipeline runs, and of its current attempt. */
         WorkloadSummary: {
+            /** @description The cluster that the workload is in, by its name in app-config. */
             cluster: string;
+            /** @description The Kubernetes namespace that the workload is in. */
             namespace: string;
+            /** @description The Kubernetes resource name of the workload. */
             name: string;
+            /** @description The Kubernetes UID of the workload, which distinguishes it from others that had the same name. */
             uid: string;
-            /** @description Whole in the detail of one workload; lists have its first 200 characters at most, with "…" at the end of a cut one. */
+            /** @description The workload's task, which also serves as its title. Lists truncate it to 200 characters, ending in "…". */
             objective: string;
+            /** @description The entity ref of the user or group that owns the workload, such as `group:default/payments`. */
             owner?: string;
-            /** @description Absent when unknown or when its seal does not hold. */
+            /** @description The entity ref of the user who started the attempt. Absent if that is unknown, or can't be verified. */
             requester?: string;
-            /** @description Ref of the catalog entity that the run works on. */
+            /** @description The ref of the catalog entity that the run works on. */
             target?: string;
-            /** @description ID of the batch that launched it. */
+            /** @description The ID of the batch that launched the workload, if any. */
             batch?: string;
-            /** @description Name of the schedule that launched it. */
+            /** @description The name of the schedule that launched the workload, if any. */
             schedule?: string;
-            /** @description Set if the workload is in a connected namespace. */
+            /** @description Present if the workload is in a connected namespace, which holds a team's own Argo workflows. */
             connection?: {
                 /** @description The run's page in Argo's UI, if one is configured. */
                 argoUrl?: string;
             };
-            /** @description Set if the run started outside Backstage. */
+            /** @description Present if the run was started outside Backstage. */
             external?: {
+                /** @description The name of the Argo Workflow that this workload tracks. */
                 workflowName: string;
-                /** @description Who started it, according to Argo's labels. It isn't verified. */
+                /** @description Who started the Workflow, according to Argo's labels. It isn't verified. */
                 creator?: string;
             };
+            /** @description The pipeline that the workload runs. */
             pipeline: {
+                /** @description The name of the pipeline's WorkflowTemplate or ClusterWorkflowTemplate. */
                 name: string;
-                /** @enum {string} */
+                /**
+                 * @description Whether the pipeline is a namespaced or a cluster-wide Argo template.
+                 * @enum {string}
+                 */
                 kind: "WorkflowTemplate" | "ClusterWorkflowTemplate";
-                /** @description For people; absent when the pipeline has none or is gone. */
+                /** @description The pipeline's display name. Absent if it has none, or no longer exists. */
                 title?: string;
             };
             phase: components["schemas"]["Phase"];
             state: components["schemas"]["WorkloadState"];
             standing?: components["schemas"]["Standing"];
+            /** @description The phase of the underlying Workflow, as Argo reports it. */
             argoPhase?: string;
+            /** @description An explanation of the workload's state, such as what it is waiting for or why it failed. */
             message?: string;
+            /** @description How many of the run's steps have finished. */
             progress?: {
+                /** @description The number of steps that have finished. */
                 done: number;
+                /** @description The number of steps in the run. */
                 total: number;
             };
-            /** @description Why the run, or a step of it, can't start. Absent if they can. */
+            /** @description Why the run or one of its steps can't start. Absent if nothing is blocked. */
             blocked?: string;
+            /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
             attempt: number;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the workload was created.
+             */
             createdAt: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the attempt started. Absent until then.
+             */
             startedAt?: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the attempt ended. Absent until then.
+             */
             finishedAt?: string;
-            /** @description Waiting gates only. */
+            /** @description The gates at which the workload is currently waiting for a decision. */
             gates: components["schemas"]["WaitingGate"][];
+            /** @description True if this data comes from the archive in the database, and not from the cluster. */
             archived: boolean;
         };
-        /** @description In alphabetical order, at most 500 of each. */
+        /** @description The values by which workloads can be filtered. Each list is sorted alphabetically, and has at most 500 entries. */
         WorkloadFilters: {
+            /** @description The names of the clusters that have workloads. */
             clusters: string[];
+            /** @description The namespaces that have workloads. */
             namespaces: string[];
-            /** @description Entity refs in lower case. */
+            /** @description The entity refs of the workloads' owners, in lower case. */
             owners: string[];
+            /** @description The pipelines that the workloads use. */
             pipelines: {
+                /** @description The value to pass as the `pipeline` filter. */
                 name: string;
+                /** @description The pipeline's display name, if it has one. */
                 title?: string;
             }[];
         };
+        /** @description A gate at which a run is waiting for a decision. */
         WaitingGate: {
+            /** @description The Argo node ID of the gate, which identifies it within its run. */
             nodeId: string;
+            /** @description The name of the gate's step in the pipeline. */
             name: string;
-            /** @description The name with the groups around it, such as `eu / approve`. Absent if that is only the name. */
+            /** @description The gate's name prefixed with its enclosing step groups, such as `eu / approve`. Absent if it would equal `name`. */
             title?: string;
             /**
              * Format: date-time
-             * @description `9999-12-31T00:00:00Z` if the gate has none.
+             * @description When the time to decide runs out. `9999-12-31T00:00:00Z` if the gate has no deadline.
              */
             deadline: string;
-            /** @description True if the step has supplied outputs that an approver must answer. */
+            /** @description True if an approver must enter values for the suspend step's `supplied` outputs. */
             hasQuestions?: boolean;
+            /** @description True if the caller can decide at this gate. */
             waitingForMe: boolean;
             /** @description The users and groups whose decision is still needed. Absent if only the policy decides. */
             approvers?: string[];
-            /** @description How many actions it asks for. Absent until the policy has judged them. */
+            /** @description The number of proposed actions. Absent until the policy has evaluated them. */
             actions?: number;
         };
+        /** @description One page of workloads, with totals. */
         WorkloadPage: {
+            /** @description The workloads on this page. */
             items: components["schemas"]["WorkloadSummary"][];
-            /** @description Absent on the last page. */
+            /** @description Pass this value as `cursor` to get the next page. Absent on the last page. */
             nextCursor?: string;
-            /** @description Matches of the whole query. */
+            /** @description The number of workloads that match the query, across all pages. */
             total: number;
             /** @description With `groupBatches`: how many matching workloads of the batches on this page are in each state. */
             batches?: {
+                /** @description The ID of the batch whose workloads are counted. */
                 id: string;
                 state: components["schemas"]["ShownState"];
+                /** @description How many of the batch's matching workloads are in this state. */
                 count: number;
             }[];
-            /** @description Waiting gates of all matches. With `waitingForMe`, only those that it asks for. */
+            /** @description The number of waiting gates in all matching workloads. With the `waitingForMe` filter, it counts only gates that match that filter. */
             waitingGates?: number;
-            /** @description For the summary strip, over everything the caller may read, whatever the filter. */
+            /** @description Totals over all workloads that the caller may read, regardless of the filters. */
             counts: {
-                /** @description Gates. A workload can have several. */
+                /** @description The number of waiting gates that the caller can decide. A workload can have several. */
                 waitingForMe: number;
+                /** @description The number of workloads that are waiting at a gate. */
                 waiting: number;
+                /** @description The number of workloads in the state `Running`. */
                 running: number;
-                /** @description Runs whose state is Failed, also those that a person stopped. */
+                /** @description The number of runs that ended as `Failed` in the last 24 hours, including those that somebody stopped. */
                 failed24h: number;
-                /** @description Without those that a person stopped. In a list of the archive, with those that are deleted. */
+                /** @description The number of runs that failed in the last 24 hours, excluding those that somebody stopped. With `archived=true`, it includes deleted workloads. */
                 failures24h: number;
             };
         };
+        /** @description One aspect of a workload's status, in the format of Kubernetes conditions. */
         Condition: {
+            /** @description The aspect that the condition reports, such as `Accepted`. */
             type: string;
+            /** @description Whether the condition applies: `True`, `False` or `Unknown`. */
             status: string;
+            /** @description A machine-readable cause in CamelCase, such as `TargetNotFound`. */
             reason: string;
+            /** @description A human-readable explanation of the condition. */
             message: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the condition's `status` last changed.
+             */
             lastTransitionTime: string;
         };
+        /** @description A workload with its spec, conditions, attempts and gates. */
         WorkloadDetail: components["schemas"]["WorkloadSummary"] & {
-            /** @description The resource's spec as applied. */
+            /** @description The `spec` of the `AgentWorkload` resource that this attempt runs with. */
             spec: {
                 [key: string]: unknown;
             };
+            /** @description The workload's status conditions, such as whether the controller accepted its spec. */
             conditions: components["schemas"]["Condition"][];
-            /** @description Newest first. */
+            /** @description The workload's attempts, newest first. */
             attempts: components["schemas"]["AttemptSummary"][];
-            /** @description Gates of the current attempt, newest first. */
+            /** @description All gates that have opened in this attempt, including waiting ones, newest first. */
             gateHistory: components["schemas"]["Gate"][];
-            /** @description The comment with which approvers sent back the attempt before. */
+            /** @description The comment with which an approver sent the previous attempt back to the agent. */
             feedback?: string;
-            /** @description The attempt that follows this one in a moment, because approvers sent the run back or somebody wants to run it again. */
+            /** @description The number of the attempt that is about to start, because the run was sent back or somebody chose to run it again. */
             nextAttempt?: number;
             usage?: components["schemas"]["ModelUsage"];
-            /** @description Only in the response to a launch: warnings about its gates and approvers. */
+            /** @description Possible problems with the gates and approvers, such as an unknown approver. Returned only by a launch. */
             warnings?: string[];
             /** @description Set if the workload is a request whose approval was revoked. Its gate stays Approved. */
             revocation?: {
-                /** @description A user, or `service SUBJECT`. */
+                /** @description Who revoked the approval: a user's entity ref, or `service SUBJECT` for a service. */
                 by: string;
                 /**
                  * Format: date-time
-                 * @description Absent if an earlier version stored the revocation, or a restored database had lost it.
+                 * @description When the approval was revoked. Absent if an earlier release recorded the revocation, or a database restore lost the time.
                  */
                 at?: string;
             };
+            /** @description The `s3://` URL of each step's stored artifacts, by step name. */
             workflowArtifacts: {
                 [key: string]: string;
             };
             controls?: components["schemas"]["RunControls"];
         };
-        /** @description What the caller can do with a workload in a cluster. Archived workloads have none. */
+        /** @description Whether the caller can rerun, stop or delete a workload, and what a rerun would use. Absent for archived workloads. */
         RunControls: {
-            /** @description Of what the next attempt runs. */
+            /** @description A digest of the spec that the next attempt would use. Send it when you run the workload again. */
             specDigest: string;
             /** @description Fields of the resource's spec that were changed since the shown attempt began. The next attempt runs with them. */
             specChanges: {
                 [key: string]: unknown;
             };
-            /** @description Why an action is not possible now. The others are. */
+            /** @description The operations that the caller can't perform at the moment, each with the reason. Operations that aren't listed are available. */
             refusals: {
+                /** @description Why the caller can't run the workload again. Absent if they can. */
                 runAgain?: string;
+                /** @description Why the caller can't stop the workload. Absent if they can. */
                 stop?: string;
+                /** @description Why the caller can't delete the workload. Absent if they can. */
                 delete?: string;
             };
         };
+        /** @description A request to start a new attempt of a workload. */
         RunAgainRequest: {
-            /** @description The newest attempt that the caller saw. */
+            /** @description The number of the workload's latest attempt, as you last read it. It keeps a repeated request from starting two attempts. */
             attempt: number;
-            /** @description From the workload's `controls`: a spec that was changed since does not run in the caller's name. */
+            /** @description The workload's `controls.specDigest`. The request is refused if the spec has changed since, so that nothing runs in your name that you haven't seen. */
             specDigest: string;
-            /** @description Other inputs for this attempt. Default: those of the last attempt. */
+            /** @description Inputs to change for the new attempt. Omitted fields keep their values. */
             changes?: {
+                /** @description The task for the agent, in natural language. It also serves as the workload's title. */
                 objective?: string;
+                /** @description The URLs of the websites for the agent to work on, if the pipeline takes any. */
                 targetUrls?: string[];
+                /** @description Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted. */
                 parameters?: {
                     [key: string]: string;
                 };
             };
         };
+        /** @description A request to stop a running attempt. */
         StopRequest: {
-            /** @description The attempt that the caller saw. */
+            /** @description The number of the attempt to stop. Prevents stopping a newer attempt by accident. */
             attempt: number;
             /**
-             * @description Stop runs exit handlers, Terminate does not.
+             * @description How Argo ends the run. `Stop` runs the workflow's exit handlers, and `Terminate` skips them.
              * @enum {string}
              */
             strategy: "Stop" | "Terminate";
         };
+        /** @description The acknowledgement of a command, which may take effect asynchronously. */
         RequestResult: {
-            /** @description False if nothing was left to do, e.g. because somebody else was first. */
+            /** @description True if the call had an effect. False if there was nothing to do, for example because somebody else had already done it. */
             changed: boolean;
-            /** @description What happens now, or why nothing does. */
+            /** @description What happens next, or why the call had no effect, as text for display. */
             message: string;
         };
+        /** @description The state and timing of one execution of a workload. */
         AttemptSummary: {
+            /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
             attempt: number;
             phase: components["schemas"]["Phase"];
             state: components["schemas"]["WorkloadState"];
             standing?: components["schemas"]["Standing"];
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the attempt started. Absent until then.
+             */
             startedAt?: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the attempt ended. Absent until then.
+             */
             finishedAt?: string;
         };
+        /** @description A step at which a run waits for approval, with its settings, the policy's verdict and the approvers' decisions. */
         Gate: {
+            /** @description The Argo node ID of the gate, which identifies it within its run. */
             nodeId: string;
+            /** @description The Kubernetes UID of the Argo Workflow that the gate belongs to. */
             workflowUid: string;
+            /** @description The name of the gate's step in the pipeline. */
             name: string;
+            /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
             attempt: number;
             state: components["schemas"]["GateState"];
+            /** @description Why the gate is in its current state. */
             reason?: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the run reached the gate and began to wait.
+             */
             openedAt: string;
-            /** @description The name with the groups around it, such as `eu / approve`. Absent if that is only the name. */
+            /** @description The gate's name prefixed with its enclosing step groups, such as `eu / approve`. Absent if it would equal `name`. */
             title?: string;
             /**
              * Format: date-time
-             * @description The deadline in effect, or `9999-12-31T00:00:00Z` if the gate has none.
+             * @description When the time to decide runs out. `9999-12-31T00:00:00Z` if the gate has no deadline.
              */
             deadline: string;
             /**
              * Format: date-time
-             * @description Set if the first deadline has passed, and more people can decide.
+             * @description When the gate was escalated to additional approvers, because its first deadline had passed.
              */
             escalatedAt?: string;
-            /** @description Who should decide. Others can too. */
+            /** @description The entity ref of the approver to whom the gate is assigned. Other approvers can still decide. */
             claimedBy?: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the gate ended. Absent while it is waiting.
+             */
             resolvedAt?: string;
             terms: components["schemas"]["GateTerms"];
-            /** @description Send it with a decision. While the gate waits, it changes if an action that was shown as allowed needs approval. */
+            /** @description A digest of what approvers are shown. Send it with a decision, to confirm what you reviewed. It changes if an action that was shown as allowed later needs approval. */
             evidenceDigest: string;
-            /** @description Set if the agent wrote its proposal to a file. Read it with `getProposal`. */
+            /** @description The digest of the agent's proposal file, with which `getProposal` fetches it. Absent if the agent wrote no such file. */
             proposalDigest?: string;
-            /** @description One character for each action of the proposal: how many attempts ago a step reported it as done, to the base 36, or a dash. 17 more means that it was approved there, and that nobody can read whether it ran. A to Q: that attempt did an action with the same parameters and another id. These actions only run again if the selection includes them. R to Z: that attempt did the action with other parameters. */
+            /** @description Encodes which proposed actions already ran in an earlier attempt. Prefer `actions[].before` from `getGate`, which is the decoded form. There is one character per action, whose position in its range says how many attempts ago: `1`-`9` then `a`-`h` if the action ran, `i`-`y` if its outcome is unknown, `A`-`Q` if it ran under another ID, and `R`-`Z` if it ran with other parameters. `-` marks a new action, and a single `-` means that all are new. */
             doneBefore?: string;
-            /** @description Why nobody can approve, e.g. because the proposal is not valid. A rejection counts. */
+            /** @description Why the gate can't be approved, for example because the proposal is invalid. It can still be rejected. */
             problem?: string;
-            /** @description ID of the corrected batch that has replaced this run. Set while the gate still waits. */
+            /** @description The ID of the corrected batch that has replaced this run. Set while the gate still waits. */
             replacedByBatch?: string;
-            /** @description What the gate opened with is not there any more: no approval counts, a rejection does. */
+            /** @description True if the evidence or the run's steps have changed since the gate opened. The gate can then only be rejected. */
             evidenceChanged?: boolean;
+            /** @description The result of the latest policy evaluation. Absent until the policy has been evaluated. */
             policy?: {
-                /** @enum {string} */
+                /**
+                 * @description The policy's verdict: `allow` permits auto-approval, `review` requires approval by a person, and `deny` forbids running.
+                 * @enum {string}
+                 */
                 verdict: "allow" | "deny" | "review";
+                /** @description The policy engine that evaluated the gate, such as `built-in`, or `opa` for an OPA server. */
                 engine: string;
+                /** @description The revisions of the policies that produced the verdict, separated by spaces. */
                 revision?: string;
-                /** Format: date-time */
+                /**
+                 * Format: date-time
+                 * @description When the policy produced this verdict.
+                 */
                 evaluatedAt: string;
+                /** @description The SHA-256 digest of the input document that the policy evaluated. */
                 inputDigest: string;
-                /** @description Why the policy denies what would run after edits, exclusions, denials and answers. */
+                /** @description Why the policy denies the final set of actions, after the approvers' edits and answers and without excluded or denied actions. The gate keeps waiting for a different selection. */
                 deniedEdit?: string;
-                /** @description One letter for each action of the proposal, in its order: a(llow), r(eview), d(eny). */
+                /** @description The policy's verdict on each action, as one letter per action in the proposal's order: `a` (allow), `r` (review) or `d` (deny). */
                 actionVerdicts?: string;
-                /** @description For each action the place of its reason in `reasons`, or -. */
+                /** @description Links actions to the reasons for their verdicts. It has one character per action, in the proposal's order: a zero-based index into `reasons`, or `-` for none. */
                 actionReasons?: string;
+                /** @description The reasons that the policy gave for its verdict. */
                 reasons: {
+                    /** @description A machine-readable identifier of the policy's reason, such as `action-confidence-low`. */
                     code: string;
+                    /** @description The policy's reason, as text for display. */
                     message: string;
+                    /** @description A hint from the policy about what would have to change for an auto-approval. */
                     wouldPass?: string;
                 }[];
             };
-            /** @description What the portal sealed when it ended the gate. Absent if somebody else ended the gate or changed its record. */
+            /** @description How the gate ended, as recorded and signed by the backend. Absent while it is undecided, if it was ended outside Backstage, or if its record was tampered with. */
             outcome?: {
-                /** @enum {string} */
+                /**
+                 * @description The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that nobody decided in time.
+                 * @enum {string}
+                 */
                 state: "Approved" | "Answered" | "Rejected" | "TimedOut";
-                /** @description Users, or `policy`. */
+                /** @description Who decided: the entity refs of users, or `policy` for an automatic decision. */
                 by: string[];
+                /** @description The explanation of the outcome: the first approver's comment, the rejecting user's comment, or the policy's reason. */
                 comment?: string;
-                /** @description True if another attempt follows. */
+                /** @description True if an approver sent the proposal back for revision, instead of rejecting it for good. */
                 sentBack?: boolean;
                 selection?: components["schemas"]["Selection"];
-                /** @description As in `policy`. An action with d must not run. Absent if there is none. */
+                /** @description The policy's verdicts when the gate ended, as one letter per action: `a` (allow), `r` (review) or `d` (deny). Denied actions must not run. Absent if none was denied. */
                 actionVerdicts?: string;
             };
+            /** @description The decisions that users have submitted at this gate. */
             decisions: components["schemas"]["Decision"][];
-            /** @description Who approved and counts. */
+            /** @description The entity refs of the users whose approvals currently count. */
             given: string[];
-            /** @description Whose approval no longer counts, because an action that they saw as allowed needs approval now. They can approve again. */
+            /** @description The users whose approvals no longer count, because an action that was shown to them as allowed now needs approval. They can approve again. */
             outdated?: string[];
-            /** @description What is still needed, in words. */
+            /** @description What the gate still needs before it is approved, such as another approval, as text for display. */
             missing: string[];
-            /** @description Why approvers can't approve, e.g. that the catalog does not know them. Only of a gate that waits for people. */
+            /** @description Problems with the configured approvers, such as a group that isn't in the catalog. Present only while the gate waits for approvers. */
             approverProblems?: string[];
-            /** @description What the caller may do at this gate, told before the click. */
+            /** @description What the caller may do at this gate, so that a UI can disable the other options. */
             viewer: {
+                /** @description Whether the caller may submit a decision now. */
                 mayDecide: boolean;
-                /** @enum {string} */
+                /**
+                 * @description Why the caller may not decide, as a machine-readable code. `resolved` means that the gate has ended, and `policy-only` that only the policy decides it.
+                 * @enum {string}
+                 */
                 code?: "resolved" | "self-approval" | "not-approver" | "no-permission" | "already-decided" | "policy-only" | "expired";
+                /** @description Why the caller may not decide, as text for display. */
                 reason?: string;
-                /** @description True if the caller's approval counts. */
+                /** @description True if the caller has given an approval that they can still withdraw. */
                 mayWithdraw?: boolean;
             };
         };
-        /** @description What a suspend step waits for, and what follows it. */
+        /** @description What an Argo suspend step is waiting for, and which steps follow it. */
         SuspendDetails: {
-            /** @description False if the step waits for time or a machine. Nobody is asked then. */
+            /** @description True if the step waits for approvers. False if it waits for a timer or another system, in which case nobody is asked. */
             isGate: boolean;
-            /** @description The annotation `workflows.argoproj.io/description` of its template, or else of the run. */
+            /** @description Explanatory text from the annotation `workflows.argoproj.io/description` on the step's template, or else on the Workflow. */
             description?: string;
             /**
              * Format: date-time
-             * @description When Argo continues without anybody.
+             * @description When Argo resumes the step automatically, if it has a duration.
              */
             continuesAt?: string;
-            /** @description Its supplied outputs. */
+            /** @description The values that an approver must enter, one for each `supplied` output parameter of the step. */
             questions?: components["schemas"]["Question"][];
-            /** @description What follows a decision. Each list has at most 100 steps. */
+            /** @description The steps that run after an approval or a rejection. Each list has at most 100 steps. */
             next?: {
+                /** @description The steps that run if the gate is approved. */
                 afterApprove: components["schemas"]["NextStep"][];
-                /** @description Empty if a rejection stops the run. */
+                /** @description The steps that run if the gate is rejected, such as a rollback. Empty if a rejection stops the run. */
                 afterReject: components["schemas"]["NextStep"][];
                 /** @description Exit handlers, which run after either decision. */
                 handlers: string[];
-                /** @description False if a rejection fails only this step, so that other branches continue. */
+                /** @description True if a rejection stops the whole run. False if it fails only this step, so that other branches continue. */
                 rejectStopsRun: boolean;
                 /** @description True if further steps may run, because a list was cut or the templates couldn't be followed. */
                 isIncomplete?: boolean;
             };
         };
+        /** @description A step that may run after a gate is decided. */
         NextStep: {
+            /** @description The name of the step in the workflow. */
             name: string;
-            /** @description Its condition, as the template has it. Absent if it has none, or if the decision settles it. */
+            /** @description The step's Argo `when` expression, as written in the template. Absent if it has none, or if the decision alone determines its result. */
             when?: string;
         };
-        /** @description What a gate without a proposal asks about. The evidence digest covers these values and files, and secrets are masked as in logs. */
+        /** @description What approvers review at a gate that has no proposal: parameters, and the outputs and files of earlier steps. The gate's `evidenceDigest` covers them, and secrets are masked as in logs. */
         GateContext: {
             suspend?: components["schemas"]["SuspendDetails"];
             /** @description The input parameters of the gate. */
@@ -2082,777 +2646,1013 @@ export interface components {
             parameters: components["schemas"]["Parameter"][];
             /** @description The outputs of earlier steps, nearest first. */
             outputs: {
+                /** @description The Argo node ID of the step, which identifies it within its run. */
                 nodeId: string;
+                /** @description The step's display name in the Argo Workflow. */
                 step: string;
+                /** @description The output parameters that the step produced. */
                 parameters: components["schemas"]["Parameter"][];
             }[];
             /** @description The artifacts of earlier steps, nearest first. */
             files: {
+                /** @description The Argo node ID of the step, which identifies it within its run. */
                 nodeId: string;
+                /** @description The step's display name in the Argo Workflow. */
                 step: string;
+                /** @description The name of the step's output artifact in Argo. */
                 artifact: string;
                 /** @description The path inside a directory or an archive. */
                 file?: string;
                 /** @description The content of a text file. */
                 text?: string;
-                /** @description Why the file isn't shown, or only in part. */
+                /** @description Why the file's content is missing or truncated. */
                 problem?: string;
-                /** @description Where Argo's UI has a file that the backend may not read. */
+                /** @description A link to the file in Argo's UI, if the backend isn't allowed to read it. */
                 argoUrl?: string;
             }[];
             /** @description The steps right before the gate that have a log. */
             previousSteps: {
+                /** @description The Argo node ID of the step, which identifies it within its run. */
                 nodeId: string;
+                /** @description The step's display name in the Argo Workflow. */
                 step: string;
             }[];
-            /** @description What can't be shown, and why. */
+            /** @description Which of the gate's inputs, outputs or files can't be shown, and why. */
             problem?: string;
         };
+        /** @description The complete view of a gate: the proposal, the policy's verdict on each action, and what an approval would run. */
         GateDossier: {
             gate: components["schemas"]["Gate"];
-            /** @description False if the agent wrote no proposal, or if nobody can read the one of this gate. */
+            /** @description True if the gate's proposal could be read. False if it is unreadable, or if the agent wrote none. */
             isReadable: boolean;
+            /** @description The agent's summary of its proposal, written for approvers. */
             summary?: string;
+            /** @description The agent's confidence in the whole proposal, from 0 to 1. The policy compares it with the auto-approval threshold. */
             confidence?: number;
             /**
-             * @description What the confidences measure. `completeness`: how complete the data is.
+             * @description What the proposal's confidence values measure. `completeness` means how complete the collected data is.
              * @enum {string}
              */
             confidenceBasis?: "completeness";
-            /** @description What is missing, if the agent stopped early, e.g. at its budget. Only a person can approve such a proposal. */
+            /** @description What the agent left unfinished if it stopped early, for example because it ran out of budget. Such a proposal is never auto-approved. */
             incomplete?: string;
+            /** @description The questions that an approver must answer in order to approve. */
             questions: components["schemas"]["Question"][];
-            /** @description About the templates of the actions and their values, e.g. a value that the form would not show. */
+            /** @description Warnings about the software templates that the actions would run, such as a value that the template's form would not show. */
             warnings?: string[];
             context?: components["schemas"]["GateContext"];
-            /** @description True if approved actions wait, and the caller can let them run. */
+            /** @description True if approved Backstage actions are paused, and the caller may resume them with `continueActions`. */
             mayContinue?: boolean;
-            /** @description In the order of the proposal. */
+            /** @description Each proposed action with its verdict and history, in the proposal's order. */
             actions: {
                 proposed: components["schemas"]["ProposedAction"];
                 portal?: components["schemas"]["PortalAction"];
-                /** @description True if the template that asks can run the action only as proposed. An approval can't exclude or edit it, and if the policy denies it, the task fails. */
+                /** @description True if the software template that requested approval can run the action only as proposed. Approvers can't exclude or edit it, and if the policy denies it, the scaffolder task fails. */
                 isRequired?: boolean;
-                /** @enum {string} */
+                /**
+                 * @description The policy's verdict: `allow` permits auto-approval, `review` requires approval by a person, and `deny` forbids running.
+                 * @enum {string}
+                 */
                 verdict?: "allow" | "review" | "deny";
+                /** @description Why the policy gave its verdict on this action. */
                 reason?: {
+                    /** @description A machine-readable identifier of the policy's reason, such as `action-confidence-low`. */
                     code: string;
+                    /** @description The policy's reason, as text for display. */
                     message: string;
+                    /** @description A hint from the policy about what would have to change for an auto-approval. */
                     wouldPass?: string;
                 };
-                /** @description What an earlier attempt has to do with the action. `done`: it did the action. `unclear`: it may have done it. `same`: it did an action with the same parameters and another id. These only run again if the selection includes them. `changed`: it did the action with other parameters or another kind. */
+                /** @description Present if an earlier attempt ran this action or a similar one, or may have. Unless `kind` is `changed`, the action runs again only if an approver lists it in `selection.included`. */
                 before?: {
+                    /** @description The number of the earlier attempt with the matching action. */
                     attempt: number;
-                    /** @enum {string} */
+                    /**
+                     * @description What the earlier attempt did. `done`: it ran this action. `unclear`: it may have run it. `same`: it ran an action with the same parameters and another ID. `changed`: it ran an action with this ID, but other parameters or another kind.
+                     * @enum {string}
+                     */
                     kind: "done" | "unclear" | "same" | "changed";
                 };
                 objection?: components["schemas"]["Objection"];
-                /** @description The action as it runs after an approval, with the changes of approvers. Before an approval, as the last approver wants it. Absent if it does not run. */
+                /** @description The action as it will run, including the approvers' edits. While the gate is waiting, it reflects the latest approver's edits. Absent if the action will not run. */
                 runs?: components["schemas"]["ProposedAction"];
             }[];
         };
-        /** @description The content of `out/proposal.json`. */
+        /** @description The actions that an agent submits for approval, which it writes to `out/proposal.json`. */
         Proposal: {
+            /** @description The agent's summary of its proposal, written for approvers. */
             summary?: string;
+            /** @description The agent's confidence in the whole proposal, from 0 to 1. The policy compares it with the auto-approval threshold. */
             confidence?: number;
             /**
-             * @description What the confidences measure. `completeness`: how complete the data is.
+             * @description What the proposal's confidence values measure. `completeness` means how complete the collected data is.
              * @enum {string}
              */
             confidenceBasis?: "completeness";
-            /** @description What is missing, if the agent stopped early, e.g. at its budget. Only a person can approve such a proposal. */
+            /** @description What the agent left unfinished if it stopped early, for example because it ran out of budget. Such a proposal is never auto-approved. */
             incomplete?: string;
+            /** @description The actions that the agent wants approved. Empty if it found nothing to do. */
             actions: components["schemas"]["ProposedAction"][];
+            /** @description The questions that an approver must answer in order to approve. */
             questions?: components["schemas"]["Question"][];
         };
-        /** @description A question of the agent. An approval needs an answer to each. */
+        /** @description A question that an approver must answer in order to approve. */
         Question: {
+            /** @description The key under which the answer is stored in `answers`. */
             id: string;
+            /** @description The question as it is shown to approvers. */
             text: string;
-            /** @enum {string} */
+            /**
+             * @description The data type of the answer.
+             * @enum {string}
+             */
             type: "string" | "number" | "boolean";
-            /** @description The possible answers. Those to a question of the type number are numbers, as texts. */
+            /** @description The allowed answers. They are written as strings even if `type` is `number`. */
             enum?: string[];
+            /** @description The answer that the form is prefilled with. */
             default?: string | number | boolean;
         };
+        /** @description One thing that an agent or client proposes to do. */
         ProposedAction: {
+            /** @description Identifies the action within its proposal. Edits, exclusions and results refer to it, so it should stay the same when a step is retried. */
             id: string;
+            /** @description What the action does, in a few words for approvers. */
             title: string;
+            /** @description Further details that approvers should know about the action. */
             description?: string;
-            /** @description What kind of action the agent says it is, such as the name of a tool. The executing step must choose what to run by it. */
+            /** @description The type of action, as declared by the agent, such as the name of a tool. Rules can match on it, so the executing step must use it to choose what to run. */
             kind?: string;
-            /** @description An action of Backstage that the portal runs, e.g. scaffolder:execute-template. The parameters are its input. */
+            /** @description The ID of a Backstage action, such as `scaffolder:execute-template`. If set, the backend runs the action itself, with `parameters` as its input. */
             use?: string;
-            /** @description True if it needs no other action. If the rules allow it, the portal then runs it before people decide about the others. */
+            /** @description True if the action depends on no other action. If it has `use` and the policy allows it, the backend runs it without waiting for the decision on the others. */
             independent?: boolean;
-            /** @description What the acting step gets, unchanged. */
+            /** @description The action's input, which is passed to whatever executes it. */
             parameters?: {
                 [key: string]: unknown;
             };
-            /** @description A JSON Schema of the parameters. Approvers can edit those that it describes with simple keywords. */
+            /** @description A JSON Schema for `parameters`. Approvers can edit the parameters that it describes with simple keywords, such as `type` and `enum`. */
             schema?: {
                 [key: string]: unknown;
             };
-            /** @description An evidence file that the acting step uses. Nobody can approve unless the file has this SHA-256. */
+            /** @description A file, such as a diff, that approvers review and the executing step then uses. The gate can't be approved unless the file matches `sha256`. */
             evidence?: {
+                /** @description The file's path, relative to `out/evidence` of the proposing step. */
                 file: string;
+                /** @description The SHA-256 checksum that the file must have, in hexadecimal. */
                 sha256: string;
                 /** @description The command that made the file. */
                 command?: string;
                 /** @description The prompt from which an agent made the file. */
                 prompt?: string;
-                /** @description True if comments can't change the file, so the page doesn't offer Send back. */
+                /** @description True if approvers' feedback can't influence how the file is generated. The UI then doesn't offer Send back. */
                 ignoresFeedback?: boolean;
                 /** @description What may go wrong after the approval. The gate shows each as a warning. */
                 warnings?: string[];
+                /** @description Present if a check of the file, such as a test run, failed. The UI highlights it. */
                 failedCheck?: {
+                    /** @description A summary of how the check failed. */
                     message: string;
-                    /** @description The evidence file with its output. */
+                    /** @description The path of the evidence file that contains the check's output. */
                     file?: string;
                 };
                 /** @description If the file is a diff: paths in it that the gate collapses or flags. */
                 paths?: {
+                    /** @description The paths of generated files in the diff, which the UI collapses. */
                     generated?: string[];
+                    /** @description The changed paths that are outside the target component's folder. */
                     outsideFolder?: string[];
+                    /** @description The changed paths that are in another component's folder. */
                     otherComponent?: string[];
                 };
             };
+            /** @description The agent's confidence in this action, from 0 to 1. */
             confidence?: number;
+            /** @description True if the action can't be undone. The default policy in `strict` mode treats an action without this field as destructive. */
             destructive?: boolean;
+            /** @description A label under which the UI groups related actions. */
             group?: string;
         };
-        /** @description What the portal runs for an action with `use`. The title is that of the registry or the template, not that of the agent. */
+        /** @description The Backstage action or software template that the backend runs for a proposed action with `use`. */
         PortalAction: {
+            /** @description The title from Backstage's actions registry or from the software template, which the agent can't influence. */
             title: string;
-            /** @description Entity ref. */
+            /** @description The entity ref of the software template, if the action runs one. */
             template?: string;
             result?: components["schemas"]["PortalResult"];
-            /** @description True if the rules allowed it, and the portal began it before people decided. Nobody can exclude or edit it. */
+            /** @description True if the policy allowed the action, and the backend started it before approvers decided on the rest. It can no longer be excluded or edited. */
             isEarly?: boolean;
-            /** @description True if the template reads `user`. That will be the last approver, not the requester. */
+            /** @description True if the software template reads the `user` variable, which will be the last approver and not the requester. */
             readsUser?: boolean;
-            /** @description Names of the other gates of the run that show this action. It runs once, and only if all of them approve it in the same form. */
+            /** @description The names of the other gates of the run that show this action. It runs once, and only if all of them approve it in the same form. */
             otherGates?: string[];
         };
-        /** @description A person objected to the same action in this pipeline within the last 30 days, so the policy alone can't approve it. The optional fields are present only if the caller may read that run. */
+        /** @description Records that an approver rejected, sent back, excluded or edited the same action in this pipeline within the last 30 days, so it can't be auto-approved. The optional fields are present only if the caller may read that run. */
         Objection: {
-            /** @enum {string} */
+            /**
+             * @description How the approver objected to the action.
+             * @enum {string}
+             */
             kind: "rejected" | "sentBack" | "excluded" | "edited";
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the approver objected to the action.
+             */
             at: string;
+            /** @description The entity ref of the approver who objected. */
             by?: string;
+            /** @description The comment that the approver gave with the objection. */
             comment?: string;
-            /** @description With `edited`: the parameters that the person wanted instead. */
+            /** @description The parameters that the approver entered instead, if `kind` is `edited`. */
             parameters?: {
                 [key: string]: unknown;
             };
             gate?: components["schemas"]["GateLink"];
         };
-        /** @description How far the portal is with an approved action. */
+        /** @description The progress and result of an approved action that the backend runs itself. */
         PortalResult: {
             /**
-             * @description `waiting`: until an approver selects Continue. `notDone`: the run ended before.
+             * @description The action's execution state. `waiting`: paused until an approver selects Continue. `perhapsDone`: the outcome is unknown, so check the target system. `notDone`: it never ran, because the run ended first or another gate did not approve it.
              * @enum {string}
              */
             state: "queued" | "running" | "waiting" | "done" | "failed" | "perhapsDone" | "notDone";
-            /** @description With whose rights it runs: a user, or `policy` for the portal itself. */
+            /** @description Whose permissions the action runs with: a user's entity ref, or `policy` if it runs with the backend's own credentials. */
             by?: string;
+            /** @description Details of the action's state, such as why it failed or is paused. */
             message?: string;
-            /** @description Id of the task of a template. */
+            /** @description The ID of the scaffolder task, if the action runs a software template. */
             task?: string;
-            /** @description What the action answered, if that has at most 16 KiB. Templates have none here. */
+            /** @description The value that the action returned, if it is at most 16 KiB. A software template's output is in its scaffolder task instead. */
             output?: unknown;
         };
+        /** @description Actions for which a client, such as a CI job or an agent, requests approval. */
         ApprovalRequest: {
-            /** @description What people decide about. */
+            /** @description A short statement of what is to be approved, which approvers see as the heading. */
             title: string;
+            /** @description Background that helps approvers decide. */
             description?: string | null;
-            /** @description For the policy. */
+            /** @description The client's confidence in its actions, from 0 to 1. The policy uses it to decide whether to auto-approve. */
             confidence?: number | null;
-            /** @description As in a proposal. */
+            /** @description The actions to approve, in the format of `ProposedAction`. Each needs an `id` and a `title`. */
             actions: {
                 [key: string]: unknown;
             }[];
-            /** @description As in a proposal. */
+            /** @description Questions that an approver must answer in order to approve, in the format of `Question`. */
             questions?: {
                 [key: string]: unknown;
             }[] | null;
-            /** @description Evidence. Proposal and files have at most 512 KiB together. */
+            /** @description Supporting files for approvers to review. The proposal and its files can total at most 512 KiB. */
             files?: {
+                /** @description The file name that approvers see, such as `plan.md`. */
                 name: string;
+                /** @description The content of a text file. Set either this or `base64`. */
                 text?: string | null;
+                /** @description The Base64-encoded content of a binary file. Set either this or `text`. */
                 base64?: string | null;
             }[] | null;
+            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. */
             approvers?: string[] | null;
+            /** @description How many different people must approve. A single rejection is enough to reject. */
             requiredApprovals?: number | null;
-            /** @description Groups that must take part. */
+            /** @description The entity refs of groups from each of which at least one member must approve. */
             mustInclude?: string[] | null;
             /**
-             * @description Default: Manual, people always decide.
+             * @description Who decides. With `Manual`, approvers always do. With `PolicyThenManual`, the policy can auto-approve. Default: `Manual`.
              * @enum {string|null}
              */
             mode?: "Manual" | "PolicyThenManual" | null;
-            /** @description Seconds that people have. Default: those of the pipeline or the portal, three days. */
+            /** @description How many seconds approvers have to decide. Default: the pipeline's setting, or else `agentWorkloads.defaults.gateSeconds` (three days). */
             timeout?: number | null;
-            /** @description Gets the answer. The config of the portal must list its origin. */
+            /** @description A URL to which the backend posts the decision. Its origin must be allowed in app-config. */
             webhook?: string | null;
-            /** @description Your own data, at most 4 KiB of JSON. It comes back in answers and webhooks. The gate and the policy do not get it. */
+            /** @description Your own data, at most 4 KiB of JSON, which is returned with the decision and in webhooks. It is not shown at the gate or passed to the policy. */
             metadata?: {
                 [key: string]: unknown;
             } | null;
-            /** @description Default: agentWorkloads.approvals of the config. */
+            /** @description The cluster in which to create the request. Default: the one in `agentWorkloads.approvals` in app-config. */
             cluster?: string | null;
+            /** @description The namespace in which to create the request. Default: the one in `agentWorkloads.approvals` in app-config. */
             namespace?: string | null;
+            /** @description The pipeline that handles the request, and whose policy applies. Default: the one in `agentWorkloads.approvals` in app-config. */
             pipeline?: string | null;
-            /** @description What the caller says about the template that asks. People and the policy see it. */
+            /** @description The software template that is requesting approval, as stated by the caller. Approvers and the policy see it. */
             origin?: {
+                /** @description The entity ref of the software template that is requesting approval. */
                 template?: string;
+                /** @description The ID of the scaffolder task that is waiting for the decision. */
                 task?: string;
+                /** @description The values that the user entered in the template's form. */
                 parameters?: {
                     [key: string]: unknown;
                 };
-                /** @description IDs of the actions that the template's later steps can run only as proposed. An approval can't exclude or edit them. */
+                /** @description The IDs of the actions that the template's later steps can run only as proposed. An approval can't exclude or edit them. */
                 requiredActions?: string[];
-                /** @description True if the template reads some actions only as part of the approval's whole output. The gate then shows a warning. */
+                /** @description True if the template's later steps use the approval step's whole output instead of individual actions, so it is unknown whether they respect edits and exclusions. The gate then shows a warning. */
                 readsWholeOutput?: boolean;
             } | null;
         };
+        /** @description Identifies an approval request, and links to its page. */
         AskedApproval: {
+            /** @description The ID of the approval request, for use in `/approvals/{id}`. */
             id: string;
-            /** @description The page of the gate. */
+            /** @description The URL of the Backstage page on which approvers decide. */
             url: string;
+            /** @description The `AgentWorkload` that represents the request in the cluster. */
             workload: {
+                /** @description The cluster that the workload is in, by its name in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace that the workload is in. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The Kubernetes UID of the workload, which distinguishes it from others that had the same name. */
                 uid: string;
             };
         };
+        /** @description The confirmation that an approval request exists, with the ID to poll. */
         ApprovalReceipt: components["schemas"]["AskedApproval"] & {
-            /** @description False if an earlier call with this key made the request, which may already be decided. */
+            /** @description True if this call created the request. False if an earlier call with the same idempotency key did, in which case it may already be decided. */
             isNew: boolean;
-            /** @description The same as in a dry run. */
+            /** @description Possible problems that did not prevent the request, such as an unknown approver. */
             warnings: string[];
         };
+        /** @description An approved action, including the approvers' edits, and its result if the backend runs it. */
         AnsweredAction: components["schemas"]["ProposedAction"] & {
-            /** @description True if approvers changed its parameters. */
+            /** @description True if approvers changed the action's parameters. */
             isEdited: boolean;
             result?: components["schemas"]["PortalResult"];
         };
+        /** @description The state of an approval request, and the decision once there is one. */
         Approval: components["schemas"]["AskedApproval"] & {
+            /** @description The title with which the request was created. */
             title: string;
             /**
-             * @description `Pending`: it may end without anybody. `Waiting`: for people. `Failed`: it ended without a decision, or its run was stopped or failed after the approval.
+             * @description The request's state. Check `mayProceed` before you act. `Pending`: it is being evaluated, and may be decided automatically. `Waiting`: approvers must decide. `SentBack`: an approver wants the revisions in `changes` and `comment`. `Failed`: it ended without a decision, or was stopped, revoked or failed after the approval.
              * @enum {string}
              */
             state: "Pending" | "Waiting" | "Approved" | "Rejected" | "SentBack" | "Expired" | "Failed";
-            /** @description What it waits for, or how it ended. */
+            /** @description What the request is waiting for, or how it ended, as text for display. */
             message: string;
-            /** @description True if it is approved with nothing edited or excluded, was not stopped, is not held, and every action with `use` is `done`. */
+            /** @description True if the client may go ahead exactly as it proposed: the request is approved, no action was edited, excluded or denied, it isn't stopped or on hold, and every action with `use` is `done`. */
             mayProceed: boolean;
             /** @description True if somebody withdrew the request, stopped its workload, or revoked it by deleting the workload. A deletion changes nothing once Backstage has carried out all approved actions. */
             isStopped: boolean;
-            /** @description False while people decide, while it is held, and while an action runs, also after a stop. */
+            /** @description True once the request has finished, so that you can stop polling. False while it is undecided or on hold, and while the backend is still running an action, even after a stop. */
             isEnded: boolean;
-            /** @description True while an emergency stop covers a request that is undecided or approved, or the stops can't be read. After the release, it stays true while the current policy denies the approval or is unavailable. `message` says why. `state` stays as it is, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty. */
+            /** @description True while an undecided or approved request is on hold, because an emergency stop covers it or the backend can't check for stops. After the stop's release, the hold lasts while the current policy denies the approval or is unavailable. During a hold, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty. */
             isHeld?: boolean;
-            /** @description As in the request. */
+            /** @description The client's own `metadata` from the request, returned unchanged. */
             metadata?: {
                 [key: string]: unknown;
             };
-            /** @description Why the policy denies the request, single actions or the approvers' selection. With `Waiting`, also why it didn't approve. */
+            /** @description Why the policy denies the request, individual actions or the approvers' changes. While `state` is `Waiting`, it also says why the request wasn't auto-approved. */
             policyReasons?: string[];
-            /** @description Ids of the actions that approvers excluded from an approval or that the policy denied. */
+            /** @description The IDs of the actions that approvers excluded from an approval or that the policy denied. */
             excluded: string[];
             changes?: components["schemas"]["Selection"];
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the approvers' time to decide runs out.
+             */
             deadline?: string;
             proposal?: components["schemas"]["Proposal"];
-            /** @description Who decided: users, or `policy`. */
+            /** @description Who decided: the entity refs of users, or `policy` for an automatic decision. */
             by: string[];
-            /** @description That of the outcome: of the first approver who wrote one, of who rejected, or of the policy. */
+            /** @description The explanation of the outcome: the first approver's comment, the rejecting user's comment, or the policy's reason. */
             comment?: string;
+            /** @description All comments that approvers submitted with their decisions. */
             comments: {
+                /** @description The entity ref of the comment's author. */
                 by: string;
+                /** @description The comment as the approver wrote it. */
                 text: string;
             }[];
-            /** @description Only what is approved, with the changes of approvers. After a stop, only the actions with `use`, for their results. */
+            /** @description The approved actions, including the approvers' edits. The backend runs those with `use`, so the client must not. If the request was stopped, only those are listed, to report their results. */
             actions: components["schemas"]["AnsweredAction"][];
-            /** @description What the rules allowed, and the portal began before people decided. It is here in every state, also after a rejection. Don't run it again, and don't ask for it again if it is done. */
+            /** @description Actions that the policy allowed, and that the backend started before approvers decided. They are listed in every state, even after a rejection. Don't run them yourself, or request those that are done again. */
             early?: components["schemas"]["AnsweredAction"][];
+            /** @description The approvers' answers to the request's questions, by question ID. Empty unless the request is approved. */
             answers: {
                 [key: string]: string | number | boolean;
             };
             /** @description Why the last call of the webhook failed. */
             webhookProblem?: string;
         };
-        /** @description A Sigstore bundle. */
+        /** @description Signed proof of what happened at a gate: a Sigstore bundle with an in-toto statement in a DSSE envelope. */
         SignedRecord: {
+            /** @description Identifies the version of the Sigstore bundle format. */
             mediaType: string;
+            /** @description Tells a verifier which key signed the record. */
             verificationMaterial: {
+                /** @description A reference to the public key. Get the key itself from `GET /signing-keys`. */
                 publicKey: {
-                    /** @description Id of the key. */
+                    /** @description The `keyId` of the key that signed the record. */
                     hint: string;
                 };
             };
+            /** @description The statement and its signature, in the Dead Simple Signing Envelope (DSSE) format. */
             dsseEnvelope: {
+                /** @description The media type of the payload, `application/vnd.in-toto+json`. */
                 payloadType: string;
-                /** @description The statement, in Base64. */
+                /** @description The in-toto statement about the gate, as Base64-encoded JSON. */
                 payload: string;
+                /** @description The signatures over the payload and its type. */
                 signatures: {
+                    /** @description The signature, encoded in Base64. */
                     sig: string;
                 }[];
             };
         };
+        /** @description A public key that verifies the signed records of gates. */
         SigningKey: {
-            /** @description SHA-256 of the public key in DER. */
+            /** @description The key's identifier, which is the SHA-256 hash of the DER-encoded public key. */
             keyId: string;
-            /** @description In PEM. */
+            /** @description The public key in PEM format. */
             publicKey: string;
-            /** @description True if the portal signs no new records with it. */
+            /** @description True if the key only verifies older records, and no longer signs new ones. */
             retired: boolean;
         };
-        /** @description The content of `out/result.json` of a step. */
+        /** @description What a step reported in `out/result.json` about the actions that it executed. */
         StepResult: {
+            /** @description The Argo node ID of the step, which identifies it within its run. */
             nodeId: string;
-            /** @description Display name of the step. */
+            /** @description The step's display name in the Argo Workflow. */
             step: string;
+            /** @description The result of each action that the step attempted. */
             done: {
-                /** @description Of the proposed action. */
+                /** @description The ID of the action in the proposal. */
                 id: string;
+                /** @description True if the action succeeded. */
                 ok: boolean;
                 /** @description An http or https link to what the action created, such as a pull request. */
                 url?: string;
-                /** @description The step has only written the action down, and changed nothing. */
+                /** @description True if the step only logged the action, without carrying it out. */
                 recorded?: boolean;
+                /** @description The step's description of the result or the error. */
                 message?: string;
             }[];
-            /** @description Why the file is not readable. */
+            /** @description Why the step's `result.json` can't be read. */
             problem?: string;
-            /** @description For the owner of the workload. It is only sent from a step after an approved gate. */
+            /** @description A notification from the step to the workload's owner. It is sent only if the step follows an approved gate. */
             notification?: {
+                /** @description The headline of the notification. */
                 title: string;
+                /** @description The body of the notification. */
                 text?: string;
             };
             /** @description Why the notification in the file is invalid and is not sent. */
             notificationProblem?: string;
-            /** @description Only of the portal itself. Ids of actions that may have run. */
+            /** @description The IDs of actions whose outcome is unknown, so they may or may not have run. Reported only for actions that the backend runs itself. */
             perhapsDone?: string[];
         };
+        /** @description A decision that a user submitted at a gate. */
         Decision: {
+            /** @description Identifies the decision. A retry with the same idempotency key gets the same ID. */
             id: string;
+            /** @description The entity ref of the user who decided. */
             by: string;
             /**
-             * @description sendBack rejects, and starts another attempt with the comment. withdraw takes back the own approval. claim says who should decide.
+             * @description What the user does at the gate. `approve` adds an approval. `reject` rejects the gate. `sendBack` returns the proposal to the agent with the comment as feedback. `withdraw` takes back the user's own approval. `claim` assigns the gate to the user or to `assignee`, and `release` removes the assignment.
              * @enum {string}
              */
             decision: "approve" | "reject" | "sendBack" | "withdraw" | "claim" | "release";
             selection?: components["schemas"]["Selection"];
-            /** @description Who should decide. Only of a claim for somebody else. */
+            /** @description The entity ref of the user to whom a `claim` assigned the gate. Absent if users assigned it to themselves. */
             assignee?: string;
+            /** @description The user's explanation of the decision. */
             comment?: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the decision was recorded.
+             */
             at: string;
         };
+        /** @description A decision to submit at a waiting gate. */
         DecisionRequest: {
             /**
-             * @description sendBack rejects, and starts another attempt with the comment. withdraw takes back the own approval. claim says who should decide.
+             * @description What the user does at the gate. `approve` adds an approval. `reject` rejects the gate. `sendBack` returns the proposal to the agent with the comment as feedback. `withdraw` takes back the user's own approval. `claim` assigns the gate to the user or to `assignee`, and `release` removes the assignment.
              * @enum {string}
              */
             decision: "approve" | "reject" | "sendBack" | "withdraw" | "claim" | "release";
             selection?: components["schemas"]["Selection"];
-            /** @description Only with claim: somebody else who should decide. They must be able to. */
+            /** @description With `claim`, the entity ref of the user to assign the gate to, who must be able to decide it. Default: the caller. */
             assignee?: string;
-            /** @description At most 1 KiB of UTF-8. */
+            /** @description An explanation of the decision, at most 1 KiB of UTF-8. Required to reject or send back. With `sendBack`, the agent receives it as feedback. */
             comment?: string;
-            /** @description The evidence the caller has seen; another digest than the gate's is a conflict. */
+            /** @description The gate's `evidenceDigest` at the time that you reviewed it. The call returns 409 if it no longer matches. */
             evidenceDigest: string;
-            /** @description True if the person decides on the page of the gate, and not in a list. The form for a team rule says how many approvals came from a list. */
+            /** @description True if the user decided on the gate's own page, and not from a list of gates. Previews of auto-approval rules report how many approvals came from a list. */
             onPage?: boolean;
         };
-        /** @description What an approver changes about the proposal, at most 8 KiB of JSON. Approvals count together only if their selections are the same. With `sendBack`, the agent gets it as a request for changes. */
+        /** @description An approver's changes to a proposal and answers to its questions, at most 8 KiB of JSON. Several approvals add up only if their selections are identical. With `sendBack`, the agent receives it as a request for changes. */
         Selection: {
-            /** @description Ids of proposed actions that must not run. */
+            /** @description The IDs of proposed actions that must not run. */
             excluded?: string[];
-            /** @description Ids of proposed actions that must run again. An earlier attempt did them. */
+            /** @description The IDs of proposed actions to run even though an earlier attempt ran them, or may have. Such actions are skipped otherwise. */
             included?: string[];
-            /** @description All parameters of an edited action by its id. They fit the schema of the action. */
+            /** @description The complete new `parameters` of each edited action, by action ID. They must match the action's `schema`. */
             edited?: {
                 [key: string]: {
                     [key: string]: unknown;
                 };
             };
-            /** @description The answer to each question of the agent by the id of the question. */
+            /** @description The answers to the gate's questions, by question ID. */
             answers?: {
                 [key: string]: string | number | boolean;
             };
         };
+        /** @description A gate that has ended, and the workload that it belongs to. */
         DecidedGate: {
+            /** @description The cluster that the workload is in, by its name in app-config. */
             cluster: string;
+            /** @description The Kubernetes namespace that the workload is in. */
             namespace: string;
+            /** @description The Kubernetes resource name of the workload. */
             name: string;
+            /** @description The name of the pipeline that the workload ran. */
             pipeline: string;
+            /** @description The task for the agent, in natural language. It also serves as the workload's title. */
             objective: string;
+            /** @description The entity ref of the user who started the attempt, if known. */
             requester?: string;
-            /** @description Ref of the catalog entity that the run worked on. */
+            /** @description The ref of the catalog entity that the run worked on. */
             target?: string;
-            /** @description Of the workload. Absent if the portal did not record it yet. */
+            /** @description The Kubernetes UID of the workload. Absent in older records. */
             uid?: string;
+            /** @description The name of the gate's step in the pipeline. */
             gateName?: string;
-            /** @description True if the policy passed the gate because there was nothing to approve. */
+            /** @description True if the gate was auto-approved because the agent proposed no actions. */
             nothingProposed?: boolean;
+            /** @description The Argo node ID of the gate, which identifies it within its run. */
             nodeId: string;
+            /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
             attempt: number;
-            /** @enum {string} */
+            /**
+             * @description The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that nobody decided in time.
+             * @enum {string}
+             */
             outcome: "Approved" | "Answered" | "Rejected" | "TimedOut";
-            /** @description The outputs that people supplied. */
+            /** @description The values that approvers entered for a suspend step's outputs, by output name. */
             answers?: {
                 [key: string]: string;
             };
+            /** @description Who decided: the entity refs of users, or `policy` for an automatic decision. */
             by: string[];
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the gate was decided or expired.
+             */
             at: string;
         };
-        /** @description The times are those of people's decisions. */
+        /** @description The outcomes and decision times of a group of gates that have ended. */
         GateStatistics: {
+            /** @description The pipeline, approvers or policy reason that the gates in this group share. Empty for the overall total. */
             name: string;
+            /** @description The total number of gates in the group. */
             gates: number;
-            /** @description Ended without people. */
+            /** @description The number of gates that the policy approved or rejected automatically. */
             byPolicy: number;
-            /** @description By people. */
+            /** @description The number of gates that people approved. */
             approved: number;
-            /** @description Gates at which people supplied the outputs of a step. Absent if there is none. */
+            /** @description The number of gates at which people supplied a suspend step's outputs. Absent if zero. */
             answered?: number;
-            /** @description By people. */
+            /** @description The number of gates that people rejected. */
             rejected: number;
+            /** @description The number of gates at which nobody decided before the deadline. */
             expired: number;
+            /** @description The median time that people took to decide, in seconds. Absent if they decided no gate. */
             medianSeconds?: number;
+            /** @description The 95th percentile of the time that people took to decide, in seconds. Absent if they decided no gate. */
             p95Seconds?: number;
         };
+        /** @description Statistics on gates that have ended, in total (`all`) and in three groupings. */
         GateReport: {
             all: components["schemas"]["GateStatistics"];
+            /** @description The statistics for each pipeline, largest group first. */
             pipelines: components["schemas"]["GateStatistics"][];
+            /** @description The statistics for each list of configured approvers, largest group first. */
             approvers: components["schemas"]["GateStatistics"][];
-            /** @description By the first reason of the policy. */
+            /** @description The statistics grouped by the first reason that the policy gave, largest group first. */
             rules: components["schemas"]["GateStatistics"][];
         };
-        /** @description The gate that waited longest for people. */
+        /** @description The gate that waited longest for a decision by approvers. */
         LongestWait: {
+            /** @description The cluster that the workload is in, by its name in app-config. */
             cluster: string;
+            /** @description The Kubernetes namespace that the workload is in. */
             namespace: string;
+            /** @description The Kubernetes resource name of the workload. */
             name: string;
+            /** @description The Kubernetes UID of the workload, which distinguishes it from others that had the same name. */
             uid: string;
+            /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
             attempt: number;
+            /** @description The Argo node ID of the gate, which identifies it within its run. */
             nodeId: string;
-            /** @description The start of its first line. */
+            /** @description The beginning of the first line of the workload's task, for use as a title. */
             objective: string;
+            /** @description How long the gate waited, or has waited so far, in seconds. */
             seconds: number;
+            /** @description True if the gate is still waiting for a decision. */
             isWaiting?: boolean;
         };
-        /** @description An attempt counts on the day that it started, and a gate once, on the day that it ended. */
+        /** @description Totals of runs, gate outcomes and cost. An attempt counts on the day that it started, and a gate on the day that it ended. */
         InsightFigures: {
+            /** @description The number of attempts that started. */
             runs: number;
-            /** @description Runs that failed. Not those that were rejected, expired or stopped. */
+            /** @description The number of runs that failed, excluding those that were rejected, expired or stopped. */
             failed?: number;
-            /** @description Without the gates at which nothing was proposed. */
+            /** @description The number of gates that the policy auto-approved, excluding those at which nothing was proposed. */
             autoApproved: number;
+            /** @description The number of gates that the policy rejected automatically. */
             rejectedByPolicy: number;
-            /** @description By people, as proposed. */
+            /** @description The number of gates that people approved without changes. */
             approved: number;
-            /** @description Gates at which people supplied the outputs of a step. Absent if there is none. */
+            /** @description The number of gates at which people supplied a suspend step's outputs. Absent if zero. */
             answered?: number;
-            /** @description Approved with edited or excluded actions, or sent back. */
+            /** @description The number of gates that people sent back, or approved with edited or excluded actions. */
             changed: number;
-            /** @description By people. */
+            /** @description The number of gates that people rejected. */
             rejected: number;
+            /** @description The number of gates at which nobody decided before the deadline. */
             expired: number;
-            /** @description Pull requests, on the day of their merge. Absent if there is none. */
+            /** @description The number of pull requests that were merged, counted on the day of the merge. Absent if zero. */
             merged?: number;
-            /** @description Absent if no cost is known. */
+            /** @description The cost of model calls, in US dollars. Absent if no cost is known. */
             costUsd?: number;
-            /** @description True if some or all of the cost is unknown. */
+            /** @description True if some or all of the cost is unknown, so the real cost may exceed `costUsd`. */
             isCostLowerBound: boolean;
-            /** @description How long people took to decide, to within 5%. */
+            /** @description The median time that people took to decide, in seconds, accurate to within 5%. */
             medianSeconds?: number;
             longestWait?: components["schemas"]["LongestWait"];
         };
+        /** @description Runs, cost and gate outcomes of one week, in total and by day, pipeline and team. */
         Insights: {
-            /** @description The first day, e.g. 2026-12-20. */
+            /** @description The first day of the reported week, as `YYYY-MM-DD`. */
             from: string;
-            /** @description The last day. */
+            /** @description The last day of the reported week, as `YYYY-MM-DD`. */
             to: string;
+            /** @description The IANA time zone that determines where days begin and end. */
             timeZone: string;
-            /** @description Present if retention has deleted days of this week. They are not in `days`. */
+            /** @description The date before which data was deleted by the retention period. Present only if that affects this week, whose earlier days are then missing from `days`. */
             prunedBefore?: string;
-            /** @description True while archived attempts are still being added, e.g. after an upgrade. */
+            /** @description True while the figures are incomplete because archived attempts are still being counted, for example after an upgrade. */
             isCatchingUp: boolean;
-            /** @description True if the caller's permissions use a custom rule that sums can't apply. Runs that depend on it are left out. */
+            /** @description True if runs may be left out, because the caller's access to them depends on a custom permission rule that can't be applied to totals. */
             isPartial: boolean;
-            /** @description How many have an unknown state, and may be missing from `merged`. */
+            /** @description The number of pull requests whose state is unknown, and that may therefore be missing from `merged`. */
             unknownPullRequests?: number;
-            /** @description Clusters whose waiting gates may be missing. */
+            /** @description The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated. */
             incomplete: components["schemas"]["Gap"][];
             total: components["schemas"]["InsightFigures"];
+            /** @description The figures for each day of the week. */
             days: (components["schemas"]["InsightFigures"] & {
+                /** @description The date that the figures cover, as `YYYY-MM-DD`. */
                 day: string;
             })[];
-            /** @description The 100 with the most runs. */
+            /** @description The figures for each pipeline, limited to the 100 with the most runs. */
             pipelines: (components["schemas"]["InsightFigures"] & {
+                /** @description The cluster that the pipeline is in, by its name in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace that the pipeline is in. */
                 namespace: string;
+                /** @description The name of the pipeline that the figures cover. */
                 pipeline: string;
+                /** @description The name under which the UI displays the pipeline. */
                 title?: string;
             })[];
+            /** @description The number of pipelines with activity in this week, including those that `pipelines` omits. */
             pipelineCount: number;
-            /** @description The 100 owners with the most runs. */
+            /** @description The figures for each workload owner, limited to the 100 with the most runs. */
             teams: (components["schemas"]["InsightFigures"] & {
+                /** @description The entity ref of the owner that the figures cover. Absent for workloads without an owner. */
                 owner?: string;
             })[];
+            /** @description The number of owners with activity in this week, including those that `teams` omits. */
             teamCount: number;
         };
+        /** @description A pipeline's policy and its tests, to be saved or tried out. */
         PolicyDraft: {
-            /** @description Rego. Without text, the pipeline has no own policy. */
+            /** @description The Rego source of the pipeline's policy. If it is empty, only the platform policy applies. */
             text: string;
-            /** @description Rego with rules `test_…`. */
+            /** @description The Rego source of the policy's tests, which are rules whose names start with `test_`. */
             tests: string;
         };
+        /** @description A pipeline's own policy, which applies at its gates in addition to the platform policy. */
         PipelinePolicy: {
+            /** @description The Rego source of the pipeline's policy. If it is empty, only the platform policy applies. */
             text: string;
+            /** @description The Rego source of the policy's tests, which are rules whose names start with `test_`. */
             tests: string;
-            /** @description Send it when you save. */
+            /** @description A token that detects concurrent edits. Send it back when you save or confirm the policy. */
             version: string;
-            /** @description The gates that this text judged name it. */
+            /** @description Identifies this text of the policy. Gates that were evaluated with it include the value in their `policy.revision`. */
             revision?: string;
-            /** @description Why the portal can't use the policy that the pipeline has. Nothing passes until then. */
+            /** @description Why the backend can't use the pipeline's policy. No gate of the pipeline passes until this is fixed. */
             problem?: string;
             /** @description Present if the policy was written for the engine of earlier releases, and OPA may decide differently. It auto-approves nothing until somebody corrects or confirms it. */
             upgradeReview?: {
+                /** @description The parts of the policy that OPA rejects, or may evaluate differently. */
                 findings: {
+                    /** @description The line number in the policy's source. */
                     line?: number;
+                    /** @description What OPA rejects or treats differently at this place. */
                     message: string;
                     /** @description True if OPA can't compile the policy. */
                     isError?: boolean;
                 }[];
             };
-            /** @description Parts of the policy that fail or have no effect, e.g. an invalid pattern or a rule that nothing reads. A trial adds the errors at the gates that it evaluates. */
+            /** @description Parts of the policy that fail or have no effect, such as an invalid pattern or an unused rule. Testing a draft also reports the errors from evaluating past gates. */
             warnings?: string[];
+            /** @description Whether the caller may change the pipeline's policy. */
             mayEdit: boolean;
-            /** @description The last changes in the portal, the newest first. */
+            /** @description The most recent versions of the policy that were saved through Backstage, newest first. */
             changes: {
-                /** Format: date-time */
+                /**
+                 * Format: date-time
+                 * @description When this version was saved.
+                 */
                 at: string;
+                /** @description The entity ref of the user who saved this version. */
                 author: string;
+                /** @description Identifies the policy text of this version. */
                 revision: string;
+                /** @description The Rego source of this version. */
                 policy: string;
             }[];
-            /** @description Policies of this environment whose pipeline is gone. Absent if there are none. */
+            /** @description Policies in this environment whose pipeline was deleted or renamed. Absent if there are none. */
             leftOvers?: {
+                /** @description The name of the former pipeline that the policy belonged to. */
                 pipeline: string;
-                /** @description Empty if the portal can't read it. */
+                /** @description The Rego source of the leftover policy. Empty if the backend can't read it. */
                 text: string;
+                /** @description The Rego source of the leftover policy's tests. */
                 tests: string;
-                /** @description True if this pipeline waits for people until somebody says whether the policy is for it. */
+                /** @description True if the leftover policy may be meant for this pipeline, as after a rename. The pipeline auto-approves nothing until somebody says whether it is. */
                 isAsked: boolean;
             }[];
         };
+        /** @description The results of testing a draft policy without saving it. */
         PolicyTrial: {
             /** @description What is wrong with the policy, with line and column. */
             problem?: string;
-            /** @description Parts of the policy that fail or have no effect, e.g. an invalid pattern or a rule that nothing reads. A trial adds the errors at the gates that it evaluates. */
+            /** @description Parts of the policy that fail or have no effect, such as an invalid pattern or an unused rule. Testing a draft also reports the errors from evaluating past gates. */
             warnings?: string[];
+            /** @description The result of each of the policy's tests. */
             tests: {
+                /** @description The name of the Rego test rule. */
                 name: string;
+                /** @description True if the test passed with the draft policy. */
                 passed: boolean;
             }[];
             past?: components["schemas"]["PolicyReplay"];
+            /** @description How the draft policy evaluates the sample proposal, if the request had one. */
             proposed?: {
-                /** @enum {string} */
+                /**
+                 * @description The policy's verdict: `allow` permits auto-approval, `review` requires approval by a person, and `deny` forbids running.
+                 * @enum {string}
+                 */
                 verdict: "allow" | "deny" | "review";
+                /** @description The policy's verdict on each action, as one letter per action in the proposal's order: `a` (allow), `r` (review) or `d` (deny). */
                 actionVerdicts: string;
+                /** @description The reasons that the policy gave for its verdict. */
                 reasons: {
+                    /** @description A machine-readable identifier of the policy's reason, such as `action-confidence-low`. */
                     code: string;
+                    /** @description The policy's reason, as text for display. */
                     message: string;
+                    /** @description A hint from the policy about what would have to change for an auto-approval. */
                     wouldPass?: string;
                 }[];
-                /** @description What the author of the proposal should correct, although people can approve it. */
+                /** @description Flaws in the sample proposal that its author should fix, but that don't prevent an approval. */
                 notes?: string[];
             };
         };
-        /** @description A past gate of a pipeline. */
+        /** @description Identifies a past gate of the same pipeline, so that a client can link to it. */
         GateLink: {
+            /** @description The name of the workload that the gate belongs to. */
             workload: string;
-            /** @description Of the workload. */
+            /** @description The Kubernetes UID of the workload, which distinguishes it from others that had the same name. */
             uid?: string;
+            /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
             attempt: number;
+            /** @description The Argo node ID of the gate, which identifies it within its run. */
             nodeId: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the gate was decided.
+             */
             at: string;
         };
+        /** @description Limits on how much may be auto-approved in one day. */
         DailyLimits: {
+            /** @description The maximum total amount that may be auto-approved in one day, for each currency. */
             amountPerDay: {
+                /** @description The amount of money as a decimal string, such as `20.00`. */
                 value: string;
+                /** @description The currency code of the amount, such as `EUR`. */
                 currency: string;
             }[];
+            /** @description The maximum number of actions that may be auto-approved in one day. */
             actionsPerDay?: number;
         };
+        /** @description A readable summary of the rules and limits that apply at a pipeline's gates. */
         PipelineRules: {
+            /** @description Whether the caller may change the pipeline's policy. */
             mayEdit: boolean;
-            /** @description The OPA server, or the name of another engine, if the portal has no text of the platform's policy. */
+            /** @description The OPA server or custom engine that evaluates the platform policy. Present if the backend doesn't have that policy's source. */
             server?: string;
-            /** @description What the portal could not read. */
+            /** @description Errors from reading the policies. If there are any, rules may be missing from the response. */
             problems: string[];
+            /** @description The rules of the platform policy and of the pipeline's policy. */
             rules: {
-                /** @enum {string} */
+                /**
+                 * @description Whether the rule is in the platform policy or in the pipeline's own.
+                 * @enum {string}
+                 */
                 source: "platform" | "pipeline";
-                /** @description Of the reasons that the rule gives. */
+                /** @description The reason codes that the rule can report, such as `action-confidence-low`. */
                 codes: string[];
-                /** @description From its METADATA. */
+                /** @description The rule's title, from its `METADATA` comment in Rego. */
                 title?: string;
-                /** @description Of its last reason, if it has given one. */
+                /** @description The message that the rule most recently reported at a gate, if any. */
                 message?: string;
+                /** @description A hint from the policy about what would have to change for an auto-approval. */
                 wouldPass?: string;
                 /**
-                 * @description What the rule decides, if its source shows that.
+                 * @description The verdict that the rule produces, if that can be determined from its source.
                  * @enum {string}
                  */
                 verdict?: "allow" | "review" | "deny";
-                /** @description True if the frame lets team rules overrule it. */
+                /** @description True if the platform policy lets a pipeline's auto-approval rules approve actions that this rule flags for review. */
                 mayOverrule: boolean;
             }[];
-            /** @description Up to which limits team rules may pass actions. Absent if they may pass none. */
+            /** @description The daily limits that the platform policy sets for the pipeline's auto-approval rules, and today's usage. Absent if it allows no such rules. */
             frame?: components["schemas"]["DailyLimits"] & {
-                /** @description What was auto-approved. */
+                /** @description What was auto-approved in the period: the number of actions, and their total amounts. */
                 today: {
+                    /** @description The number of actions that were auto-approved. */
                     actions: number;
+                    /** @description The total amount of the auto-approved actions, for each currency. */
                     sums: {
+                        /** @description The amount of money as a decimal string, such as `20.00`. */
                         value: string;
+                        /** @description The currency code of the amount, such as `EUR`. */
                         currency: string;
                     }[];
                 };
             };
+            /** @description The auto-approval rules in the pipeline's policy. */
             teamRules: components["schemas"]["TeamRule"][];
-            /** @description Everything that the pipeline auto-approves, with or without a team rule. */
+            /** @description Today's usage and the daily limits for all of the pipeline's auto-approvals, whether or not an auto-approval rule made them. */
             autoApprovals?: {
-                /** @description What was auto-approved. */
+                /** @description What was auto-approved in the period: the number of actions, and their total amounts. */
                 today: {
+                    /** @description The number of actions that were auto-approved. */
                     actions: number;
+                    /** @description The total amount of the auto-approved actions, for each currency. */
                     sums: {
+                        /** @description The amount of money as a decimal string, such as `20.00`. */
                         value: string;
+                        /** @description The currency code of the amount, such as `EUR`. */
                         currency: string;
                     }[];
                 };
                 /** @description How many of today's actions had neither an amount nor a cost, and are missing from the sums. */
                 withoutAmount?: number;
-                /** @description The `autoApprovalLimits` of the pipeline's and the platform's policy. Each applies. */
+                /** @description The daily limits that the platform policy and the pipeline's policy set with `autoApprovalLimits`. All of them apply. */
                 limits: components["schemas"]["DailyLimits"][];
             };
         };
-        /** @description A rule in the policy of a pipeline that lets actions pass alone. The reasons that it gives have the code `rule:NAME`. */
+        /** @description An auto-approval rule: a rule in a pipeline's policy that approves actions for which the platform policy would ask people. Its verdicts have the reason code `rule:NAME`. */
         TeamRule: components["schemas"]["DailyLimits"] & {
+            /** @description Identifies the rule within the pipeline's policy. Pass it as `rule` to change the rule. */
             name: string;
+            /** @description What the rule approves, as text for display. */
             title?: string;
-            /** @description Its last day, e.g. 2027-03-26. */
+            /** @description The last day on which the rule applies unless it is renewed, as `YYYY-MM-DD`. */
             until?: string;
             /**
-             * @description `unknownAuthor`: it counts when somebody saves the policy in the portal.
+             * @description Whether the rule is in effect. `counts`: it is active. `ended`: it has expired. `unknownAuthor`: it is inactive until somebody saves the policy in Backstage. `noFrame`: the platform policy allows no auto-approval rules. `paused`: it is inactive until somebody resumes it.
              * @enum {string}
              */
             state: "counts" | "ended" | "unknownAuthor" | "noFrame" | "paused";
-            /** @description Who proposed, accepted or changed it. It does not pass their runs. */
+            /** @description The users who proposed, accepted or changed the rule. It never auto-approves their own runs. */
             people: string[];
             /**
              * Format: date-time
-             * @description It counts for gates that opened later.
+             * @description When the rule took effect. It applies only to gates that opened later.
              */
             since?: string;
-            /** @description What was auto-approved. */
+            /** @description What was auto-approved in the period: the number of actions, and their total amounts. */
             week: {
+                /** @description The number of actions that were auto-approved. */
                 actions: number;
+                /** @description The total amount of the auto-approved actions, for each currency. */
                 sums: {
+                    /** @description The amount of money as a decimal string, such as `20.00`. */
                     value: string;
+                    /** @description The currency code of the amount, such as `EUR`. */
                     currency: string;
                 }[];
             };
-            /** @description Some gates that it passed in the last seven days. Only for its people, and for who may govern. */
+            /** @description Some gates that the rule auto-approved in the last seven days. Returned only to the rule's authors, and to callers with `agentworkload.pipeline.govern`. */
             examples: components["schemas"]["GateLink"][];
-            /** @description The newest of the gates that it was made from. For the same people. */
+            /** @description The most recent of the gates from whose decisions the rule was drafted. Returned only to the rule's authors, and to callers with `agentworkload.pipeline.govern`. */
             gates: components["schemas"]["GateLink"][];
-            /** @description True for a rule from an earlier version that may approve more than people did, such as a command that they mostly rejected, until somebody keeps or renews it. */
+            /** @description True if an earlier release drafted the rule, and it may approve more than people did, such as a command that they mostly rejected. Keeping or renewing the rule clears the flag. */
             needsReview?: boolean;
-            /** @description The last 30 spot checks that people decided. Absent if the rule has no spot checks. */
+            /** @description The results of the last 30 spot checks, which are gates sent to approvers to measure how often the rule is wrong. Absent if the rule has no spot checks. */
             spotChecks?: {
-                /** @description The share of rejected actions that the authors accepted, from 0 to 1. */
+                /** @description The error rate that the rule's authors accepted: the share of its actions that approvers would reject, from 0 to 1. */
                 acceptedRate: number;
+                /** @description The number of gates that were spot-checked. */
                 gates: number;
-                /** @description The rule's actions at these gates. */
+                /** @description The number of spot-checked actions that the rule would have approved. */
                 actions: number;
-                /** @description How many of them people rejected, sent back, excluded or edited. */
+                /** @description The number of spot-checked actions that approvers rejected, sent back, excluded or edited. */
                 rejected: number;
-                /** @description The gates with rejected actions. For the same people as the rule's examples. */
+                /** @description The spot-checked gates at which approvers disagreed with the rule. Returned only to the rule's authors, and to callers with `agentworkload.pipeline.govern`. */
                 examples: components["schemas"]["GateLink"][];
             };
         };
-        /** @description What a person has changed in a rule. The backend fills in the rest. */
+        /** @description A user's adjustments to a drafted auto-approval rule. The backend chooses values for omitted fields. */
         RuleChoices: {
-            /** @description Names of the parameters that may have any value. */
+            /** @description The names of the action parameters for which the rule accepts any value. */
             free?: string[];
-            /** @description IDs of the combinations to approve. They change with `free`. */
+            /** @description The IDs of the combinations of parameter values that the rule approves, from the preview's `combinations`. The IDs change when `free` changes. */
             combinations?: string[];
-            /** @description Without `combinations`, selects those of the suggested rule. Otherwise the rule starts from the action's own values. */
+            /** @description Applies if `combinations` is omitted. If true, the rule approves the parameter values that the backend suggests. Otherwise it starts from the values of the chosen action. */
             suggested?: boolean;
-            /** @description The highest amount of one action. */
+            /** @description The highest amount of money that the rule approves for a single action. */
             limit?: number;
-            /** @description An amount, or a number of actions if they have no amount. */
+            /** @description The most that the rule approves in one day: a total amount in the currency of `limit`, or a number of actions if they have no amount. */
             dailyLimit?: number;
         };
+        /** @description Which kinds of action in a pipeline are candidates for an auto-approval rule. */
         RuleSuggestions: {
-            /** @description Why no rule is suggested for any kind. */
+            /** @description Why no auto-approval rule can be suggested for this pipeline at all. */
             reason?: string;
+            /** @description The kinds of action that approvers decided most often. */
             kinds: {
+                /** @description What the actions have in common: their software template, `use` or `kind`, or else their title with `#` in place of each number. */
                 kind: string;
-                /** @description How many such actions people decided. */
+                /** @description The number of actions of this kind that approvers decided. */
                 decided: number;
-                /** @description Why no rule is suggested. Absent if one is. */
+                /** @description Why no rule is suggested for this kind of action. Absent if one is suggested. */
                 reason?: string;
-                /** @description An action to preview a rule for. Only for those who may govern the pipeline. */
+                /** @description A sample action to pass to `previewRule`. Returned only to callers with `agentworkload.pipeline.govern`. */
                 action?: {
+                    /** @description The Kubernetes UID of the Argo Workflow that the gate belongs to. */
                     workflowUid: string;
+                    /** @description The Argo node ID of the gate, which identifies it within its run. */
                     nodeId: string;
+                    /** @description The ID of the action in the gate's proposal. */
                     actionId: string;
                 };
             }[];
         };
-        /** @description A rule that isn't saved yet, and what it would have done. */
+        /** @description A draft of an auto-approval rule, with the results of replaying the pipeline's past gates against it. */
         RuleOffer: components["schemas"]["DailyLimits"] & {
+            /** @description Identifies this exact draft. Send it to add the rule to the policy. */
             id: string;
-            /** @description The action of the gate that the rule is drafted for. */
+            /** @description The ID of the action from which the rule was drafted. */
             actionId: string;
-            /** @description The template, `use` or `kind` of the actions, or their title with `#` for each number. */
+            /** @description What the actions have in common: their software template, `use` or `kind`, or else their title with `#` in place of each number. */
             kind: string;
-            /** @enum {string} */
+            /**
+             * @description The field by which the rule recognizes matching actions.
+             * @enum {string}
+             */
             kindSource: "use" | "kind" | "title";
-            /** @description For each action. Absent if they have no amount. */
+            /** @description The highest amount that the rule approves for a single action. Absent if the actions have no amount. */
             limit?: {
+                /** @description The amount of money as a decimal string, such as `20.00`. */
                 value: string;
+                /** @description The currency code of the amount, such as `EUR`. */
                 currency: string;
             };
-            /** @description In the currency of `limit`, or else a number of actions. */
+            /** @description The most that the rule approves in one day: a total amount in the currency of `limit`, or a number of actions if they have no amount. */
             dailyLimit: number;
-            /** @description What the rule does not limit to what people approved, e.g. `any customer`. */
+            /** @description Phrases for display that say what the rule leaves unrestricted, such as `any customer`. */
             free?: string[];
-            /** @description All but the amount and its currency. */
+            /** @description The action parameters that the rule can restrict, apart from the amount and its currency. */
             parameters: {
+                /** @description The name of the parameter in the action's `parameters`. */
                 name: string;
+                /** @description True if the rule accepts any value for this parameter. */
                 isFree: boolean;
             }[];
-            /** @description Values that people approved together, at most 100. The rule approves only the selected ones. */
+            /** @description Up to 100 combinations of parameter values that people have approved. The rule approves only the selected ones. */
             combinations: {
+                /** @description The value to put in `choices.combinations` to select this combination. */
                 id: string;
-                /** @description For display, e.g. `method: "card"`, `quantity: 1 to 3` or `up to 20.00 EUR`. Empty if nothing needs to match. */
+                /** @description The combination's conditions as text for display, such as `method: "card"` or `up to 20.00 EUR`. Empty if it has no conditions. */
                 values: string[];
+                /** @description The number of past actions with these values that people approved. */
                 approved: number;
-                /** @description Includes rejections of the same command with other parameters. */
+                /** @description The number of past actions with these values that people rejected. It includes rejections of the same command with other parameters. */
                 rejected: number;
+                /** @description True if the drafted rule approves this combination. */
                 isSelected: boolean;
             }[];
             /** @description Why the rule can't be saved with these choices. The figures of the replay are then 0. */
@@ -2861,282 +3661,383 @@ export interface components {
             replaces?: string;
             /** @description The title of another rule that approves the action already. */
             overlaps?: string;
-            /** @description True if the rule that it replaces is paused. The new one is too, until somebody resumes it. */
+            /** @description True if this draft replaces a paused rule. The new rule is then also paused until somebody resumes it. */
             isPaused?: boolean;
-            /** @description Of the actions that people decided and that the rule would have approved, how many people approved. */
+            /** @description The number of past actions that match the rule, and that people approved. */
             approved: number;
-            /** @description How many they rejected, sent back, excluded or edited. */
+            /** @description The number of past actions that match the rule, but that people rejected, sent back, excluded or edited. */
             rejected: number;
-            /** @description The share of its actions that people would probably reject, from 0 to 1. It can be higher than in the replay, because rare values may have been lucky, or people rejected the same command with other parameters. Saving the rule accepts it. Absent if the rule would have approved nothing that people approved. */
+            /** @description The rule's estimated error rate: the share of the actions it approves that people would reject, from 0 to 1. It can exceed the past rate, because it allows for small samples and for rejections of the same command with other parameters. Saving the rule accepts this rate. Absent if no approved past action matches. */
             expectedRate?: number;
-            /** @description How many of the approved and the rejected actions the daily limit would have held back. */
+            /** @description The number of matching past actions that would still have needed approval because of the daily limit. */
             overDailyLimit: number;
-            /** @description Of the approved and the rejected actions. */
+            /** @description The total amount of all past actions that match the rule, for each currency. */
             sums: {
+                /** @description The amount of money as a decimal string, such as `20.00`. */
                 value: string;
+                /** @description The currency code of the amount, such as `EUR`. */
                 currency: string;
             }[];
-            /** @description The newest 20 rejected actions, if the caller may read their workloads. */
+            /** @description The 20 most recent actions that match the rule but that people rejected, limited to workloads that the caller may read. */
             rejections: {
+                /** @description The title of the rejected action. */
                 title: string;
+                /** @description The amount of money in the rejected action, if it had one. */
                 amount?: {
+                    /** @description The amount of money as a decimal string, such as `20.00`. */
                     value: string;
+                    /** @description The currency code of the amount, such as `EUR`. */
                     currency: string;
                 };
                 gate: components["schemas"]["GateLink"];
             }[];
-            /** @description How many of the approved actions nobody approved on the page of their gate. */
+            /** @description The number of matching past actions that were approved only from a list of gates, and not on the gate's own page. */
             fromList: number;
-            /** @description How many people approved them. */
+            /** @description The number of different users who approved the matching past actions. */
             people: number;
-            /** @description How many days the replay covers: 90, or fewer if the pipeline is newer or has more than 2,000 gates in them. */
+            /** @description How many days of past gates were replayed: 90, or fewer if the pipeline is newer or had more than 2,000 gates in that time. */
             days: number;
-            /** @description How many gates people decided in these days. */
+            /** @description The number of gates that people decided in the replayed period. */
             gates: number;
-            /** @description How many of them the rule would have approved, without spot checks. */
+            /** @description The number of manually decided gates that the rule would have auto-approved, ignoring spot checks. */
             spared: number;
-            /** @description Its last day, unless somebody renews it. */
+            /** @description The last day on which the rule applies unless it is renewed, as `YYYY-MM-DD`. */
             until: string;
-            /** @description The rule in Rego. */
+            /** @description The Rego source that would be added to the policy. */
             text: string;
-            /** @description True if the caller may govern the pipeline. Otherwise it becomes a request. */
+            /** @description True if the caller may add the rule directly, which needs `agentworkload.pipeline.govern`. Otherwise, adding it creates an approval request. */
             mayTake: boolean;
         };
-        /** @description What a policy would have said at past gates, together with the platform's policy. */
+        /** @description How a draft policy, combined with the platform policy, would have decided the pipeline's past gates. */
         PolicyReplay: {
+            /** @description The number of past gates that were evaluated. */
             gates: number;
-            /** @description How many of them passed without people. */
+            /** @description How many of the evaluated gates were auto-approved at the time. */
             automatic: number;
+            /** @description The past gates, counted by the verdict that the draft would give, and then by their actual outcome. */
             verdicts: {
-                /** @description Number of gates by how they ended. */
+                /** @description The past gates that would get this verdict, counted by their actual outcome. */
                 allow: {
+                    /** @description The number of gates with this verdict that were in fact approved. */
                     Approved: number;
+                    /** @description The number of gates with this verdict that were in fact rejected. */
                     Rejected: number;
+                    /** @description The number of gates with this verdict that in fact expired. */
                     TimedOut: number;
                 };
-                /** @description Number of gates by how they ended. */
+                /** @description The past gates that would get this verdict, counted by their actual outcome. */
                 review: {
+                    /** @description The number of gates with this verdict that were in fact approved. */
                     Approved: number;
+                    /** @description The number of gates with this verdict that were in fact rejected. */
                     Rejected: number;
+                    /** @description The number of gates with this verdict that in fact expired. */
                     TimedOut: number;
                 };
-                /** @description Number of gates by how they ended. */
+                /** @description The past gates that would get this verdict, counted by their actual outcome. */
                 deny: {
+                    /** @description The number of gates with this verdict that were in fact approved. */
                     Approved: number;
+                    /** @description The number of gates with this verdict that were in fact rejected. */
                     Rejected: number;
+                    /** @description The number of gates with this verdict that in fact expired. */
                     TimedOut: number;
                 };
             };
             /** @description Why gates would still wait for people, the most frequent reason first. A gate can have several. */
             waiting?: {
+                /** @description A machine-readable identifier of the policy's reason, such as `action-confidence-low`. */
                 code: string;
-                /** @description The title of the rule, or else its last reason. */
+                /** @description The title of the rule that requires approval, or else its most recent message. */
                 message: string;
-                /** @enum {string} */
+                /**
+                 * @description Where the reason comes from: the platform policy, the pipeline's policy, or a check built into the backend (`portal`).
+                 * @enum {string}
+                 */
                 source: "platform" | "pipeline" | "portal";
+                /** @description The number of past gates that would need approval for this reason. */
                 count: number;
-                /** @description The newest of them. */
+                /** @description The most recent gates that would need approval for this reason. */
                 gates: components["schemas"]["GateLink"][];
             }[];
-            /** @description Some gates that would end differently. */
+            /** @description A sample of the past gates that would have ended differently with the draft. */
             changed: {
+                /** @description The name of the workload that the gate belongs to. */
                 workload: string;
-                /** @description Of the workload. */
+                /** @description The Kubernetes UID of the workload, which distinguishes it from others that had the same name. */
                 uid?: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
-                /** @description Of the gate. */
+                /** @description The Argo node ID of the gate, which identifies it within its run. */
                 nodeId?: string;
+                /** @description When the gate was decided or expired. */
                 at: string;
-                /** @enum {string} */
+                /**
+                 * @description How the gate actually ended.
+                 * @enum {string}
+                 */
                 outcome: "Approved" | "Rejected" | "TimedOut";
-                /** @enum {string} */
+                /**
+                 * @description The verdict that the gate would get with the draft policy.
+                 * @enum {string}
+                 */
                 verdict: "allow" | "deny" | "review";
-                /** @description Why the policies would say so. */
+                /** @description The reasons for the verdict that the gate would get with the draft policy. */
                 reasons?: string[];
             }[];
         };
+        /** @description The pipeline to run as a workload, with its inputs and approval settings. */
         LaunchRequest: {
+            /** @description The cluster to launch in, by its name in app-config. */
             cluster: string;
+            /** @description The namespace to launch in, which must be an environment or a connected namespace. */
             namespace: string;
-            /** @description Default: the pipeline's name and a suffix, which is the same for the same Idempotency-Key. */
+            /** @description The name of the workload to create. Default: the pipeline's name with a generated suffix, which is the same for the same idempotency key. */
             name?: string;
+            /** @description The task for the agent, in natural language. It also serves as the workload's title. */
             objective: string;
+            /** @description The entity ref of the user or group that owns the workload, such as `group:default/payments`. */
             owner?: string;
+            /** @description An identifier for the job that is passed to the pipeline, and stays the same across attempts. Default: the workload's name. */
             jobId?: string;
+            /** @description The URLs of the websites for the agent to work on, if the pipeline takes any. */
             targetUrls?: string[];
+            /** @description The S3 bucket for the run's artifacts. It must be the environment's bucket, which is the default. */
             targetBucket?: string;
+            /** @description The prefix of the S3 keys under which the run's artifacts are stored. */
             targetPrefix?: string;
+            /** @description The pipeline that the workload runs. */
             pipeline: {
+                /** @description The name of the pipeline's WorkflowTemplate or ClusterWorkflowTemplate. */
                 name: string;
-                /** @enum {string} */
+                /**
+                 * @description Whether the pipeline is a namespaced or a cluster-wide Argo template.
+                 * @enum {string}
+                 */
                 kind?: "WorkflowTemplate" | "ClusterWorkflowTemplate";
             };
+            /** @description Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted. */
             parameters?: {
                 [key: string]: string;
             };
+            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string such as `0.95`. Takes precedence over `approval.threshold`. */
             autoApproveThreshold?: string;
-            /** @enum {string} */
+            /**
+             * @description How cautious the default policy is about auto-approving. Unlike `permissive`, `strict` checks every action's confidence, assumes that actions are destructive unless they say otherwise, and tolerates fewer failed pages.
+             * @enum {string}
+             */
             opaPolicy?: "strict" | "permissive";
             approval?: components["schemas"]["ApprovalRules"];
+            /** @description Time limits for the run and for its gates. */
             timeouts?: {
+                /** @description How many seconds the run may take, not counting time at gates. Default: the pipeline's `runSeconds`, or else 1800. */
                 execution?: number;
+                /** @description How many seconds each gate waits for a decision. Default: 1800, or in a batch the pipeline's `gateSeconds`. */
                 suspendGate?: number;
             };
         };
+        /** @description A request to run one pipeline for each of several catalog entities. */
         BatchRequest: {
-            /** @description What to launch for each target, without `name`, `jobId` and the target parameter of the pipeline. */
+            /** @description The workload to launch for each target. Omit `name`, `jobId` and the pipeline's target parameter. */
             launch: components["schemas"]["LaunchRequest"];
-            /** @description Entity refs. */
+            /** @description The refs of the catalog entities to run the pipeline for, such as `component:default/shop`. */
             targets: string[];
-            /** @description ID of the batch that this one corrects. The caller must have created it, or may run its targets again. The steps of both get the same `batch` in request.json. Launching a target stops its unfinished runs in the earlier batches, if the caller may stop them. */
+            /** @description The ID of an earlier batch that this one corrects. The caller must have created it, or be allowed to rerun its targets. Steps of both batches get the same `batch` in `request.json`. Launching a target stops its unfinished runs in the earlier batches, if the caller may stop them. */
             copiedFrom?: string;
-            /** @description Launches only the first target. The action `launch` launches the rest. */
+            /** @description If true, launches only the first target, so that you can check its result. `POST /batches/{id}/launch` launches the rest. */
             tryFirst?: boolean;
         };
+        /** @description An overview of a batch, which runs one pipeline for each of several catalog entities. */
         BatchSummary: {
+            /** @description The ID of the batch, for use in `/batches/{id}`. */
             id: string;
-            /** @description Its first 200 characters at most. */
+            /** @description The task that the batch's workloads share, truncated to 200 characters. */
             objective: string;
+            /** @description The entity ref of the user who created the batch. */
             createdBy: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the batch was created.
+             */
             createdAt: string;
+            /** @description The number of catalog entities in the batch. */
             targetCount: number;
         };
+        /** @description One page of the list of batches. */
         BatchPage: {
+            /** @description The batches on this page, newest first. */
             items: components["schemas"]["BatchSummary"][];
-            /** @description Absent on the last page. */
+            /** @description Pass this value as `cursor` to get the next page. Absent on the last page. */
             nextCursor?: string;
         };
+        /** @description A batch, with what it launches and the state of each target. */
         Batch: components["schemas"]["BatchSummary"] & {
             launch: components["schemas"]["LaunchRequest"];
+            /** @description The catalog entities in the batch, each with the state of its run. */
             targets: components["schemas"]["BatchTarget"][];
-            /** @description True if the caller created it, or has the permission to run some of its targets again. */
+            /** @description True if the caller created the batch, or may rerun some of its targets. */
             canControl: boolean;
-            /** @description True if it has other targets, which the caller may not read. */
+            /** @description True if `targets` omits entries that the caller may not read. */
             isPartial?: boolean;
         };
+        /** @description One catalog entity in a batch, and the state of its run. */
         BatchTarget: {
+            /** @description The ref of the catalog entity, such as `component:default/shop`. */
             entityRef: string;
             /**
-             * @description Refused: the launch was refused. Unknown: its workload can't be read now.
+             * @description The progress of the target's run. `Refused`: its workload could not be launched. `Queued`: it is waiting for its turn. `Waiting`: it needs approval. `NothingToChange`: the agent proposed nothing. `Unknown`: its workload can't be read at the moment.
              * @enum {string}
              */
             state: "NotLaunched" | "Refused" | "Queued" | "Running" | "Waiting" | "NothingToChange" | "Rejected" | "Expired" | "Stopped" | "Failed" | "Done" | "Unknown";
-            /** @description Why it is in this state, or what its last step reported. */
+            /** @description Why the target is in this state, or what the last step of its run reported. */
             message?: string;
-            /** @description Name of its workload, in the cluster and namespace of `launch`. */
+            /** @description The name of the target's workload, which is in the cluster and namespace of the batch's `launch`. */
             workload?: string;
-            /** @description Refs of the approvers. */
+            /** @description The entity refs of the approvers whose decision the target's run is waiting for. */
             waitingFor?: string[];
-            /** @description True if it waits for the caller. */
+            /** @description True if the target's run is waiting at a gate that the caller can decide. */
             canDecide?: boolean;
-            /** @description The link that its last step reported, such as a pull request. */
+            /** @description The link that the run's last step reported, such as a pull request. */
             url?: string;
             pullRequest?: components["schemas"]["PullRequest"];
-            /** @description How the check of its latest proposal failed. */
+            /** @description The failure message, if a check of the target's latest proposed change failed. */
             failedCheck?: string;
-            /** @description ID of the copy of the batch that has taken it over. */
+            /** @description The ID of the corrected copy of this batch that has taken over the target. */
             continuedIn?: string;
-            /** @description True if the caller can launch it, or run it again. */
+            /** @description True if the caller can launch or rerun this target. */
             canRun?: boolean;
+            /** @description True if the caller can stop this target's run. */
             canStop?: boolean;
+            /** @description True if the caller can send a reminder to this target's approvers. */
             canRemind?: boolean;
         };
+        /** @description A pull request that a run opened, with its last known state on the Git server. */
         PullRequest: {
+            /** @description The URL of the pull request's page on the Git server. */
             url: string;
+            /** @description The pull request's number within its repository. */
             number: number;
             /**
-             * @description `conflicting` and `failing` (its checks) are open too.
+             * @description The pull request's state. `conflicting` means open with merge conflicts, and `failing` means open with failing checks.
              * @enum {string}
              */
             state: "open" | "conflicting" | "failing" | "merged" | "closed" | "unknown";
             /** @description Why the state is unknown, incomplete or outdated. */
             problem?: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the pull request was opened.
+             */
             openedAt: string;
             /**
              * Format: date-time
-             * @description When it was merged or closed.
+             * @description When the pull request was merged or closed.
              */
             endedAt?: string;
             /**
              * Format: date-time
-             * @description When the Git server last reported its state.
+             * @description When the backend last read the pull request's state from the Git server.
              */
             checkedAt?: string;
             /**
-             * @description The CI result of an open pull request. `notFailing` includes running checks, and having none.
+             * @description The CI result of an open pull request. `notFailing`: its checks have passed or are running, or it has none. `unread`: the backend hasn't read them.
              * @enum {string}
              */
             ci?: "failing" | "notFailing" | "unread";
             /**
              * Format: date-time
-             * @description When all of its checks were last read.
+             * @description When the backend last read all of the pull request's CI checks.
              */
             ciCheckedAt?: string;
-            /** @description True if it must be updated from its base branch before it can be merged. */
+            /** @description True if the pull request must be updated from its base branch before it can be merged. */
             isBehind?: boolean;
             /** @description True if the last poll failed or the next is overdue. `state` is then the last known one, from `checkedAt`. */
             isOutdated?: boolean;
             /** @description True while a requested refresh is waiting. */
             isRefreshing?: boolean;
         };
+        /** @description A pull request for a catalog entity, with the task that produced it. */
         TargetPullRequest: components["schemas"]["PullRequest"] & {
-            /** @description Of the last run that changed it. Its first 200 characters at most. */
+            /** @description The task of the last run that changed the pull request, truncated to 200 characters. */
             objective: string;
         };
-        /** @description Empty: everything. With `cluster` and `namespace`: one environment. With `pipeline` too: one of its pipelines. */
+        /** @description What an emergency stop covers. An empty object covers everything. Set `cluster` and `namespace` for one environment, and also `pipeline` for one of its pipelines. */
         EmergencyStopScope: {
+            /** @description The cluster of the environment to stop. Set it together with `namespace`. */
             cluster?: string;
+            /** @description The namespace of the environment to stop. Set it together with `cluster`. */
             namespace?: string;
+            /** @description The name of the pipeline to stop. Omit it to stop the whole environment. */
             pipeline?: string;
         };
+        /** @description What to halt with an emergency stop, and why. */
         EmergencyStopRequest: {
             scope: components["schemas"]["EmergencyStopScope"];
+            /** @description Why the emergency stop is needed. It is shown to affected users. */
             reason: string;
         };
+        /** @description An emergency stop, which terminates the runs in its scope, and blocks launches, approvals and actions until it is released. */
         EmergencyStop: {
+            /** @description The ID of the stop, for use in the routes under `/emergency-stops/{id}`. */
             id: string;
             scope: components["schemas"]["EmergencyStopScope"];
+            /** @description Why the emergency stop is needed. It is shown to affected users. */
             reason: string;
+            /** @description The entity ref of the user who created the stop. */
             by: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the emergency stop was created.
+             */
             at: string;
             /**
-             * @description Draining: pods or runs in its scope have not ended yet, or that is unknown.
+             * @description `Draining`: the stop is active, but pods or runs in its scope may still be running. `Stopped`: it is active, and they have all ended. `Released`: it was lifted.
              * @enum {string}
              */
             state: "Draining" | "Stopped" | "Released";
-            /** @description Absent if unknown. */
+            /** @description The number of pods in the stop's scope that haven't ended yet. Absent if unknown. */
             remainingPods?: number;
-            /** @description What it could not stop, such as a scaffolder task or a cluster that did not answer. */
+            /** @description What the emergency stop could not halt, such as a scaffolder task or an unreachable cluster. */
             notStopped: {
+                /** @description What could not be stopped, as text for display. */
                 message: string;
+                /** @description The ID of the scaffolder task that could not be stopped, if the entry is about one. */
                 taskId?: string;
             }[];
+            /** @description The entity ref of the user who released the stop. */
             releasedBy?: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the stop was released. Absent while it is active.
+             */
             releasedAt?: string;
+            /** @description True if the caller may release this stop. */
             canRelease: boolean;
         };
+        /** @description One page of the approved requests that an emergency stop has put on hold. */
         HeldApprovalPage: {
+            /** @description The held approvals on this page, newest first. */
             items: {
-                /** @description The ID of the request. */
+                /** @description The ID of the approval request, for use in `/approvals/{id}`. */
                 id: string;
-                /** @description The request's workload. */
+                /** @description The `AgentWorkload` that represents the request in the cluster. */
                 workload: {
+                    /** @description The cluster that the workload is in, by its name in app-config. */
                     cluster: string;
+                    /** @description The Kubernetes namespace that the workload is in. */
                     namespace: string;
+                    /** @description The Kubernetes resource name of the workload. */
                     name: string;
+                    /** @description The Kubernetes UID of the workload, which distinguishes it from others that had the same name. */
                     uid: string;
                 };
-                /** @description The title of the request. */
+                /** @description The title with which the request was created. */
                 title: string;
-                /** @description The name of its pipeline. */
+                /** @description The name of the pipeline that handles the request. */
                 pipeline: string;
                 /** @description The entity ref of the user who asked. Absent for a service. */
                 requester?: string;
-                /** @description Entity refs of users, or `policy`. */
+                /** @description Who approved: the entity refs of users, or `policy` for an auto-approval. */
                 approvedBy: string[];
                 /**
                  * Format: date-time
@@ -3144,264 +4045,364 @@ export interface components {
                  */
                 approvedAt?: string;
             }[];
-            /** @description Absent on the last page. */
+            /** @description Pass this value as `cursor` to get the next page. Absent on the last page. */
             nextCursor?: string;
-            /** @description How many approvals the stop holds. For callers who may release it, this includes those that they may not read. */
+            /** @description How many approvals the stop has put on hold. For callers who may release the stop, this includes approvals that they may not read. */
             counts: {
-                /** @description Approvals that no client has received yet. */
+                /** @description The number of held approvals that no client has received yet. */
                 notReceived: number;
-                /** @description Approvals that a client has received, and may have used. */
+                /** @description The number of held approvals that a client has already received, and may have acted on. */
                 received: number;
             };
         };
+        /** @description Selects which of the approvals held by an emergency stop to revoke. */
         RevocationRequest: {
             /** @description The IDs of the requests to revoke, whether a client has received them or not. */
             ids?: string[];
             /** @description Revokes every held approval that no client has received. */
             allNotReceived?: boolean;
         };
+        /** @description The result of revoking approvals held by an emergency stop. */
         RevocationResult: {
             /** @description How many approvals this call revoked. */
             revoked: number;
             /** @description The given IDs that the stop doesn't hold, for example because they were already revoked. */
             notHeld: string[];
         };
+        /** @description The active and recently released emergency stops. */
         EmergencyStopList: {
+            /** @description The active stops that the caller may view, and those released in the last 7 days. */
             items: components["schemas"]["EmergencyStop"][];
-            /** @description Clusters whose stops can't be read. Nothing starts there. */
+            /** @description A message for each cluster whose emergency stops can't be read. As a precaution, nothing starts in those clusters. */
             problems: string[];
-            /** @description True if the caller may stop something. */
+            /** @description True if the caller may create an emergency stop for at least one scope. */
             canStop: boolean;
         };
-        /** @description What the steps of an attempt reported about their model calls. */
+        /** @description The language model usage and cost that an attempt's steps reported. */
         ModelUsage: {
+            /** @description The number of requests made to models. */
             calls: number;
+            /** @description The total number of tokens sent to models. */
             inputTokens: number;
+            /** @description The total number of tokens that models generated. */
             outputTokens: number;
-            /** @description Absent if no call has a known price. */
+            /** @description The cost of the model calls, in US dollars. Absent if no call has a known price. */
             costUsd?: number;
-            /** @description True if the real figures may be higher: a step was killed, its file can't be read, or some calls have no price. */
+            /** @description True if the real usage may be higher, because a step was killed, its usage report can't be read, or some calls have no known price. */
             isLowerBound: boolean;
             /** @description True if a step stopped calling the model because of the run's budget. */
             limitReached?: boolean;
-            /** @description Why the figures are a lower bound. */
+            /** @description Why the reported usage may be lower than the real usage. */
             problem?: string;
         };
         /** @description When a schedule launches workloads. The fields are those of the resource AgentWorkloadSchedule. */
         ScheduleTiming: {
-            /** @description Cron expression with five fields, or a word like `@daily`. */
+            /** @description When to launch, as a five-field cron expression such as `0 6 * * 1-5`, or a macro such as `@daily`. */
             schedule: string;
-            /** @description IANA name. Default: Etc/UTC. */
+            /** @description The IANA time zone of the cron expression, such as `Europe/Berlin`. Default: `Etc/UTC`. */
             timeZone?: string;
             /**
-             * @description Default: Allow.
+             * @description What happens if the previous workload is still active. `Allow` launches another, `Forbid` skips this run, and `Replace` stops the previous one first. Default: `Allow`.
              * @enum {string}
              */
             concurrencyPolicy?: "Allow" | "Forbid" | "Replace";
+            /** @description How many seconds late a missed run may still be launched. By default, there is no limit. */
             startingDeadlineSeconds?: number;
+            /** @description If true, pauses the schedule. Runs missed during the pause are not launched later. Default: false. */
             suspend?: boolean;
+            /** @description How many completed workloads to keep in the cluster. Older ones remain in the archive. Default: 3. */
             successfulWorkloadsHistoryLimit?: number;
+            /** @description How many failed workloads to keep in the cluster. Older ones remain in the archive. Default: 3. */
             failedWorkloadsHistoryLimit?: number;
         };
+        /** @description A schedule to create: what it launches, and when. */
         ScheduleRequest: {
-            /** @description What each time launches. `name` is the name of the schedule. Default: made from the pipeline's name. */
+            /** @description The workload to launch at each scheduled time. Its `name` becomes the schedule's name, which by default is derived from the pipeline's. */
             launch: components["schemas"]["LaunchRequest"];
             timing: components["schemas"]["ScheduleTiming"];
         };
+        /** @description New settings for an existing schedule. */
         ScheduleChange: {
-            /** @description Of the schedule that the caller saw. Another one is a conflict. */
+            /** @description The schedule's `generation`, as you last read it. The call returns 409 if the schedule has changed since. */
             generation: number;
             timing: components["schemas"]["ScheduleTiming"];
-            /** @description What each time launches from now on. `name` does nothing. Default: as before. */
+            /** @description The workload to launch from now on. Its `name` is ignored. Omit the field to change only the timing. */
             launch?: components["schemas"]["LaunchRequest"];
         };
+        /** @description A request to launch a schedule's workload immediately. */
         ScheduleRunRequest: {
-            /** @description Of the schedule that the caller saw. Another one is a conflict. */
+            /** @description The schedule's `generation`, as you last read it. The call returns 409 if the schedule has changed since. */
             generation: number;
         };
+        /** @description One page of the list of schedules. */
         SchedulePage: {
+            /** @description The schedules on this page, sorted by name. */
             items: components["schemas"]["Schedule"][];
-            /** @description Where schedules may be missing here, and why. Absent if none are. */
+            /** @description The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated. */
             incomplete?: components["schemas"]["Gap"][];
-            /** @description Absent on the last page. */
+            /** @description Pass this value as `cursor` to get the next page. Absent on the last page. */
             nextCursor?: string;
+            /** @description The number of schedules that match the query, across all pages. */
             total: number;
         };
+        /** @description An `AgentWorkloadSchedule`, which launches a workload repeatedly. */
         Schedule: {
+            /** @description The cluster that the schedule is in, by its name in app-config. */
             cluster: string;
+            /** @description The Kubernetes namespace that the schedule is in. */
             namespace: string;
+            /** @description The Kubernetes resource name of the schedule. */
             name: string;
+            /** @description The Kubernetes UID of the schedule, which distinguishes it from others that had the same name. */
             uid: string;
+            /** @description A number that increases whenever the schedule's spec changes. Send it when you update or run the schedule. */
             generation: number;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the schedule was created.
+             */
             createdAt: string;
-            /** @description Whole in the detail of one schedule; lists have its first 200 characters at most, with "…" at the end of a cut one. */
+            /** @description The task of the schedule's workloads. Lists truncate it to 200 characters, ending in "…". */
             objective: string;
+            /** @description The entity ref of the user or group that owns the schedule, such as `group:default/payments`. */
             owner?: string;
-            /** @description The spec of its workloads. Only in the detail of one schedule. */
+            /** @description The spec of the workloads that the schedule launches. Omitted in lists. */
             spec?: {
                 [key: string]: unknown;
             };
-            /** @description The spec of its workloads as YAML. Only in the detail of one schedule. Whoever changes the schedule becomes the requester of all this. */
+            /** @description The spec of the schedule's workloads as YAML. Review it before an update, because you become their requester. Omitted in lists. */
             manifest?: string;
-            /** @description Who last changed it in the portal. Absent after any other change: then its workloads have no requester. */
+            /** @description The user who last saved the schedule in Backstage, and in whose name its workloads run. Absent if it was last changed in another way, such as with `kubectl`. */
             requester?: string;
+            /** @description The pipeline that the schedule runs. */
             pipeline: {
+                /** @description The name of the pipeline's WorkflowTemplate or ClusterWorkflowTemplate. */
                 name: string;
-                /** @enum {string} */
+                /**
+                 * @description Whether the pipeline is a namespaced or a cluster-wide Argo template.
+                 * @enum {string}
+                 */
                 kind: "WorkflowTemplate" | "ClusterWorkflowTemplate";
+                /** @description The pipeline's display name. Absent if it has none, or no longer exists. */
                 title?: string;
             };
             timing: components["schemas"]["ScheduleTiming"];
-            /** @description The next times, at most five. Empty while it is suspended. */
+            /** @description Up to five upcoming launch times. Empty while the schedule is suspended. */
             nextRuns: string[];
-            /** @description The newest workload that is still in the cluster. */
+            /** @description The schedule's most recent workload that is still in the cluster. */
             lastRun?: {
+                /** @description The name of the workload, in the schedule's namespace. */
                 name: string;
                 state: components["schemas"]["WorkloadState"];
                 standing?: components["schemas"]["Standing"];
-                /** Format: date-time */
+                /**
+                 * Format: date-time
+                 * @description When the schedule launched the workload.
+                 */
                 createdAt: string;
             };
-            /** @description How many of its workloads have not ended. */
+            /** @description The number of the schedule's workloads that haven't finished. */
             running: number;
-            /** @description Why it launched nothing last time, or can launch nothing. */
+            /** @description Why the schedule's last run wasn't launched, or why it can't launch any. */
             problem?: string;
-            /** @description Why the caller can't do something now. The rest is possible. */
+            /** @description The operations that the caller can't perform at the moment, each with the reason. Operations that aren't listed are available. */
             refusals: {
+                /** @description Why the caller can't update the schedule. Absent if they can. */
                 change?: string;
+                /** @description Why the caller can't delete the schedule. Absent if they can. */
                 delete?: string;
+                /** @description Why the caller can't run the schedule now. Absent if they can. */
                 run?: string;
             };
         };
+        /** @description The result of a dry run: the workload that would be created, and any problems. */
         LaunchPreview: {
-            /** @description Name of the workload. */
+            /** @description The name that the workload would get. */
             name: string;
-            /** @description The AgentWorkload as YAML. */
+            /** @description The `AgentWorkload` that would be created, as YAML. */
             manifest: string;
             terms: components["schemas"]["GateTerms"];
-            /** @description Why the launch would fail; empty when it would not. */
+            /** @description Why the launch would fail. Empty if it would succeed. */
             problems: {
+                /** @description The field that causes the problem, if it is a specific one. */
                 field?: string;
+                /** @description What is wrong with the launch, as text for display. */
                 message: string;
             }[];
-            /** @description What may keep its gates from being approved. */
+            /** @description Possible problems with the gates that don't prevent the launch, such as an unknown approver. */
             warnings: string[];
         };
+        /** @description A step or gate in the graph of a run. */
         Node: {
-            /** @description Argo's node id, or `planned:<task>` for a task without a node. */
+            /** @description Argo's node ID, which other routes take as `nodeId`. It is `planned:<task>` for a step that Argo hasn't created yet. */
             id: string;
+            /** @description The node's full name in the Argo Workflow. */
             name: string;
+            /** @description The step's short name in Argo, by which policies refer to it. */
             displayName: string;
-            /** @description What pages call the step, from the annotation `agent-workloads.io/title` of its template. Policies use `displayName`. */
+            /** @description The step's label in the UI, from the annotation `agent-workloads.io/title` on its template. */
             title?: string;
             /** @description Argo's node type: Pod, Suspend, DAG, Steps, StepGroup, TaskGroup, Retry, Skipped… */
             type: string;
-            /** @enum {string} */
+            /**
+             * @description The step's phase in Argo, with two additions: `NotStarted` if the run hasn't reached it, and `Waiting` if it is suspended.
+             * @enum {string}
+             */
             phase: "NotStarted" | "Pending" | "Running" | "Waiting" | "Succeeded" | "Skipped" | "Failed" | "Error" | "Omitted";
+            /** @description Details of the step's phase, such as why it failed. */
             message?: string;
+            /** @description The name of the Argo template that the step runs. */
             templateName?: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the step started. Absent until then.
+             */
             startedAt?: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the step ended. Absent until then.
+             */
             finishedAt?: string;
+            /** @description The IDs of the steps and gates that directly follow this one. */
             children: string[];
+            /** @description The input parameters that the step received. */
             inputs?: components["schemas"]["Parameter"][];
+            /** @description The output parameters that the step produced. */
             outputs?: components["schemas"]["Parameter"][];
             blocked?: components["schemas"]["Blocked"];
             suspend?: components["schemas"]["SuspendDetails"];
+            /** @description The exit code of the step's main container, once it has ended. */
             exitCode?: string;
-            /** @description How often the step was tried. */
+            /** @description How many times Argo has tried the step within this run. */
             attempts?: number;
             /** @description The tries of a step that Argo may retry, oldest first. */
             tries?: components["schemas"]["Try"][];
         };
+        /** @description One execution of a step that Argo may retry. */
         Try: {
-            /** @description Argo's node id. */
+            /** @description The Argo node ID of this try. Use it as `nodeId` to read its log. */
             id: string;
-            /** @enum {string} */
+            /**
+             * @description The phase that Argo reports for this try.
+             * @enum {string}
+             */
             phase: "Pending" | "Running" | "Succeeded" | "Skipped" | "Failed" | "Error" | "Omitted";
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the try started. Absent until then.
+             */
             startedAt?: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the try ended. Absent until then.
+             */
             finishedAt?: string;
             /** @description Why the try failed, in plain words. */
             message?: string;
         };
         /** @description Why a step can't start. */
         Blocked: {
-            /** @description In plain words, e.g. "The image ghcr.io/acme/agent:2 does not exist, or the cluster may not read it". */
+            /** @description What keeps the step from starting, such as an image that can't be pulled. */
             message: string;
-            /** @description What to do. */
+            /** @description How to fix the problem so that the step can start. */
             suggestion?: string;
         };
+        /** @description A Kubernetes event about a run or one of its pods. */
         RunEvent: {
             /**
              * Format: date-time
-             * @description When it happened last.
+             * @description When the event last occurred.
              */
             at: string;
-            /** @description How often it happened. */
+            /** @description How many times the event has occurred. */
             count: number;
-            /** @enum {string} */
+            /**
+             * @description The Kubernetes event type. `Warning` indicates a possible problem.
+             * @enum {string}
+             */
             severity: "Normal" | "Warning";
+            /** @description The Kubernetes object that the event concerns. */
             about: {
-                /** @description E.g. Pod or Workflow. */
+                /** @description The Kubernetes kind of the object, such as `Pod` or `Workflow`. */
                 kind: string;
+                /** @description The Kubernetes object's `metadata.name`. */
                 name: string;
-                /** @description Display name of the step. */
+                /** @description The step's display name in the Argo Workflow. */
                 step?: string;
+                /** @description The Argo node ID of the step, which identifies it within its run. */
                 nodeId?: string;
             };
-            /** @description In plain words where the portal knows the event. */
+            /** @description What happened. The backend rewrites the events that it recognizes in plain language. */
             message: string;
             /** @description Reason and message as Kubernetes reported them, if `message` differs. */
             original?: string;
         };
+        /** @description An Argo input or output parameter of a step or a run. */
         Parameter: {
+            /** @description The parameter's name in the Argo template. */
             name: string;
+            /** @description The parameter's value as a string. Absent if it has none yet. */
             value?: string;
         };
+        /** @description One execution of a workload, with the graph of its steps. */
         Attempt: {
+            /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
             attempt: number;
             phase: components["schemas"]["Phase"];
             state: components["schemas"]["WorkloadState"];
             standing?: components["schemas"]["Standing"];
+            /** @description The name of the Argo Workflow that runs this attempt. */
             workflowName?: string;
+            /** @description The Kubernetes UID of the Argo Workflow that runs this attempt. */
             workflowUid?: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the attempt started. Absent until then.
+             */
             startedAt?: string;
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the attempt ended. Absent until then.
+             */
             finishedAt?: string;
+            /** @description An explanation of the attempt's state, such as why it failed. */
             message?: string;
+            /** @description True if this data comes from the archive in the database, and not from the cluster. */
             archived: boolean;
-            /** @description Steps and gates only (groups are folded away); `children` are the steps and gates that come next. */
+            /** @description The attempt's steps and gates, linked by their `children`. Argo's grouping nodes, such as DAGs, are omitted. */
             nodes: components["schemas"]["Node"][];
         };
+        /** @description A file that a step stored as an output. */
         Artifact: {
+            /** @description The Argo node ID of the step, which identifies it within its run. */
             nodeId: string;
-            /** @description Display name of the step. */
+            /** @description The step's display name in the Argo Workflow. */
             step: string;
-            /** @description The output artifact's name. */
+            /** @description The name of the step's output artifact in Argo. */
             artifact: string;
-            /** @description The file inside a directory artifact. */
+            /** @description The file's path within the artifact, if the artifact is a directory. */
             file?: string;
+            /** @description The file's media type, such as `image/png`. */
             contentType: string;
-            /** @enum {string} */
+            /**
+             * @description Which viewer the UI uses for the file. `download` means that it has no preview.
+             * @enum {string}
+             */
             view: "image" | "markdown" | "json" | "csv" | "diff" | "html" | "text" | "download";
+            /** @description The size of the file in bytes, if known. */
             bytes?: number;
-            /** @description Only if the step recorded it. */
+            /** @description The file's SHA-256 checksum, if the step recorded one. */
             sha256?: string;
-            /** @description What it shows, e.g. the URL of a screenshot. */
+            /** @description A caption for the file, such as the URL of the page in a screenshot. */
             title?: string;
-            /** @description Why nobody can read it here. */
+            /** @description Why the file can't be read through Backstage. */
             problem?: string;
-            /** @description Where Argo's UI has a file that the backend may not read. */
+            /** @description A link to the file in Argo's UI, if the backend isn't allowed to read it. */
             argoUrl?: string;
         };
     };
     responses: {
-        /** @description The request is recorded, or nothing was left to do. */
+        /** @description The command was accepted, or there was nothing to do. `changed` says which. */
         Requested: {
             headers: {
                 [name: string]: unknown;
@@ -3410,7 +4411,7 @@ export interface components {
                 "application/json": components["schemas"]["RequestResult"];
             };
         };
-        /** @description An error that says what happened, where and what to do. */
+        /** @description The request failed. `error.message` says why, and what to do. */
         Error: {
             headers: {
                 [name: string]: unknown;
@@ -3443,6 +4444,7 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
+                        /** @description The clusters that are configured in app-config. */
                         items: components["schemas"]["Cluster"][];
                         policy?: components["schemas"]["PolicyEngine"];
                     };
@@ -3481,24 +4483,26 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description OK */
+            /** @description The result of the health check. */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
+                        /** @description True if all clusters and the policy engine are reachable. */
                         healthy: boolean;
                     };
                 };
             };
-            /** @description OK */
+            /** @description The result of the health check. */
             503: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
+                        /** @description True if all clusters and the policy engine are reachable. */
                         healthy: boolean;
                     };
                 };
@@ -3509,7 +4513,9 @@ export interface operations {
     listPipelines: {
         parameters: {
             query?: {
+                /** @description Returns only results from the cluster with this name. */
                 cluster?: string;
+                /** @description Returns only results from this Kubernetes namespace. */
                 namespace?: string;
             };
             header?: never;
@@ -3525,7 +4531,9 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
+                        /** @description The pipelines that match the filters. */
                         items: components["schemas"]["Pipeline"][];
+                        /** @description The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated. */
                         incomplete: components["schemas"]["Gap"][];
                     };
                 };
@@ -3562,8 +4570,11 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
@@ -3587,8 +4598,11 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
@@ -3596,9 +4610,9 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["PolicyDraft"] & {
-                    /** @description The version that the caller changed. */
+                    /** @description The `version` of the policy that you edited. The call returns 409 if the policy has changed since. */
                     version: string;
-                    /** @description A pipeline that is gone, and whose policy this is from now on. */
+                    /** @description The name of a deleted or renamed pipeline whose leftover policy this one replaces. See `leftOvers` in the policy. */
                     replaces?: string;
                 };
             };
@@ -3621,8 +4635,11 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
@@ -3630,7 +4647,7 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": {
-                    /** @description The version that the caller checked. */
+                    /** @description The `version` of the policy that you reviewed. The call returns 409 if the policy has changed since. */
                     version: string;
                 };
             };
@@ -3651,14 +4668,18 @@ export interface operations {
     deletePipeline: {
         parameters: {
             query?: {
+                /** @description If true, reports what would be removed and what prevents the removal, without removing anything. */
                 dryRun?: boolean;
-                /** @description The uid from a dry run. Protects a later pipeline of the same name. */
+                /** @description The pipeline's `uid`, as returned by a dry run. Prevents removing a newer pipeline with the same name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
@@ -3682,8 +4703,11 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
@@ -3707,8 +4731,11 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
@@ -3732,20 +4759,26 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
         };
+        /** @description The approval request that was created for the rule. Absent if the rule was added to the policy directly. */
         requestBody: {
             content: {
                 "application/json": {
+                    /** @description The Kubernetes UID of the Argo Workflow that the gate belongs to. */
                     workflowUid: string;
+                    /** @description The Argo node ID of the gate, which identifies it within its run. */
                     nodeId: string;
-                    /** @description Of the rule that the caller saw. It's a conflict if newer decisions have changed the rule. */
+                    /** @description The `id` of the suggested or previewed rule. The call returns 409 if newer decisions have changed that rule. */
                     id: string;
-                    /** @description As in the preview. Without it, the rule is the one that the gate suggests. */
+                    /** @description The ID of the action for which the rule was previewed. Omit it to add the rule that was suggested for the gate. */
                     actionId?: string;
                     choices?: components["schemas"]["RuleChoices"];
                 };
@@ -3759,7 +4792,7 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
-                        /** @description Absent if the rule is in the policy now. */
+                        /** @description The approval request that was created for the rule. Absent if the rule was added to the policy directly. */
                         request?: components["schemas"]["AskedApproval"];
                     };
                 };
@@ -3772,8 +4805,11 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
@@ -3781,8 +4817,12 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": {
+                    /** @description The name of the auto-approval rule to change. */
                     rule: string;
-                    /** @enum {string} */
+                    /**
+                     * @description `renew` extends the rule to 90 days from now. `remove` deletes it with its tests. `resume` reactivates a paused rule. `keep` confirms a rule that has `needsReview`.
+                     * @enum {string}
+                     */
                     change: "renew" | "remove" | "resume" | "keep";
                 };
             };
@@ -3803,13 +4843,18 @@ export interface operations {
     getOffer: {
         parameters: {
             query: {
+                /** @description The Kubernetes UID of the Argo Workflow that the gate belongs to. */
                 workflowUid: string;
+                /** @description The Argo node ID of the gate, which identifies it within its run. */
                 nodeId: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
@@ -3823,10 +4868,10 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
-                        /** @description False until the portal has recorded the end of the gate. */
+                        /** @description False until the backend has recorded the gate's outcome. Try again shortly in that case. */
                         isKnown: boolean;
                         offer?: components["schemas"]["RuleOffer"];
-                        /** @description The approved actions that a rule of the caller could have auto-approved. */
+                        /** @description The IDs of the gate's approved actions for which the caller can draft an auto-approval rule. */
                         actionIds?: string[];
                     };
                 };
@@ -3839,8 +4884,11 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
@@ -3848,8 +4896,11 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": {
+                    /** @description The Kubernetes UID of the Argo Workflow that the gate belongs to. */
                     workflowUid: string;
+                    /** @description The Argo node ID of the gate, which identifies it within its run. */
                     nodeId: string;
+                    /** @description The ID of the gate's action from which to draft the rule. */
                     actionId: string;
                     choices?: components["schemas"]["RuleChoices"];
                 };
@@ -3873,8 +4924,11 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
@@ -3898,8 +4952,11 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
             };
             cookie?: never;
@@ -3907,9 +4964,9 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["PolicyDraft"] & {
-                    /** @description The text of a `proposal.json`. */
+                    /** @description A sample proposal to evaluate, as the text of a `proposal.json`. */
                     proposal?: string;
-                    /** @description How many of the last gates to judge. Default: 200. */
+                    /** @description How many of the pipeline's most recent gates to evaluate with the draft. Default: 200. */
                     gates?: number;
                 };
             };
@@ -3930,9 +4987,13 @@ export interface operations {
     listDecidedGates: {
         parameters: {
             query?: {
+                /** @description The `nextCursor` of the previous page. Omit it to get the first page. */
                 cursor?: string;
+                /** @description Returns only results from the cluster with this name. */
                 cluster?: string;
+                /** @description Returns only results from this Kubernetes namespace. */
                 namespace?: string;
+                /** @description Returns only results for the pipeline with this name. */
                 pipeline?: string;
             };
             header?: never;
@@ -3948,8 +5009,9 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
+                        /** @description One page of closed gates, newest first. */
                         items: components["schemas"]["DecidedGate"][];
-                        /** @description Absent on the last page. */
+                        /** @description Pass this value as `cursor` to get the next page. Absent on the last page. */
                         nextCursor?: string;
                     };
                 };
@@ -3960,6 +5022,7 @@ export interface operations {
     getGateReport: {
         parameters: {
             query?: {
+                /** @description How many days back the report reaches. */
                 days?: number;
             };
             header?: never;
@@ -3983,7 +5046,7 @@ export interface operations {
     getInsights: {
         parameters: {
             query?: {
-                /** @description 0 is the seven days that end today. */
+                /** @description Which week to report. 0 is the seven days that end today, 1 the seven days before those, and so on. */
                 weeksAgo?: number;
             };
             header?: never;
@@ -4009,6 +5072,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
             };
             cookie?: never;
@@ -4036,6 +5100,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
             };
             cookie?: never;
@@ -4063,6 +5128,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
             };
             cookie?: never;
@@ -4070,6 +5136,7 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": {
+                    /** @description The Kubernetes objects to check. */
                     objects: components["schemas"]["ObjectKey"][];
                 };
             };
@@ -4082,6 +5149,7 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
+                        /** @description The readiness of each requested object. */
                         items: components["schemas"]["ObjectReadiness"][];
                     };
                 };
@@ -4094,6 +5162,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
             };
             cookie?: never;
@@ -4101,10 +5170,11 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": {
+                    /** @description The complete WorkflowTemplate to check. */
                     manifest: {
                         [key: string]: unknown;
                     };
-                    /** @description Where it would be applied; its references are looked up there. */
+                    /** @description The namespace in which the pipeline would be applied. Objects that it refers to are looked up there. */
                     namespace?: string;
                 };
             };
@@ -4117,6 +5187,7 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
+                        /** @description The errors and warnings that the linter found. */
                         problems: components["schemas"]["LintProblem"][];
                     };
                 };
@@ -4127,6 +5198,7 @@ export interface operations {
     listEnvironments: {
         parameters: {
             query?: {
+                /** @description Returns only results from the cluster with this name. */
                 cluster?: string;
             };
             header?: never;
@@ -4142,9 +5214,11 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
+                        /** @description The environments that the caller may view. */
                         items: components["schemas"]["Environment"][];
                         /** @description False if the caller may not create an environment in any namespace. */
                         mayCreate?: boolean;
+                        /** @description The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated. */
                         incomplete: components["schemas"]["Gap"][];
                     };
                 };
@@ -4157,7 +5231,9 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
             };
             cookie?: never;
@@ -4179,11 +5255,14 @@ export interface operations {
     deleteEnvironment: {
         parameters: {
             query?: {
+                /** @description If true, reports what would be removed, without removing anything. */
                 dryRun?: boolean;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
             };
             cookie?: never;
@@ -4207,7 +5286,9 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
             };
             cookie?: never;
@@ -4223,7 +5304,9 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
             };
             cookie?: never;
@@ -4256,7 +5339,9 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
             };
             cookie?: never;
@@ -4280,7 +5365,9 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
             };
             cookie?: never;
@@ -4302,35 +5389,47 @@ export interface operations {
     listWorkloads: {
         parameters: {
             query?: {
+                /** @description Returns only results from the cluster with this name. */
                 cluster?: string;
+                /** @description Returns only results from this Kubernetes namespace. */
                 namespace?: string;
+                /** @description Returns only workloads in one of these states. */
                 state?: components["schemas"]["WorkloadState"][];
-                /** @description As `state`, but Failed includes rejected runs. */
+                /** @description Returns only workloads in one of these phases. Unlike in the `state` filter, `Failed` includes rejected runs. */
                 phase?: components["schemas"]["Phase"][];
-                /** @description As `state`, but by the words that people see. */
+                /** @description Returns only workloads with one of these detailed statuses, which the UI displays. */
                 shown?: components["schemas"]["ShownState"][];
+                /** @description Returns only workloads owned by the user or group with this entity ref. */
                 owner?: string;
+                /** @description Returns only workloads started by the user with this entity ref. */
                 requester?: string;
+                /** @description Returns only results for the pipeline with this name. */
                 pipeline?: string;
-                /** @description Only runs of the schedule with this name. Use it with cluster and namespace. */
+                /** @description Returns only workloads launched by the schedule with this name. Use it with `cluster` and `namespace`. */
                 schedule?: string;
-                /** @description Only runs that work on the catalog entity with this ref. */
+                /** @description Returns only workloads that work on the catalog entity with this ref. */
                 target?: string;
+                /** @description Returns only workloads created at or after this time. */
                 createdSince?: string;
+                /** @description Returns only workloads created at or before this time. */
                 createdUntil?: string;
-                /** @description Only runs that have ended since then. */
+                /** @description Returns only workloads that have finished since this time. */
                 finishedSince?: string;
-                /** @description Requested by the caller or owned by the caller or a group of theirs. */
+                /** @description If true, returns only workloads that the caller started, or that the caller or one of their groups owns. */
                 mine?: boolean;
-                /** @description With a waiting gate that the caller can decide. False: with one that only others can decide. */
+                /** @description If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide. */
                 waitingForMe?: boolean;
-                /** @description Text in name or objective. */
+                /** @description Returns only results whose name or objective contains this text. */
                 q?: string;
+                /** @description The field to sort by. A leading `-` sorts in descending order. */
                 sort?: "created" | "-created" | "name" | "-name" | "owner" | "-owner" | "pipeline" | "-pipeline" | "state" | "-state" | "deadline" | "-deadline";
+                /** @description The `nextCursor` of the previous page. Omit it to get the first page. */
                 cursor?: string;
+                /** @description The maximum number of items on a page. */
                 limit?: number;
+                /** @description If true, lists finished runs from the archive, including deleted workloads, instead of the workloads in the clusters. */
                 archived?: boolean;
-                /** @description Lists only one workload of each batch. `batches` and `total` count all of them. */
+                /** @description If true, lists only one workload of each batch. `batches` and `total` in the response still count all of them. */
                 groupBatches?: boolean;
             };
             header?: never;
@@ -4345,6 +5444,38 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "items": [
+                     *         {
+                     *           "cluster": "production",
+                     *           "namespace": "research",
+                     *           "name": "price-check-4d7a1",
+                     *           "uid": "0c6f8d14-2b7e-4a95-b3c1-6e9f2a7d5081",
+                     *           "objective": "Compare the prices of the plans",
+                     *           "requester": "user:default/ada",
+                     *           "pipeline": {
+                     *             "name": "price-check",
+                     *             "kind": "WorkflowTemplate"
+                     *           },
+                     *           "phase": "Running",
+                     *           "state": "Running",
+                     *           "attempt": 1,
+                     *           "createdAt": "2026-12-01T09:00:00Z",
+                     *           "gates": [],
+                     *           "archived": false
+                     *         }
+                     *       ],
+                     *       "total": 1,
+                     *       "counts": {
+                     *         "waitingForMe": 0,
+                     *         "waiting": 0,
+                     *         "running": 1,
+                     *         "failed24h": 0,
+                     *         "failures24h": 0
+                     *       }
+                     *     }
+                     */
                     "application/json": components["schemas"]["WorkloadPage"];
                 };
             };
@@ -4354,9 +5485,11 @@ export interface operations {
     createWorkload: {
         parameters: {
             query?: {
+                /** @description If true, runs the checks of the backend and of Kubernetes, and returns a preview without creating anything. */
                 dryRun?: boolean;
             };
             header?: {
+                /** @description A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original workload for as long as it exists. Without a key, every call launches a new one. */
                 "Idempotency-Key"?: string;
             };
             path?: never;
@@ -4364,11 +5497,33 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "cluster": "production",
+                 *       "namespace": "research",
+                 *       "pipeline": {
+                 *         "name": "price-check"
+                 *       },
+                 *       "objective": "Compare the prices of the plans",
+                 *       "targetUrls": [
+                 *         "https://example.com/pricing"
+                 *       ],
+                 *       "approval": {
+                 *         "mode": "Manual",
+                 *         "approvers": [
+                 *           "group:default/approvers"
+                 *         ]
+                 *       },
+                 *       "timeouts": {
+                 *         "suspendGate": 86400
+                 *       }
+                 *     }
+                 */
                 "application/json": components["schemas"]["LaunchRequest"];
             };
         };
         responses: {
-            /** @description What would be created */
+            /** @description The result of a dry run. Nothing was created. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4377,7 +5532,7 @@ export interface operations {
                     "application/json": components["schemas"]["LaunchPreview"];
                 };
             };
-            /** @description Created, now or before */
+            /** @description The workload that this call created, or an earlier call with the same idempotency key. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -4392,6 +5547,7 @@ export interface operations {
     listWorkloadFilters: {
         parameters: {
             query?: {
+                /** @description If true, takes the values from the archive instead of the workloads in the clusters. */
                 archived?: boolean;
             };
             header?: never;
@@ -4415,15 +5571,18 @@ export interface operations {
     getWorkload: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
-                /** @description An earlier attempt, with its own spec and gates. */
+                /** @description The number of an earlier attempt to return, with the spec and gates that it had. Default: the latest attempt. */
                 attempt?: number;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
             };
             cookie?: never;
@@ -4445,13 +5604,16 @@ export interface operations {
     deleteWorkload: {
         parameters: {
             query: {
-                /** @description Of the workload that the caller saw. Another one of the same name stays. */
+                /** @description The UID of the workload to delete. Prevents deleting a newer workload with the same name. */
                 uid: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
             };
             cookie?: never;
@@ -4465,13 +5627,16 @@ export interface operations {
     runAgain: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
             };
             cookie?: never;
@@ -4489,19 +5654,28 @@ export interface operations {
     stopRun: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
             };
             cookie?: never;
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "attempt": 1,
+                 *       "strategy": "Stop"
+                 *     }
+                 */
                 "application/json": components["schemas"]["StopRequest"];
             };
         };
@@ -4513,14 +5687,18 @@ export interface operations {
     getAttempt: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
             };
             cookie?: never;
@@ -4542,14 +5720,18 @@ export interface operations {
     listArtifacts: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
             };
             cookie?: never;
@@ -4563,6 +5745,7 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
+                        /** @description The stored files of all steps. */
                         items: components["schemas"]["Artifact"][];
                     };
                 };
@@ -4573,26 +5756,33 @@ export interface operations {
     readArtifact: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
-                /** @description The file inside a directory artifact, as listed. */
+                /** @description The path of a file inside a directory artifact, as in `file` in the list of artifacts. */
                 file?: string;
+                /** @description If true, tells the browser to save the response as a file instead of displaying it. */
                 download?: boolean;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
+                /** @description The Argo node ID of the step, which identifies it within its run. */
                 nodeId: string;
+                /** @description The name of the step's output artifact in Argo. */
                 artifact: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The whole file */
+            /** @description The whole file. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4601,7 +5791,7 @@ export interface operations {
                     "*/*": string;
                 };
             };
-            /** @description The range asked for */
+            /** @description The part of the file that the `Range` header selects. */
             206: {
                 headers: {
                     [name: string]: unknown;
@@ -4616,15 +5806,20 @@ export interface operations {
     getGate: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
+                /** @description The Argo node ID of the gate, which identifies it within its run. */
                 nodeId: string;
             };
             cookie?: never;
@@ -4646,15 +5841,20 @@ export interface operations {
     getAttestation: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
+                /** @description The Argo node ID of the gate, which identifies it within its run. */
                 nodeId: string;
             };
             cookie?: never;
@@ -4689,6 +5889,7 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
+                        /** @description The public keys, starting with the current one. */
                         items: components["schemas"]["SigningKey"][];
                     };
                 };
@@ -4699,14 +5900,18 @@ export interface operations {
     listEvents: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
             };
             cookie?: never;
@@ -4720,6 +5925,7 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
+                        /** @description The attempt's events, newest first. */
                         items: components["schemas"]["RunEvent"][];
                     };
                 };
@@ -4730,29 +5936,35 @@ export interface operations {
     readLog: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
+                /** @description The container of the step's pod whose log to read. */
                 container?: string;
-                /** @description Waits for new lines until the step has ended. */
+                /** @description If true, keeps streaming new lines until the step ends. */
                 follow?: boolean;
-                /** @description Only so many lines from the end, and at most 8 MiB of a stored log. */
+                /** @description Returns only this many lines from the end of the log, and at most 8 MiB of an archived log. */
                 tail?: number;
+                /** @description If true, tells the browser to save the response as a file instead of displaying it. */
                 download?: boolean;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
-                /** @description A step, or one of its tries. A step stands for its last try. */
+                /** @description The Argo node ID of a step, or of one of its tries. A retried step's ID selects its last try. */
                 nodeId: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The log */
+            /** @description The log as plain text. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4767,16 +5979,20 @@ export interface operations {
     getProposal: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
-                /** @description The `proposalDigest` of the gate. */
+                /** @description The `proposalDigest` of the gate whose proposal to return. */
                 digest: string;
             };
             cookie?: never;
@@ -4789,6 +6005,25 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "summary": "One order was charged twice.",
+                     *       "confidence": 0.97,
+                     *       "actions": [
+                     *         {
+                     *           "id": "refund-1",
+                     *           "title": "Refund order 1042",
+                     *           "kind": "refund",
+                     *           "parameters": {
+                     *             "order": 1042,
+                     *             "amount": 19.5,
+                     *             "currency": "EUR"
+                     *           },
+                     *           "destructive": true
+                     *         }
+                     *       ]
+                     *     }
+                     */
                     "application/json": components["schemas"]["Proposal"];
                 };
             };
@@ -4798,14 +6033,18 @@ export interface operations {
     listResults: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
                 attempt: number;
             };
             cookie?: never;
@@ -4819,6 +6058,7 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
+                        /** @description One entry for each step that reported results. */
                         items: components["schemas"]["StepResult"][];
                     };
                 };
@@ -4829,27 +6069,44 @@ export interface operations {
     decideGate: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header: {
+                /** @description A unique value, such as a UUID, that makes the call safe to retry. The same user, gate and key get the decision that was already recorded. */
                 "Idempotency-Key": string;
             };
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The Argo node ID of the gate, which identifies it within its run. */
                 nodeId: string;
             };
             cookie?: never;
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "decision": "approve",
+                 *       "evidenceDigest": "sha256:5d1f7a3c9e0b48265d1f7a3c9e0b4826c4a8e2f60b7d9135c4a8e2f60b7d9135",
+                 *       "comment": "The second refund was already paid.",
+                 *       "selection": {
+                 *         "excluded": [
+                 *           "refund-2"
+                 *         ]
+                 *       }
+                 *     }
+                 */
                 "application/json": components["schemas"]["DecisionRequest"];
             };
         };
         responses: {
-            /** @description Recorded, now or before */
+            /** @description The decision that this call recorded, or an earlier call with the same idempotency key. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -4864,14 +6121,18 @@ export interface operations {
     remindApprovers: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The Argo node ID of the gate, which identifies it within its run. */
                 nodeId: string;
             };
             cookie?: never;
@@ -4885,14 +6146,18 @@ export interface operations {
     continueActions: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
+                /** @description The Argo node ID of the gate, which identifies it within its run. */
                 nodeId: string;
             };
             cookie?: never;
@@ -4906,9 +6171,11 @@ export interface operations {
     requestApproval: {
         parameters: {
             query?: {
+                /** @description If true, runs the same checks as a real call, but creates no request and notifies nobody. */
                 dryRun?: boolean;
             };
             header?: {
+                /** @description A unique value that makes the call safe to retry. The same caller and key get the existing request, or 409 if the content differs. Without a key, every call creates a new request. */
                 "Idempotency-Key"?: string;
             };
             path?: never;
@@ -4916,11 +6183,29 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "title": "Deploy shop 2.4.0 to production",
+                 *       "actions": [
+                 *         {
+                 *           "id": "deploy",
+                 *           "title": "Deploy shop 2.4.0",
+                 *           "parameters": {
+                 *             "version": "2.4.0"
+                 *           }
+                 *         }
+                 *       ],
+                 *       "approvers": [
+                 *         "group:default/approvers"
+                 *       ],
+                 *       "timeout": 3600
+                 *     }
+                 */
                 "application/json": components["schemas"]["ApprovalRequest"];
             };
         };
         responses: {
-            /** @description A dry run */
+            /** @description The result of a dry run. Nothing was created. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4929,12 +6214,26 @@ export interface operations {
                     "application/json": components["schemas"]["LaunchPreview"];
                 };
             };
-            /** @description Asked */
+            /** @description The request that this call created, or an earlier call with the same idempotency key. */
             201: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "id": "approval-3f9c2a71d04be856",
+                     *       "url": "https://backstage.example.com/agent-workloads/production/approvals/approval-3f9c2a71d04be856/gate?attempt=1&uid=7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38",
+                     *       "workload": {
+                     *         "cluster": "production",
+                     *         "namespace": "approvals",
+                     *         "name": "approval-3f9c2a71d04be856",
+                     *         "uid": "7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38"
+                     *       },
+                     *       "isNew": true,
+                     *       "warnings": []
+                     *     }
+                     */
                     "application/json": components["schemas"]["ApprovalReceipt"];
                 };
             };
@@ -4944,11 +6243,12 @@ export interface operations {
     getApproval: {
         parameters: {
             query?: {
-                /** @description Seconds to wait for the final answer. More than 25 counts as 25. Repeat the call until `isEnded` or `mayProceed` is true. */
+                /** @description How many seconds to wait for the final decision before responding (long polling). Values above 25 count as 25. Repeat the call until `isEnded` or `mayProceed` is true. */
                 wait?: number;
             };
             header?: never;
             path: {
+                /** @description The `id` that was returned when the approval request was created. */
                 id: string;
             };
             cookie?: never;
@@ -4961,6 +6261,40 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "id": "approval-3f9c2a71d04be856",
+                     *       "url": "https://backstage.example.com/agent-workloads/production/approvals/approval-3f9c2a71d04be856/gate?attempt=1&uid=7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38",
+                     *       "workload": {
+                     *         "cluster": "production",
+                     *         "namespace": "approvals",
+                     *         "name": "approval-3f9c2a71d04be856",
+                     *         "uid": "7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38"
+                     *       },
+                     *       "title": "Deploy shop 2.4.0 to production",
+                     *       "state": "Approved",
+                     *       "message": "Approved by user:default/grace",
+                     *       "mayProceed": true,
+                     *       "isStopped": false,
+                     *       "isEnded": true,
+                     *       "by": [
+                     *         "user:default/grace"
+                     *       ],
+                     *       "comments": [],
+                     *       "actions": [
+                     *         {
+                     *           "id": "deploy",
+                     *           "title": "Deploy shop 2.4.0",
+                     *           "parameters": {
+                     *             "version": "2.4.0"
+                     *           },
+                     *           "isEdited": false
+                     *         }
+                     *       ],
+                     *       "excluded": [],
+                     *       "answers": {}
+                     *     }
+                     */
                     "application/json": components["schemas"]["Approval"];
                 };
             };
@@ -4972,6 +6306,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the approval request was created. */
                 id: string;
             };
             cookie?: never;
@@ -4984,6 +6319,40 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "id": "approval-3f9c2a71d04be856",
+                     *       "url": "https://backstage.example.com/agent-workloads/production/approvals/approval-3f9c2a71d04be856/gate?attempt=1&uid=7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38",
+                     *       "workload": {
+                     *         "cluster": "production",
+                     *         "namespace": "approvals",
+                     *         "name": "approval-3f9c2a71d04be856",
+                     *         "uid": "7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38"
+                     *       },
+                     *       "title": "Deploy shop 2.4.0 to production",
+                     *       "state": "Approved",
+                     *       "message": "Approved by user:default/grace",
+                     *       "mayProceed": true,
+                     *       "isStopped": false,
+                     *       "isEnded": true,
+                     *       "by": [
+                     *         "user:default/grace"
+                     *       ],
+                     *       "comments": [],
+                     *       "actions": [
+                     *         {
+                     *           "id": "deploy",
+                     *           "title": "Deploy shop 2.4.0",
+                     *           "parameters": {
+                     *             "version": "2.4.0"
+                     *           },
+                     *           "isEdited": false
+                     *         }
+                     *       ],
+                     *       "excluded": [],
+                     *       "answers": {}
+                     *     }
+                     */
                     "application/json": components["schemas"]["Approval"];
                 };
             };
@@ -4993,13 +6362,16 @@ export interface operations {
     getWorkloadApproval: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
                 name: string;
             };
             cookie?: never;
@@ -5012,6 +6384,40 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "id": "approval-3f9c2a71d04be856",
+                     *       "url": "https://backstage.example.com/agent-workloads/production/approvals/approval-3f9c2a71d04be856/gate?attempt=1&uid=7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38",
+                     *       "workload": {
+                     *         "cluster": "production",
+                     *         "namespace": "approvals",
+                     *         "name": "approval-3f9c2a71d04be856",
+                     *         "uid": "7b1e4c52-9a3d-4f60-8c27-d5e0a1b94f38"
+                     *       },
+                     *       "title": "Deploy shop 2.4.0 to production",
+                     *       "state": "Approved",
+                     *       "message": "Approved by user:default/grace",
+                     *       "mayProceed": true,
+                     *       "isStopped": false,
+                     *       "isEnded": true,
+                     *       "by": [
+                     *         "user:default/grace"
+                     *       ],
+                     *       "comments": [],
+                     *       "actions": [
+                     *         {
+                     *           "id": "deploy",
+                     *           "title": "Deploy shop 2.4.0",
+                     *           "parameters": {
+                     *             "version": "2.4.0"
+                     *           },
+                     *           "isEdited": false
+                     *         }
+                     *       ],
+                     *       "excluded": [],
+                     *       "answers": {}
+                     *     }
+                     */
                     "application/json": components["schemas"]["Approval"];
                 };
             };
@@ -5021,13 +6427,17 @@ export interface operations {
     listSchedules: {
         parameters: {
             query?: {
-                /** @description Only schedules of the pipeline with this name. */
+                /** @description Returns only results for the pipeline with this name. */
                 pipeline?: string;
+                /** @description Returns only results from the cluster with this name. */
                 cluster?: string;
+                /** @description Returns only results from this Kubernetes namespace. */
                 namespace?: string;
-                /** @description Text in name or objective. */
+                /** @description Returns only results whose name or objective contains this text. */
                 q?: string;
+                /** @description The `nextCursor` of the previous page. Omit it to get the first page. */
                 cursor?: string;
+                /** @description The maximum number of items on a page. */
                 limit?: number;
             };
             header?: never;
@@ -5052,6 +6462,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original schedule. */
                 "Idempotency-Key"?: string;
             };
             path?: never;
@@ -5059,6 +6470,35 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "launch": {
+                 *         "cluster": "production",
+                 *         "namespace": "research",
+                 *         "pipeline": {
+                 *           "name": "price-check"
+                 *         },
+                 *         "objective": "Compare the prices of the plans",
+                 *         "targetUrls": [
+                 *           "https://example.com/pricing"
+                 *         ],
+                 *         "approval": {
+                 *           "mode": "Manual",
+                 *           "approvers": [
+                 *             "group:default/approvers"
+                 *           ]
+                 *         },
+                 *         "timeouts": {
+                 *           "suspendGate": 86400
+                 *         }
+                 *       },
+                 *       "timing": {
+                 *         "schedule": "0 6 * * 1-5",
+                 *         "timeZone": "Europe/Berlin",
+                 *         "concurrencyPolicy": "Forbid"
+                 *       }
+                 *     }
+                 */
                 "application/json": components["schemas"]["ScheduleRequest"];
             };
         };
@@ -5078,13 +6518,16 @@ export interface operations {
     getSchedule: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the schedule. Only deleting a schedule uses it, and other operations ignore it. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the schedule. */
                 name: string;
             };
             cookie?: never;
@@ -5106,13 +6549,16 @@ export interface operations {
     deleteSchedule: {
         parameters: {
             query: {
-                /** @description Of the schedule that the caller saw. Another one of the same name stays. */
+                /** @description The UID of the schedule to delete. Prevents deleting a newer schedule with the same name. */
                 uid: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the schedule. */
                 name: string;
             };
             cookie?: never;
@@ -5126,13 +6572,16 @@ export interface operations {
     changeSchedule: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the schedule. Only deleting a schedule uses it, and other operations ignore it. */
                 uid?: string;
             };
             header?: never;
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the schedule. */
                 name: string;
             };
             cookie?: never;
@@ -5158,15 +6607,19 @@ export interface operations {
     runSchedule: {
         parameters: {
             query?: {
-                /** @description Of the workload that is meant. Without it, the newest one of this name. */
+                /** @description The UID of the schedule. Only deleting a schedule uses it, and other operations ignore it. */
                 uid?: string;
             };
             header?: {
+                /** @description A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original run. */
                 "Idempotency-Key"?: string;
             };
             path: {
+                /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
+                /** @description The Kubernetes namespace: an environment or a connected namespace. */
                 namespace: string;
+                /** @description The Kubernetes resource name of the schedule. */
                 name: string;
             };
             cookie?: never;
@@ -5192,7 +6645,7 @@ export interface operations {
     listPullRequests: {
         parameters: {
             query: {
-                /** @description An entity ref. */
+                /** @description The ref of the catalog entity, such as `component:default/shop`. */
                 target: string;
             };
             header?: never;
@@ -5208,6 +6661,7 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
+                        /** @description The pull requests. Open ones come first, then the most recent. */
                         items: components["schemas"]["TargetPullRequest"][];
                     };
                 };
@@ -5225,6 +6679,7 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": {
+                    /** @description The URLs of the pull requests to refresh. */
                     urls: string[];
                 };
             };
@@ -5237,9 +6692,11 @@ export interface operations {
     listBatches: {
         parameters: {
             query?: {
-                /** @description Also those of others whose workloads the caller may read. */
+                /** @description If true, also lists other users' batches whose workloads the caller may read. */
                 all?: boolean;
+                /** @description The `nextCursor` of the previous page. Omit it to get the first page. */
                 cursor?: string;
+                /** @description The maximum number of items on a page. */
                 limit?: number;
             };
             header?: never;
@@ -5264,6 +6721,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original batch. */
                 "Idempotency-Key"?: string;
             };
             path?: never;
@@ -5271,11 +6729,28 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "launch": {
+                 *         "cluster": "production",
+                 *         "namespace": "maintenance",
+                 *         "pipeline": {
+                 *           "name": "upgrade-node"
+                 *         },
+                 *         "objective": "Upgrade to Node.js 24"
+                 *       },
+                 *       "targets": [
+                 *         "component:default/shop",
+                 *         "component:default/billing"
+                 *       ],
+                 *       "tryFirst": true
+                 *     }
+                 */
                 "application/json": components["schemas"]["BatchRequest"];
             };
         };
         responses: {
-            /** @description The batch */
+            /** @description The batch, with the current state of its targets. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -5292,13 +6767,14 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the batch was created. */
                 id: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The batch */
+            /** @description The batch, with the current state of its targets. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5315,6 +6791,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the batch was created. */
                 id: string;
             };
             cookie?: never;
@@ -5322,13 +6799,13 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": {
-                    /** @description Entity refs. */
+                    /** @description The entity refs of the batch's targets to run. */
                     targets: string[];
                 };
             };
         };
         responses: {
-            /** @description The batch */
+            /** @description The batch, with the current state of its targets. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5345,6 +6822,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the batch was created. */
                 id: string;
             };
             cookie?: never;
@@ -5360,14 +6838,16 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the batch was created. */
                 id: string;
+                /** @description `launch` launches the targets that are `NotLaunched`. `retry` reruns `Failed` targets and launches `Refused` ones. `stop` stops those that are `Queued`, `Running` or `Waiting`. */
                 action: "launch" | "retry" | "stop";
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The batch */
+            /** @description The batch, with the current state of its targets. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5409,11 +6889,21 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "scope": {
+                 *         "cluster": "production",
+                 *         "namespace": "payments",
+                 *         "pipeline": "refunds"
+                 *       },
+                 *       "reason": "The agent proposes wrong amounts."
+                 *     }
+                 */
                 "application/json": components["schemas"]["EmergencyStopRequest"];
             };
         };
         responses: {
-            /** @description The stop */
+            /** @description The emergency stop in its current state. */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -5430,13 +6920,14 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the emergency stop was created. */
                 id: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The stop */
+            /** @description The emergency stop in its current state. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5451,13 +6942,16 @@ export interface operations {
     listHeldApprovals: {
         parameters: {
             query?: {
-                /** @description Lists the approvals that a client has already received, instead of the others. */
+                /** @description If true, lists the approvals that a client has already received, and may have acted on. If false, lists those that no client has received. */
                 received?: boolean;
+                /** @description The `nextCursor` of the previous page. Omit it to get the first page. */
                 cursor?: string;
+                /** @description The maximum number of items on a page. */
                 limit?: number;
             };
             header?: never;
             path: {
+                /** @description The `id` that was returned when the emergency stop was created. */
                 id: string;
             };
             cookie?: never;
@@ -5481,6 +6975,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /** @description The `id` that was returned when the emergency stop was created. */
                 id: string;
             };
             cookie?: never;
@@ -5506,11 +7001,14 @@ export interface operations {
     listStoppedWorkloads: {
         parameters: {
             query?: {
+                /** @description The `nextCursor` of the previous page. Omit it to get the first page. */
                 cursor?: string;
+                /** @description The maximum number of items on a page. */
                 limit?: number;
             };
             header?: never;
             path: {
+                /** @description The `id` that was returned when the emergency stop was created. */
                 id: string;
             };
             cookie?: never;

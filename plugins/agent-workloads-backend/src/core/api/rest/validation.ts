@@ -24,7 +24,11 @@ export function createValidationRouter({ responses = false } = {}): Router {
             : value,
       }),
     ],
-    validatorOptions: { validateResponses: responses },
+    validatorOptions: {
+      validateResponses: responses,
+      // Backstage authenticates requests. The document's security scheme is only for readers and client generators.
+      validateSecurity: false,
+    },
   });
   return router as Router;
 }
