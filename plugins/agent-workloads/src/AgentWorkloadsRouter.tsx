@@ -6,17 +6,20 @@ import {
   useLocation,
   useParams,
 } from 'react-router-dom';
-import { useTidyInbox, useRunPath } from './approvals/useTidyInbox';
+import {
+  useNotificationCleanup,
+  useRunPath,
+} from './approvals/useNotificationCleanup';
 import { type MainTab, MAIN_TABS, MainTabs } from './list/MainTabs';
 import { batchRouteRef } from './routes';
 import { PageContent } from './shared/components/PageContent';
 import { RunSkeleton } from './shared/components/RunSkeleton';
-import { useLastValue } from './shared/hooks/useKept';
+import { useLastValue } from './shared/hooks/useStableValue';
 import { APPROVAL_PATH } from './shared/hooks/useLinks';
 import { WorkloadsPage } from './workloads/WorkloadsPage';
 
-/** A page whose code loads separately, so that the list does not wait for the drawing and for cron expressions. */
-function page(load: () => Promise<ComponentType>) {
+/** Loads a page lazily, so that the workload list doesn't wait for the graph and cron libraries. */
+function lazyPage(load: () => Promise<ComponentType>) {
   const Page = lazy(async () => ({ default: await load() }));
   return (
     <Suspense fallback={<RunSkeleton />}>
@@ -27,45 +30,51 @@ function page(load: () => Promise<ComponentType>) {
 
 const TABS: Record<MainTab, JSX.Element> = {
   workloads: <WorkloadsPage />,
-  approvals: page(() =>
+  approvals: lazyPage(() =>
     import('./approvals/ApprovalsPage').then(m => m.ApprovalsPage),
   ),
-  schedules: page(() =>
+  schedules: lazyPage(() =>
     import('./schedules/SchedulesPage').then(m => m.SchedulesPage),
   ),
-  batches: page(() => import('./batches/BatchesPage').then(m => m.BatchesPage)),
-  pipelines: page(() =>
+  batches: lazyPage(() =>
+    import('./batches/BatchesPage').then(m => m.BatchesPage),
+  ),
+  pipelines: lazyPage(() =>
     import('./pipelines/PipelinesPage').then(m => m.PipelinesPage),
   ),
-  insights: page(() =>
+  insights: lazyPage(() =>
     import('./insights/InsightsPage').then(m => m.InsightsPage),
   ),
-  setup: page(() => import('./setup/SetupPage').then(m => m.SetupPage)),
+  setup: lazyPage(() => import('./setup/SetupPage').then(m => m.SetupPage)),
 };
 
-const workloadPage = page(() =>
+const workloadPage = lazyPage(() =>
   import('./run/WorkloadPage').then(m => m.WorkloadPage),
 );
 
 const PAGES = {
-  '/launch': page(() => import('./launch/LaunchPage').then(m => m.LaunchPage)),
-  '/change': page(() => import('./fields/ChangePage').then(m => m.ChangePage)),
+  '/launch': lazyPage(() =>
+    import('./launch/LaunchPage').then(m => m.LaunchPage),
+  ),
+  '/change': lazyPage(() =>
+    import('./fields/ChangePage').then(m => m.ChangePage),
+  ),
 
-  '/retry/:task': page(() =>
+  '/retry/:task': lazyPage(() =>
     import('./tasks/RetryPage').then(m => m.RetryPage),
   ),
 
-  '/emergency-stops': page(() =>
+  '/emergency-stops': lazyPage(() =>
     import('./workloads/StoppedRunsPage').then(m => m.StoppedRunsPage),
   ),
 
-  [batchRouteRef.path]: page(() =>
+  [batchRouteRef.path]: lazyPage(() =>
     import('./batches/BatchPage').then(m => m.BatchPage),
   ),
-  '/pipelines/:cluster/:namespace/:name/:tab': page(() =>
+  '/pipelines/:cluster/:namespace/:name/:tab': lazyPage(() =>
     import('./pipelines/PipelinePage').then(m => m.PipelinePage),
   ),
-  '/schedules/:cluster/:namespace/:name': page(() =>
+  '/schedules/:cluster/:namespace/:name': lazyPage(() =>
     import('./schedules/SchedulePage').then(m => m.SchedulePage),
   ),
   [APPROVAL_PATH]: workloadPage,
@@ -75,11 +84,11 @@ const PAGES = {
 /** The plugin's pages. */
 export const AgentWorkloadsRouter = () => {
   const { search } = useLocation();
-  useTidyInbox(useRunPath());
+  useNotificationCleanup(useRunPath());
   const segment = useParams()['*'];
   const name = segment === '' ? 'workloads' : segment;
   const isList = name === 'workloads' || name === 'approvals';
-  // The page of a run leads back to the list with its filters.
+  // Lets a run's back link restore the list's filters.
   const list = useLastValue(isList ? { name, search } : undefined);
   return (
     <Routes>

@@ -39,7 +39,11 @@ const api = ApiBlueprint.make({
     }),
 });
 
-/** The plugin for apps of the new frontend system. @alpha */
+/**
+ * The Agent Workloads plugin for the new frontend system.
+ *
+ * @alpha
+ */
 export default createFrontendPlugin({
   pluginId: PLUGIN_ID,
   title: 'Agent Workloads',

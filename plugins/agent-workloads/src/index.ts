@@ -1,5 +1,7 @@
 /**
- * Pages to launch agent workloads, watch them, decide at their gates and read their results.
+ * The Agent Workloads frontend plugin: launch and monitor workloads, approve
+ * their actions and read their results.
+ *
  * @packageDocumentation
  */
 export * from './api';
@@ -10,7 +12,7 @@ export {
   isAgentEnvironment,
   isAgentPipeline,
   isAgentWorkloadsAvailable,
-} from './entity/entityPlace';
+} from './entity/entityAnnotations';
 export * from './legacyEntity';
 export * from './legacyFields';
 export * from './legacyHome';

@@ -12,32 +12,56 @@ const provide = <T extends () => JSX.Element | null>(
     createComponentExtension({ name, component: { lazy } }),
   );
 
-/** Card with the latest runs, for entity pages of the old frontend system. @public */
+/**
+ * An entity card that lists the entity's latest runs. For the old frontend
+ * system.
+ *
+ * @public
+ */
 export const EntityAgentWorkloadsCard: () => JSX.Element = provide(
   'EntityAgentWorkloadsCard',
   () => import('./entity/EntityRunsCard').then(m => m.EntityRunsCard),
 );
 
-/** Card with limits, pipelines and state of an environment, for entity pages of the old frontend system. @public */
+/**
+ * An entity card that shows an environment's health, limits and pipelines. For
+ * the old frontend system.
+ *
+ * @public
+ */
 export const EntityAgentEnvironmentCard: () => JSX.Element = provide(
   'EntityAgentEnvironmentCard',
   () =>
     import('./entity/EntityEnvironmentCard').then(m => m.EntityEnvironmentCard),
 );
 
-/** Tab with the runs, for entity pages of the old frontend system. Mount it at `/agent-workloads`. @public */
+/**
+ * An entity tab that lists the entity's runs. For the old frontend system.
+ * Mount it at `/agent-workloads`.
+ *
+ * @public
+ */
 export const EntityAgentWorkloadsContent: () => JSX.Element = provide(
   'EntityAgentWorkloadsContent',
   () => import('./entity/EntityRunsContent').then(m => m.EntityRunsContent),
 );
 
-/** Tab with the policy of a pipeline, for entity pages of the old frontend system. Mount it at `/agent-policy`. @public */
+/**
+ * An entity tab for viewing and editing a pipeline's policy. For the old
+ * frontend system. Mount it at `/agent-policy`.
+ *
+ * @public
+ */
 export const EntityAgentPolicyContent: () => JSX.Element | null = provide(
   'EntityAgentPolicyContent',
   () => import('./entity/EntityPolicyContent').then(m => m.EntityPolicyContent),
 );
 
-/** A workload in search results, for apps of the old frontend system. @public */
+/**
+ * Renders a workload in the search results. For the old frontend system.
+ *
+ * @public
+ */
 export const AgentWorkloadSearchResultListItem: (
   props: WorkloadSearchResultProps,
 ) => JSX.Element | null = agentWorkloadsPlugin.provide(

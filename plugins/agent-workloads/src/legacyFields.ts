@@ -36,35 +36,115 @@ const provide = <T>(
     createScaffolderFieldExtension({ ...field, schema: field.schema.schema }),
   );
 
-/** Form field for a cluster. @public */
+/**
+ * A scaffolder field that selects a cluster. The value is its name.
+ *
+ * @public
+ */
 export const AgentWorkloadClusterPicker = provide(clusterPicker);
-/** Form field for an environment of the chosen cluster. @public */
+/**
+ * A scaffolder field that selects an environment in the selected cluster. The
+ * value is its namespace.
+ *
+ * @public
+ */
 export const AgentWorkloadEnvironmentPicker = provide(environmentPicker);
-/** Form field for a pipeline of the chosen environment. @public */
+/**
+ * A scaffolder field that selects a pipeline in the selected environment. The
+ * value is its name.
+ *
+ * @public
+ */
 export const AgentWorkloadPipelinePicker = provide(pipelinePicker);
-/** Form field for the parameters of the chosen pipeline. @public */
+/**
+ * A scaffolder field with an input for each parameter of the selected pipeline.
+ *
+ * @public
+ */
 export const AgentWorkloadParameters = provide(parameters);
-/** Form field for the name of a new environment. @public */
+/**
+ * A scaffolder field for the namespace of a new environment. It checks that the
+ * name is valid and available as the user types.
+ *
+ * @public
+ */
 export const AgentWorkloadNamespaceName = provide(namespaceName);
-/** Form field for entities of the catalog, e.g. people and groups. It shows their names. @public */
+/**
+ * A scaffolder field that selects catalog entities, such as users and groups,
+ * by name. The value is an entity ref, or a list of refs if the field's type is
+ * `array`.
+ *
+ * @public
+ */
 export const AgentWorkloadEntityPicker = provide(entityPicker);
-/** Form field for a list of web addresses. @public */
+/**
+ * A scaffolder field for the list of URLs that an agent should visit.
+ *
+ * @public
+ */
 export const AgentWorkloadUrls = provide(urls);
-/** Form field that says what a template changes, and refuses to go on until people know it. @public */
+/**
+ * A scaffolder field that previews the changes to an existing environment or
+ * pipeline. The user can't continue until the preview has loaded, and must
+ * confirm changes that lose data.
+ *
+ * @public
+ */
 export const AgentWorkloadChanges = provide(changes);
-/** Form field for the name of a pipeline. It says whether the pipeline exists. @public */
+/**
+ * A scaffolder field for the name of a new pipeline. It warns if the name is
+ * already in use.
+ *
+ * @public
+ */
 export const AgentWorkloadPipelineName = provide(pipelineName);
-/** Form field for a list of objects that need different names. @public */
+/**
+ * A scaffolder field for a list of objects, each of which must have a unique
+ * `name`.
+ *
+ * @public
+ */
 export const AgentWorkloadNamedList = provide(namedList);
-/** Form field that says what ends with an environment, and asks for its name. @public */
+/**
+ * A scaffolder field that lists the effects of removing an environment. The
+ * user confirms by typing its namespace.
+ *
+ * @public
+ */
 export const AgentWorkloadRemoval = provide(removal);
-/** Form field that shows nothing, and keeps the answers of its form during a reload. @public */
+/**
+ * A hidden scaffolder field that saves the form's values in the URL, so that
+ * they survive a reload.
+ *
+ * @public
+ */
 export const AgentWorkloadDraft = provide(draft);
-/** Form field that shows nothing, and repeats in the review what a template changes or removes. @public */
+/**
+ * A hidden scaffolder field that adds a summary of what will be changed or
+ * removed to the review step.
+ *
+ * @public
+ */
 export const AgentWorkloadSummary = provide(summary);
-/** Form field for where an environment gets a service. @public */
+/**
+ * A scaffolder field that selects whether an environment uses a shared service,
+ * brings its own or installs one. It offers only the options that the cluster
+ * supports.
+ *
+ * @public
+ */
 export const AgentWorkloadServicePicker = provide(servicePicker);
-/** Form field for an optional value of an environment. It shows the default. @public */
+/**
+ * A scaffolder field for an optional environment setting. The cluster's default
+ * is shown as the placeholder.
+ *
+ * @public
+ */
 export const AgentWorkloadEnvironmentValue = provide(environmentValue);
-/** Form field for a whole page of a template. It folds the fields that few people need. @public */
+/**
+ * A scaffolder field that lays out a whole template step, with rarely used
+ * fields in collapsible sections.
+ *
+ * @public
+ */
 export const AgentWorkloadForm = provide(form);

@@ -13,7 +13,11 @@ import {
 import { agentWorkloadsApiRef } from './api';
 import { batchRouteRef, rootRouteRef, templateRouteRef } from './routes';
 
-/** The plugin for apps of the old frontend system. @public */
+/**
+ * The Agent Workloads plugin for the old frontend system.
+ *
+ * @public
+ */
 export const agentWorkloadsPlugin = createPlugin({
   id: PLUGIN_ID,
   routes: { root: rootRouteRef, batch: batchRouteRef },
@@ -27,7 +31,12 @@ export const agentWorkloadsPlugin = createPlugin({
   ],
 });
 
-/** Mount it on its own path, e.g. `/agent-workloads`. @public */
+/**
+ * The plugin's main page and all of its subpages. Mount it on a route of its
+ * own, such as `/agent-workloads`.
+ *
+ * @public
+ */
 export const AgentWorkloadsPage: () => JSX.Element =
   agentWorkloadsPlugin.provide(
     createRoutableExtension({

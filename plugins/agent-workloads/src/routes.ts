@@ -4,7 +4,11 @@ import {
   createSubRouteRef,
 } from '@backstage/core-plugin-api';
 
-/** Root of the plugin's pages. @public */
+/**
+ * The root route of the plugin.
+ *
+ * @public
+ */
 export const rootRouteRef = createRouteRef({ id: 'agent-workloads' });
 
 /** The page of a batch. */

@@ -13,10 +13,10 @@ beforeEach(() =>
 );
 
 // Whole pages render slowly if many tests share a processor.
-const PATIENCE_MS = 15_000;
+const ASYNC_TIMEOUT_MS = 15_000;
 // A test that fills in a whole form waits many times.
 configure({
-  asyncUtilTimeout: PATIENCE_MS,
+  asyncUtilTimeout: ASYNC_TIMEOUT_MS,
   getElementError: message => {
     const error = new Error((message ?? '').slice(0, 2000));
     error.name = 'TestingLibraryElementError';

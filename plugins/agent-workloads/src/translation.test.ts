@@ -5,11 +5,11 @@ import { messages } from './translation';
 /** Quoted keys such as `gate.why.${code}`. */
 const KEYS = /(['`])([a-z]+(?:\.(?:\$\{[^}]+\}|[\w-])+)+)\1/g;
 
-function keysIn(texts: object, prefix = ''): string[] {
+function listKeys(texts: object, prefix = ''): string[] {
   return Object.entries(texts).flatMap(([name, value]) =>
     typeof value === 'string'
       ? [`${prefix}${name}`.replace(/_(one|other)$/, '')]
-      : keysIn(value, `${prefix}${name}.`),
+      : listKeys(value, `${prefix}${name}.`),
   );
 }
 
@@ -29,7 +29,7 @@ function usedKeys(): RegExp[] {
 
 it('has no text that no page uses', () => {
   const used = usedKeys();
-  const unused = keysIn(messages).filter(
+  const unused = listKeys(messages).filter(
     key => !used.some(pattern => pattern.test(key)),
   );
   expect(unused).toEqual([]);

@@ -39,8 +39,15 @@ export const messages = {
 
 const texts = createTranslationRef({ id: 'agent-workloads', messages });
 
-/** This name keeps the texts out of the API report, so that a changed text does not change it. */
+/**
+ * The alias keeps the messages out of the API report, so that rewording one
+ * doesn't change the report.
+ */
 type AllTexts = typeof texts;
 
-/** All texts of the plugin. @alpha */
+/**
+ * The plugin's translation ref. Use it to translate or override messages.
+ *
+ * @alpha
+ */
 export const agentWorkloadsTranslationRef: AllTexts = texts;

@@ -49,7 +49,7 @@ const FIELDS = [
   form,
 ].map(field => ({ ...field, schema: field.schema.schema }));
 
-/** Instead of the field that asks the catalog. */
+/** A stub for the entity picker, so that tests need no catalog. */
 const PEOPLE = {
   name: 'AgentWorkloadEntityPicker',
   component: (props: FieldExtensionComponentProps<string[]>) => (

@@ -17,7 +17,7 @@ import { AgentWorkloadsRouter } from '../AgentWorkloadsRouter';
 import { rootRouteRef, templateRouteRef } from '../routes';
 import { FakeSignals } from './FakeSignals';
 
-const identityOf = (user: string) => ({
+const createIdentityApi = (user: string) => ({
   getProfileInfo: async () => ({}),
   getCredentials: async () => ({}),
   getBackstageIdentity: async () => ({
@@ -38,17 +38,17 @@ const PRESENTATION = {
 };
 
 const RISK = 'group:default/risk';
-const person = (kind: string, name: string, groups: string[] = []) => ({
+const createEntity = (kind: string, name: string, groups: string[] = []) => ({
   apiVersion: 'backstage.io/v1alpha1',
   kind,
   metadata: { name, namespace: 'default' },
   relations: groups.map(targetRef => ({ type: 'memberOf', targetRef })),
 });
 const PEOPLE = [
-  person('Group', 'risk'),
-  person('Group', 'board'),
-  person('User', 'grace', [RISK]),
-  person('User', 'stranger'),
+  createEntity('Group', 'risk'),
+  createEntity('Group', 'board'),
+  createEntity('User', 'grace', [RISK]),
+  createEntity('User', 'stranger'),
 ];
 
 export type RenderedPages = {
@@ -78,7 +78,7 @@ export async function renderPages(
     <TestApiProvider
       apis={[
         [agentWorkloadsApiRef, api],
-        [identityApiRef, identityOf(user)],
+        [identityApiRef, createIdentityApi(user)],
         [signalApiRef, signals],
         [entityPresentationApiRef, PRESENTATION],
         [catalogApiRef, catalogApiMock({ entities })],

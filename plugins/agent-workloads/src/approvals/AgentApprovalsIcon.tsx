@@ -1,12 +1,17 @@
 import Badge from '@material-ui/core/Badge';
 import DoneAllIcon from '@material-ui/icons/DoneAll';
 import { useWaitingCount } from '../list/useWorkloads';
-import { useTidyInbox } from './useTidyInbox';
+import { useNotificationCleanup } from './useNotificationCleanup';
 
-/** An icon for a `SidebarGroup`, which phones show in their bottom bar. Shows how many gates wait for the user. @public */
+/**
+ * An icon with a badge that counts the user's pending approvals. Use it for a
+ * `SidebarGroup`, which appears in the bottom bar on mobile.
+ *
+ * @public
+ */
 export const AgentApprovalsIcon = () => {
   const waiting = useWaitingCount();
-  useTidyInbox(waiting?.toString());
+  useNotificationCleanup(waiting?.toString());
   return (
     <Badge badgeContent={waiting} color="primary" overlap="rectangular">
       <DoneAllIcon />

@@ -3,15 +3,20 @@ import DoneAllIcon from '@material-ui/icons/DoneAll';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useWaitingCount } from '../list/useWorkloads';
 import { useText } from '../shared/hooks/useText';
-import { useTidyInbox } from './useTidyInbox';
+import { useNotificationCleanup } from './useNotificationCleanup';
 import { WaitingCount } from '../list/WaitingCount';
 
-/** An item for the app's sidebar. Shows how many gates wait for the user. @public */
+/**
+ * A sidebar item that links to the Approvals page and counts the user's pending
+ * approvals.
+ *
+ * @public
+ */
 export const AgentApprovalsSidebarItem = () => {
   const t = useText();
   const waiting = useWaitingCount();
   const count = waiting ?? 0;
-  useTidyInbox(waiting?.toString());
+  useNotificationCleanup(waiting?.toString());
   const { isOpen } = useSidebarOpenState();
   const title = t('approvals.title');
   return (

@@ -3,7 +3,7 @@ import { useRef } from 'react';
 import Checkbox from '@material-ui/core/Checkbox';
 import { makeStyles } from '@material-ui/core/styles';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { PAPER } from '../files/ArtifactImage';
+import { WHITE_BACKGROUND } from '../files/ArtifactImage';
 import { RowFacts } from '../list/RowFacts';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { Muted } from '../shared/components/Muted';
@@ -15,13 +15,13 @@ import { formatTotal } from './formatTotal';
 import { useThumbnail, useWaitingFiles, useWaitingGate } from './useGates';
 import { useInView } from '../shared/hooks/useInView';
 import { useLinks } from '../shared/hooks/useLinks';
-import { type Approvable, needsPage } from './approvable';
+import { type ApprovableGate, getReasonToOpenGate } from './approvable';
 import { listFailedChecks } from '../gate/evidence/boundEvidence';
 import { GateChip, type WaitingGate } from '../list/GateChip';
 import { ListRow } from '../list/ListRow';
-import { draftName, readDraft } from '../gate/decision/keptDrafts';
-import { keptText } from '../shared/keptTexts';
-import { useMe } from '../shared/hooks/usePeople';
+import { getDraftKey, parseDraft } from '../gate/decision/draftStorage';
+import { getStoredItem } from '../shared/browserStorage';
+import { useUserEntityRef } from '../shared/hooks/usePeople';
 import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
@@ -45,7 +45,7 @@ export const ApprovalRow = (props: {
   id?: string;
   isChosen: boolean;
   /** Undefined if the user can't decide here. */
-  onChoose?(gate: Approvable | undefined): void;
+  onChoose?(gate: ApprovableGate | undefined): void;
 }) => {
   const { workload, waiting, isChosen, onChoose } = props;
   const t = useText();
@@ -53,25 +53,27 @@ export const ApprovalRow = (props: {
 
   const links = useLinks();
   const row = useRef<HTMLLIElement>(null);
-  const seen = useInView(row);
-  const dossier = useWaitingGate(workload, waiting, seen);
+  const isInView = useInView(row);
+  const dossier = useWaitingGate(workload, waiting, isInView);
   const files = useWaitingFiles(
     workload,
     waiting,
-    seen && !workload.connection,
+    isInView && !workload.connection,
   );
-  const picture = useThumbnail(workload, files.data);
-  const me = useMe();
+  const thumbnail = useThumbnail(workload, files.data);
+  const me = useUserEntityRef();
   // Somebody who excluded an action on the gate's page must not approve it here.
   const hasDraft =
     me &&
     dossier &&
-    readDraft(keptText(draftName(me, workload, dossier.gate))) !== undefined;
+    parseDraft(getStoredItem(getDraftKey(me, workload, dossier.gate))) !==
+      undefined;
   const isLoaded =
     dossier && (workload.connection || files.data || files.error);
   const knownReason = waiting.hasQuestions ? 'question' : undefined;
   const reason = isLoaded
-    ? needsPage(dossier, files.data) ?? (hasDraft ? 'draft' : undefined)
+    ? getReasonToOpenGate(dossier, files.data) ??
+      (hasDraft ? 'draft' : undefined)
     : knownReason;
   const to = links.gate(workload, waiting);
   const actions = dossier?.actions.flatMap(({ runs }) => runs ?? []);
@@ -109,7 +111,7 @@ export const ApprovalRow = (props: {
             className={classes.box}
             checked={isChosen}
             disabled={!isApprovable}
-            // It keeps its room, so that the titles stay aligned.
+            // Hidden instead of removed, so that the titles stay aligned.
             style={{ visibility: isApprovable ? undefined : 'hidden' }}
             inputProps={{ 'aria-label': t('control.choose', { name: label }) }}
             onChange={(_, is) =>
@@ -124,12 +126,12 @@ export const ApprovalRow = (props: {
       }
       end={
         <ButtonRow gap={12}>
-          {picture && (
+          {thumbnail && (
             <img
-              src={picture}
+              src={thumbnail}
               alt=""
               className={classes.picture}
-              style={PAPER}
+              style={WHITE_BACKGROUND}
             />
           )}
           {onChoose ? (

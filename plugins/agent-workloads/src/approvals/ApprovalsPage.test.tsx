@@ -2,8 +2,8 @@ import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { aWorkload, RITA } from '../../dev/examples';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
-import { draftName, keepDraft } from '../gate/decision/keptDrafts';
-import { draftOf } from '../gate/decision/selection';
+import { getDraftKey, saveDraft } from '../gate/decision/draftStorage';
+import { toDraft } from '../gate/decision/selection';
 
 const PATH = '/approvals';
 
@@ -122,8 +122,8 @@ describe('ApprovalsPage', () => {
     const [first] = TWO;
     const gate = first?.gateHistory[0];
     if (!first || !gate) throw new Error('The recorded run has no gate');
-    const draft = { ...draftOf(), excluded: new Set(['a']) };
-    keepDraft(draftName(RITA, first, gate), draft);
+    const draft = { ...toDraft(), excluded: new Set(['a']) };
+    saveDraft(getDraftKey(RITA, first, gate), draft);
     await renderPages(PATH, { workloads: TWO, ...SIMPLE });
     const why = await screen.findAllByText(/Open to continue your draft/);
     expect(why).toHaveLength(1);

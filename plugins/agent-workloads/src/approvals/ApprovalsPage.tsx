@@ -5,7 +5,7 @@ import { DecidedGates } from './DecidedGates';
 import { useIsNarrow } from '../shared/hooks/useIsNarrow';
 import { useText } from '../shared/hooks/useText';
 import { useListFilters } from '../list/useListFilters';
-import { changed, type View, VIEWS } from '../list/listFilters';
+import { updateFilters, type View, VIEWS } from '../list/listFilters';
 import { WaitingGates } from './WaitingGates';
 
 /** The gates that wait for the user or for others, and those that ended. */
@@ -20,7 +20,7 @@ export const ApprovalsPage = () => {
       <Tabs
         value={view}
         onChange={(_, chosen: View) =>
-          setFilters(changed(filters, { view: chosen }))
+          setFilters(updateFilters(filters, { view: chosen }))
         }
         indicatorColor="primary"
         variant={isNarrow ? 'fullWidth' : 'standard'}

@@ -3,10 +3,10 @@ import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import { Notice } from '../shared/components/Notice';
 import { formatTotal } from './formatTotal';
-import { type Decided, useDecideAll } from './useDecideAll';
-import type { Approvable } from './approvable';
+import { type BulkDecisionResult, useDecideAll } from './useDecideAll';
+import type { ApprovableGate } from './approvable';
 import { CommentField } from '../gate/decision/CommentField';
-import { commentProblem, type Vote } from '../gate/gates';
+import { getCommentProblem, type Vote } from '../gate/gates';
 import { ControlBar } from '../shared/components/ControlBar';
 import { useText } from '../shared/hooks/useText';
 
@@ -16,7 +16,7 @@ const useStyles = makeStyles({
 
 /** Approves or rejects the chosen gates, one after the other. Shows a result for each. */
 export const BulkDecision = (props: {
-  gates: readonly Approvable[];
+  gates: readonly ApprovableGate[];
   onDone(): void;
 }) => {
   const { gates, onDone } = props;
@@ -24,15 +24,15 @@ export const BulkDecision = (props: {
   const classes = useStyles();
   const decideAll = useDecideAll();
   const [comment, setComment] = useState('');
-  const [tried, setTried] = useState<Vote>();
+  const [attemptedVote, setAttemptedVote] = useState<Vote>();
   const [isBusy, setBusy] = useState(false);
-  const [results, setResults] = useState<readonly Decided[]>([]);
+  const [results, setResults] = useState<readonly BulkDecisionResult[]>([]);
   const field = useRef<HTMLTextAreaElement>(null);
   const decide = async (decision: 'approve' | 'reject') => {
-    setTried(decision);
-    // They are about the gates before.
+    setAttemptedVote(decision);
+    // Clear the results of the previous selection.
     setResults([]);
-    if (commentProblem(decision, comment)) {
+    if (getCommentProblem(decision, comment)) {
       field.current?.focus();
       return;
     }
@@ -40,10 +40,10 @@ export const BulkDecision = (props: {
     await decideAll(gates, { decision, comment: comment.trim() }, setResults);
     setBusy(false);
     setComment('');
-    setTried(undefined);
+    setAttemptedVote(undefined);
     onDone();
   };
-  const money = formatTotal(
+  const total = formatTotal(
     t,
     gates.flatMap(({ actions }) => actions),
   );
@@ -55,7 +55,7 @@ export const BulkDecision = (props: {
             ref={field}
             className={classes.comment}
             value={comment}
-            tried={tried}
+            attemptedVote={attemptedVote}
             disabled={isBusy}
             onChange={setComment}
           />
@@ -66,7 +66,7 @@ export const BulkDecision = (props: {
             aria-keyshortcuts="a"
             onClick={() => decide('approve')}
           >
-            {[t('approvals.approve', { count: gates.length }), money]
+            {[t('approvals.approve', { count: gates.length }), total]
               .filter(Boolean)
               .join(' · ')}
           </Button>

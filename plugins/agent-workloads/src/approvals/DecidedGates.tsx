@@ -5,17 +5,21 @@ import { findNeededIds } from '../list/rowIds';
 import { DividedList } from '../shared/components/DividedList';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useDecidedGates } from './useGates';
-import { changed, isNarrowed, type ListFilters } from '../list/listFilters';
+import {
+  updateFilters,
+  hasActiveFilters,
+  type ListFilters,
+} from '../list/listFilters';
 import { Await } from '../shared/components/Await';
 import { ControlBar } from '../shared/components/ControlBar';
 import { EmptyState } from '../shared/components/EmptyState';
 import { Pager } from '../shared/components/Pager';
 import { GateStateLabel, StateLabel } from '../shared/components/PhaseLabel';
-import { PickedFields } from '../list/PickedFields';
+import { FacetFilters } from '../list/FacetFilters';
 import { RefText } from '../shared/components/RefText';
 import { ListRow, ListSkeleton } from '../list/ListRow';
 import { RelativeTime } from '../shared/components/Times';
-import { useCursorTrail } from '../shared/hooks/useCursorTrail';
+import { useCursorPagination } from '../shared/hooks/useCursorPagination';
 import { useText } from '../shared/hooks/useText';
 import { formatAnswers } from '../gate/decision/suppliedAnswers';
 import { toHeadline } from '../shared/format/headline';
@@ -35,7 +39,7 @@ function DecidedRow({ gate, id }: { gate: DecidedGate; id?: string }) {
       end={
         nothingProposed ? (
           <StateLabel
-            of={{ state: 'Completed', standing: 'NothingFound', target }}
+            run={{ state: 'Completed', standing: 'NothingFound', target }}
           />
         ) : (
           <GateStateLabel state={gate.outcome} />
@@ -67,15 +71,15 @@ export const DecidedGates = (props: {
   const t = useText();
   const classes = useStyles();
 
-  const change = (what: Partial<ListFilters>) =>
-    onChange(changed(filters, what));
+  const change = (changes: Partial<ListFilters>) =>
+    onChange(updateFilters(filters, changes));
   const query = useDecidedGates(filters);
   const getId = findNeededIds(query.data?.items ?? []);
-  const trail = useCursorTrail(filters, onChange);
+  const pagination = useCursorPagination(filters, onChange);
   return (
     <>
       <ControlBar role="search">
-        <PickedFields
+        <FacetFilters
           names={FILTERS}
           className={classes.field}
           filters={{ ...filters, archived: true }}
@@ -84,14 +88,14 @@ export const DecidedGates = (props: {
       </ControlBar>
       <Await
         query={query}
-        failed={t('approvals.failed')}
+        errorTitle={t('approvals.failed')}
         skeleton={<ListSkeleton />}
       >
         {({ items: gates, nextCursor }) =>
           gates.length === 0 && !nextCursor ? (
             <EmptyState
               title={t(
-                isNarrowed(filters)
+                hasActiveFilters(filters)
                   ? 'list.noMatch.title'
                   : 'approvals.noneDecided',
               )}
@@ -108,7 +112,7 @@ export const DecidedGates = (props: {
                   />
                 ))}
               </DividedList>
-              <Pager trail={trail} next={nextCursor} />
+              <Pager pagination={pagination} next={nextCursor} />
             </>
           )
         }

@@ -9,15 +9,15 @@ import { ApprovalRow } from './ApprovalRow';
 import { Await } from '../shared/components/Await';
 import { BulkDecision } from './BulkDecision';
 import { ListFilterBar } from '../list/ListFilterBar';
-import { pressListKey } from './listKeys';
+import { handleListKeyDown } from './listKeys';
 import { NoMatches } from '../list/NoMatches';
 import { EmptyState } from '../shared/components/EmptyState';
 import { Pager } from '../shared/components/Pager';
 import { ListSkeleton } from '../list/ListRow';
 import { useText } from '../shared/hooks/useText';
-import { useCursorTrail } from '../shared/hooks/useCursorTrail';
-import type { Approvable } from './approvable';
-import { isNarrowed, type ListFilters } from '../list/listFilters';
+import { useCursorPagination } from '../shared/hooks/useCursorPagination';
+import type { ApprovableGate } from './approvable';
+import { hasActiveFilters, type ListFilters } from '../list/listFilters';
 
 const useStyles = makeStyles(theme => ({
   keys: {
@@ -57,15 +57,15 @@ export const WaitingGates = (props: {
   const t = useText();
   const classes = useStyles();
 
-  const trail = useCursorTrail(filters, onChange);
-  const frame = useRef<HTMLDivElement>(null);
-  const [chosen, setChosen] = useState<ReadonlyMap<string, Approvable>>(
+  const pagination = useCursorPagination(filters, onChange);
+  const containerRef = useRef<HTMLDivElement>(null);
+  const [chosen, setChosen] = useState<ReadonlyMap<string, ApprovableGate>>(
     new Map(),
   );
   const [showsKeys, setShowsKeys] = useState(false);
   const rows = toRows(query.data?.items ?? [], forMe);
   const getId = findNeededIds(query.data?.items ?? []);
-  const choose = (key: string, gate: Approvable | undefined) =>
+  const choose = (key: string, gate: ApprovableGate | undefined) =>
     setChosen(before => {
       const after = new Map(before);
       if (gate) after.set(key, gate);
@@ -73,17 +73,18 @@ export const WaitingGates = (props: {
       return after;
     });
   const find = (selector: string) =>
-    frame.current?.querySelector<HTMLElement>(selector);
-  const press = (event: KeyboardEvent<HTMLElement>) => {
+    containerRef.current?.querySelector<HTMLElement>(selector);
+  const handleKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     if (event.key === '?') setShowsKeys(!showsKeys);
-    // A key alone decides nothing. It only goes to the button.
+    // The shortcut only focuses the button, so that a stray key press can't
+    // decide.
     else if (event.key === 'a' || event.key === 'r') {
       find(`[aria-keyshortcuts=${event.key}]`)?.focus();
-    } else pressListKey(event);
+    } else handleListKeyDown(event);
   };
   return (
-    <div ref={frame}>
+    <div ref={containerRef}>
       <ListFilterBar onlyWaiting filters={filters} onChange={onChange} />
       <BulkDecision
         // A gate that ended meanwhile is no longer on the page.
@@ -96,7 +97,7 @@ export const WaitingGates = (props: {
       />
       <Await
         query={query}
-        failed={t('list.failed')}
+        errorTitle={t('list.failed')}
         skeleton={<ListSkeleton />}
       >
         {({ total, waitingGates = total, nextCursor }) =>
@@ -107,7 +108,7 @@ export const WaitingGates = (props: {
               <Muted as="p" className={classes.keys} role="status">
                 {t(showsKeys ? 'approvals.keys' : 'approvals.keysHint')}
               </Muted>
-              <div role="presentation" onKeyDown={press}>
+              <div role="presentation" onKeyDown={handleKeyDown}>
                 <DividedList
                   inset
                   aria-label={t('approvals.title')}
@@ -127,7 +128,7 @@ export const WaitingGates = (props: {
               </div>
               <Pager
                 total={t('approvals.total', { count: waitingGates })}
-                trail={trail}
+                pagination={pagination}
                 next={nextCursor}
               />
             </>
@@ -140,7 +141,7 @@ export const WaitingGates = (props: {
 
 function NoGates(props: Parameters<typeof WaitingGates>[0]) {
   const t = useText();
-  if (isNarrowed(props.filters)) return <NoMatches {...props} />;
+  if (hasActiveFilters(props.filters)) return <NoMatches {...props} />;
   return (
     <EmptyState
       title={t(props.forMe ? 'approvals.noneForMe' : 'approvals.noneForOthers')}

@@ -3,7 +3,7 @@ import type {
   ProposedAction,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { aDossier, aGate } from '../../dev/examples';
-import { needsPage } from './approvable';
+import { getReasonToOpenGate } from './approvable';
 
 const selected = {
   id: 'd',
@@ -32,7 +32,7 @@ const dossier = (
   );
 const one = [pay()];
 
-it.each<[string, GateDossier, ReturnType<typeof needsPage>]>([
+it.each<[string, GateDossier, ReturnType<typeof getReasonToOpenGate>]>([
   ['a simple proposal', dossier(one), undefined],
   [
     'another person',
@@ -137,7 +137,7 @@ it.each<[string, GateDossier, ReturnType<typeof needsPage>]>([
   ],
   ['no action', dossier([]), 'details'],
 ])('says whether a list is enough for %s', (_what, gate, want) => {
-  expect(needsPage(gate, [])).toBe(want);
+  expect(getReasonToOpenGate(gate, [])).toBe(want);
 });
 
 it.each([
@@ -158,10 +158,10 @@ it.each([
       artifact,
       view,
     };
-    expect(needsPage(dossier(one), [file])).toBe(want);
+    expect(getReasonToOpenGate(dossier(one), [file])).toBe(want);
   },
 );
 
 it('needs the page if the files could not be listed', () => {
-  expect(needsPage(dossier(one), undefined)).toBe('problem');
+  expect(getReasonToOpenGate(dossier(one), undefined)).toBe('problem');
 });

@@ -7,15 +7,15 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { POLICY_ERROR } from '../gate/policyErrors';
 import { type Artifact, hasEvidence } from '../files/artifacts';
-import { valueText } from '../gate/proposal/parameters';
-import { lastApproval } from '../gate/decision/selection';
+import { stringifyValue } from '../gate/proposal/parameters';
+import { findLastApproval } from '../gate/decision/selection';
 
 /** More actions, or longer ones, would hide the other gates of a list. */
 const MAX_ACTIONS = 3;
-const MAX_LETTERS = 300;
+const MAX_CHARACTERS = 300;
 
 /** A gate that the user can decide without its page. */
-export type Approvable = {
+export type ApprovableGate = {
   /** Identifies the gate in the results. */
   label: string;
   workload: WorkloadRef;
@@ -26,20 +26,20 @@ export type Approvable = {
 
 /** Whether a row has room for these actions with all their parameters. */
 function fitsRow(actions: readonly ProposedAction[]): boolean {
-  const letters = actions.flatMap(({ title, parameters = {} }) => [
+  const texts = actions.flatMap(({ title, parameters = {} }) => [
     title,
     ...Object.entries(parameters).flatMap(([name, value]) => [
       name,
-      valueText(value),
+      stringifyValue(value),
     ]),
   ]);
   return (
-    actions.length <= MAX_ACTIONS && letters.join('').length <= MAX_LETTERS
+    actions.length <= MAX_ACTIONS && texts.join('').length <= MAX_CHARACTERS
   );
 }
 
 /** Why the user must open the gate's page to approve. Undefined if a list is enough. */
-export function needsPage(
+export function getReasonToOpenGate(
   { gate, questions, actions }: GateDossier,
   /** Undefined if they could not be loaded. */
   files: readonly Artifact[] | undefined,
@@ -67,7 +67,7 @@ export function needsPage(
   if (!gate.proposalDigest)
     return questions.length > 0 ? 'question' : 'details';
   // An approval of everything would replace what another approver changed.
-  if (lastApproval(gate.decisions)?.selection) return 'selection';
+  if (findLastApproval(gate.decisions)?.selection) return 'selection';
   if (actions.some(({ objection }) => objection)) return 'objection';
   if (questions.length > 0) return 'question';
   if (gate.policy?.reasons.some(({ code }) => code === 'incomplete'))

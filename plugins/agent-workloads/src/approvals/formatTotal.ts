@@ -5,7 +5,7 @@ import {
 import { formatSums } from '../shared/format/formatSums';
 import type { Text } from '../shared/hooks/useText';
 
-/** What actions pay together, e.g. "1,037.50 EUR". Empty if they have no amounts. */
+/** The total amount of the actions, e.g. "1,037.50 EUR". Empty if they have no amounts. */
 export function formatTotal(
   t: Text,
   actions: readonly ProposedAction[],

@@ -1,4 +1,4 @@
-import { valueText } from '../gate/proposal/parameters';
+import { stringifyValue } from '../gate/proposal/parameters';
 
 /** Without a comma, quote or bracket, and with only single spaces between visible characters. */
 const WORDS = /^[^\s\p{C},"[\]{}]+( [^\s\p{C},"[\]{}]+)*$/u;
@@ -11,5 +11,5 @@ const isPlain = (item: unknown): boolean =>
 export function formatValue(value: unknown): string {
   return Array.isArray(value) && value.length > 0 && value.every(isPlain)
     ? value.join(', ')
-    : valueText(value);
+    : stringifyValue(value);
 }

@@ -1,6 +1,6 @@
 import type { KeyboardEvent } from 'react';
 
-const STEPS = new Map([
+const KEY_OFFSETS = new Map([
   ['j', 1],
   ['ArrowDown', 1],
   ['k', -1],
@@ -8,16 +8,16 @@ const STEPS = new Map([
 ]);
 
 /**
- * Keys of a list with links and checkboxes in its rows. They work only while the list has the focus, so that they can't
- * surprise people who type or speak elsewhere.
+ * Keyboard shortcuts for a list. They apply only while it has focus, so that
+ * typing or dictating elsewhere can't trigger them.
  */
-export function pressListKey(event: KeyboardEvent<HTMLElement>): void {
+export function handleListKeyDown(event: KeyboardEvent<HTMLElement>): void {
   const { target, currentTarget: list, key } = event;
   const rows = [...list.querySelectorAll('li')];
   const at = rows.findIndex(
     row => target instanceof Node && row.contains(target),
   );
-  const step = STEPS.get(key);
+  const step = KEY_OFFSETS.get(key);
   if (step !== undefined) {
     event.preventDefault();
     rows[at < 0 ? 0 : at + step]?.querySelector('a')?.focus();

@@ -1,24 +1,27 @@
 import { useApi } from '@backstage/core-plugin-api';
 import { agentWorkloadsApiRef } from '../api';
-import type { Approvable } from './approvable';
+import type { ApprovableGate } from './approvable';
 import { useInvalidateWorkloads } from '../list/useWorkloads';
 import { newIdempotencyKey } from '../shared/idempotencyKey';
 import { asError } from '../shared/format/errors';
 
-/** What became of the decision at one gate. */
-export type Decided = { name: string; problem?: string };
+/** The result of submitting a decision for one gate. */
+export type BulkDecisionResult = { name: string; problem?: string };
 
-/** Returns a function that decides at gates, one after the other, and tells the results so far. */
+/**
+ * Returns a function that submits a decision for each gate in turn, and reports
+ * progress through `onResult`.
+ */
 export function useDecideAll() {
   const api = useApi(agentWorkloadsApiRef);
   const invalidate = useInvalidateWorkloads();
   return async (
-    gates: readonly Approvable[],
+    gates: readonly ApprovableGate[],
     input: { decision: 'approve' | 'reject'; comment: string },
-    onResult: (results: readonly Decided[]) => void,
+    onResult: (results: readonly BulkDecisionResult[]) => void,
   ): Promise<void> => {
     const { decision, comment } = input;
-    const results: Decided[] = [];
+    const results: BulkDecisionResult[] = [];
     for (const { label: name, workload, gate } of gates) {
       const { nodeId, evidenceDigest } = gate;
       const body = { decision, evidenceDigest, ...(comment && { comment }) };

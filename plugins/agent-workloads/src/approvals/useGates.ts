@@ -2,8 +2,8 @@ import type {
   GateDossier,
   WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { type Artifact, imagesOf, listArtifacts } from '../files/artifacts';
-import { readPicture } from '../files/readPicture';
+import { type Artifact, listImages, listArtifacts } from '../files/artifacts';
+import { readImage } from '../files/readImage';
 import type { WaitingGate } from '../list/GateChip';
 import type { ListFilters } from '../list/listFilters';
 import {
@@ -11,7 +11,7 @@ import {
   useServerQuery,
 } from '../shared/hooks/useServerQuery';
 
-/** A list loads many pictures, and the portal has them only in full size. */
+/** The backend serves images only at full size, so larger ones get no thumbnail. */
 const MAX_BYTES = 2 * 1024 * 1024;
 
 /** A page of the gates that ended. */
@@ -27,7 +27,7 @@ export function useDecidedGates({
   );
 }
 
-/** Everything about a waiting gate, once it is wanted. */
+/** Loads the details of a waiting gate while `enabled`. */
 export function useWaitingGate(
   workload: WorkloadSummary,
   { nodeId }: Pick<WaitingGate, 'nodeId'>,
@@ -41,7 +41,7 @@ export function useWaitingGate(
   ).data;
 }
 
-/** The stored files of a waiting run, once they are wanted. */
+/** Loads the artifacts of a waiting run while `enabled`. */
 export function useWaitingFiles(
   workload: WorkloadSummary,
   { nodeId }: Pick<WaitingGate, 'nodeId'>,
@@ -64,10 +64,10 @@ export function useThumbnail(
   { uid, attempt }: WorkloadSummary,
   files: readonly Artifact[] = [],
 ): string | undefined {
-  const picture = imagesOf(files).find(({ bytes = 0 }) => bytes <= MAX_BYTES);
+  const picture = listImages(files).find(({ bytes = 0 }) => bytes <= MAX_BYTES);
   return useServerQuery(
     ['thumbnail', uid, attempt],
-    async (api, options) => (picture ? readPicture(api, picture, options) : ''),
+    async (api, options) => (picture ? readImage(api, picture, options) : ''),
     { enabled: picture !== undefined, isFile: true },
   ).data;
 }

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import Button from '@material-ui/core/Button';
 import type { Batch } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
-import { Failure } from '../shared/components/Failure';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { useText } from '../shared/hooks/useText';
 import { useBatchControl } from './useBatch';
 
@@ -11,7 +11,7 @@ export const BatchControls = ({ batch: { id, targets } }: { batch: Batch }) => {
   const t = useText();
   const { launch, remind, stop } = useBatchControl(id);
   const [isConfirming, setConfirming] = useState(false);
-  const rest = targets
+  const notLaunched = targets
     .filter(({ state, canRun }) => state === 'NotLaunched' && canRun)
     .map(({ entityRef }) => entityRef);
   const stoppable = targets.filter(({ canStop }) => canStop).length;
@@ -23,10 +23,10 @@ export const BatchControls = ({ batch: { id, targets } }: { batch: Batch }) => {
   return (
     <>
       {launch.error && (
-        <Failure title={t('batch.controlFailed')} error={launch.error} />
+        <ErrorAlert title={t('batch.controlFailed')} error={launch.error} />
       )}
       {remind.error && (
-        <Failure
+        <ErrorAlert
           title={t('workload.banner.remindFailed')}
           error={remind.error}
         />
@@ -37,16 +37,19 @@ export const BatchControls = ({ batch: { id, targets } }: { batch: Batch }) => {
           {t('workload.banner.remind')}
         </Button>
       )}
-      {rest.length > 1 && (
-        <Button {...button} onClick={() => launch.mutate(rest.slice(0, 1))}>
+      {notLaunched.length > 1 && (
+        <Button
+          {...button}
+          onClick={() => launch.mutate(notLaunched.slice(0, 1))}
+        >
           {t('batch.tryAnother')}
         </Button>
       )}
-      {rest.length > 0 && (
+      {notLaunched.length > 0 && (
         <Button
           {...button}
           variant="contained"
-          onClick={() => launch.mutate(rest)}
+          onClick={() => launch.mutate(notLaunched)}
         >
           {t('batch.launch')}
         </Button>

@@ -14,7 +14,7 @@ import { toHeadline } from '../shared/format/headline';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { BatchControls } from './BatchControls';
-import { Failure } from '../shared/components/Failure';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { BatchProgress } from './BatchProgress';
 import { TargetList } from './TargetList';
 import { useBatch, useOwners } from './useBatch';
@@ -25,7 +25,7 @@ export const BatchPage = () => {
   const t = useText();
   const { id = '' } = useParams();
   return (
-    <Await query={useBatch(id)} failed={t('batch.failed')} skeleton={360}>
+    <Await query={useBatch(id)} errorTitle={t('batch.failed')} skeleton={360}>
       {batch => <BatchDetails key={batch.id} batch={batch} />}
     </Await>
   );
@@ -72,7 +72,7 @@ function BatchDetails({ batch }: { batch: Batch }) {
         </Box>
       </Section>
       {error && (
-        <Failure
+        <ErrorAlert
           title={t('batch.ownersFailed')}
           error={error}
           onRetry={refetch}

@@ -7,7 +7,7 @@ import { DividedList } from '../shared/components/DividedList';
 import { EmptyState } from '../shared/components/EmptyState';
 import { Pager } from '../shared/components/Pager';
 import { RelativeTime } from '../shared/components/Times';
-import { useCursorTrail } from '../shared/hooks/useCursorTrail';
+import { useCursorPagination } from '../shared/hooks/useCursorPagination';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { useBatches } from './useBatch';
@@ -17,12 +17,12 @@ export const BatchesPage = () => {
   const t = useText();
   const links = useLinks();
   const [page, setPage] = useState<{ cursor?: string }>({});
-  const trail = useCursorTrail(page, setPage);
+  const pagination = useCursorPagination(page, setPage);
   return (
     <Paper variant="outlined">
       <Await
         query={useBatches(page.cursor)}
-        failed={t('batch.listFailed')}
+        errorTitle={t('batch.listFailed')}
         skeleton={<ListSkeleton />}
       >
         {({ items, nextCursor }) =>
@@ -47,7 +47,7 @@ export const BatchesPage = () => {
                   </ListRow>
                 ))}
               </DividedList>
-              <Pager trail={trail} next={nextCursor} />
+              <Pager pagination={pagination} next={nextCursor} />
             </>
           )
         }

@@ -4,7 +4,7 @@ import { useText } from '../shared/hooks/useText';
 import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 import { toneColor, toneTint } from '../shared/theme/toneColors';
 
-const SPREAD = { display: 'flex', justifyContent: 'space-between' };
+const SPACE_BETWEEN = { display: 'flex', justifyContent: 'space-between' };
 
 /** How many components weren't merged yet, from the launch until now, or until the last one was. */
 export const Burndown = (props: {
@@ -36,7 +36,13 @@ export const Burndown = (props: {
           gap: '4px 8px',
         }}
       >
-        <div style={{ ...SPREAD, flexDirection: 'column', textAlign: 'end' }}>
+        <div
+          style={{
+            ...SPACE_BETWEEN,
+            flexDirection: 'column',
+            textAlign: 'end',
+          }}
+        >
           <span>{total}</span>
           <span>0</span>
         </div>
@@ -64,7 +70,7 @@ export const Burndown = (props: {
             vectorEffect="non-scaling-stroke"
           />
         </svg>
-        <div style={{ ...SPREAD, gridColumn: 2, gap: 8 }}>
+        <div style={{ ...SPACE_BETWEEN, gridColumn: 2, gap: 8 }}>
           <span>{moment(startedAt, now)}</span>
           <span>{t('batch.notMerged')}</span>
           <span>{moment(new Date(end).toISOString(), now)}</span>

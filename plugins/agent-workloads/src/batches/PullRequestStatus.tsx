@@ -7,7 +7,7 @@ import { RelativeTime } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
 import { getPullRequestState, TARGET_TONES } from './targetStates';
 
-/** A pull request's state and link, and how old that knowledge is. */
+/** A pull request's state and link, and when it was last checked. */
 export const PullRequestStatus = (pull: PullRequest) => {
   const { url, number, endedAt, checkedAt, ciCheckedAt, problem, isOutdated } =
     pull;

@@ -6,7 +6,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
-import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
+import { toPipelineKey, useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { isSettled } from './targetStates';
 import { useBatchControl } from './useBatch';
@@ -28,7 +28,7 @@ export const SelectionActions = (props: {
   );
   const copied = targets.filter(target => !isSettled(target));
   const editLink = useLinks().launch({
-    pipeline: pipelineKey({
+    pipeline: toPipelineKey({
       ...launch,
       kind: 'WorkflowTemplate',
       ...launch.pipeline,

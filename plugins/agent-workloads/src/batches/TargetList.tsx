@@ -33,9 +33,9 @@ export const TargetList = ({
   const [state, setState] = useSearchParam('state');
   const [owner, setOwner] = useSearchParam('owner');
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
-  const ofOwner = filterTargets(batch.targets, { owner }, owners);
-  const states = ofOwner.flatMap(listStates);
-  const shown = filterTargets(ofOwner, { state }, owners);
+  const ownerTargets = filterTargets(batch.targets, { owner }, owners);
+  const states = ownerTargets.flatMap(listStates);
+  const shown = filterTargets(ownerTargets, { state }, owners);
   const csv = useDownload(
     `batch-${batch.id}.csv`,
     async () => new Blob([toCsv(shown, owners)], { type: 'text/csv' }),
@@ -51,7 +51,7 @@ export const TargetList = ({
           ? `${t(`batch.state.${value}`)} ${
               states.filter(one => one === value).length
             }`
-          : `${t('batch.all')} ${ofOwner.length}`
+          : `${t('batch.all')} ${ownerTargets.length}`
       }
       aria-pressed={value === state}
       color={value === state ? 'primary' : 'default'}

@@ -24,7 +24,7 @@ export const TargetTable = (props: {
   owners: Owners;
   /** Undefined if the user can do nothing with a selection. */
   chosen?: ReadonlySet<string>;
-  /** Rows keep the function that they first got. */
+  /** Rows are memoized, so this callback must not close over state. */
   onToggle(entityRef: string): void;
 }) => {
   const {

@@ -34,7 +34,7 @@ export const TARGET_TONES = {
 export type TargetState = keyof typeof TARGET_TONES;
 export const TARGET_STATES = Object.keys(TARGET_TONES) as TargetState[];
 
-export const isUnderWay = ({ state }: BatchTarget): boolean =>
+export const isInProgress = ({ state }: BatchTarget): boolean =>
   ['Queued', 'Running', 'Waiting'].includes(state);
 
 const hasEnded = ({ pullRequest }: BatchTarget): boolean =>
@@ -49,7 +49,7 @@ export const isSettled = (target: BatchTarget): boolean =>
 export function getRunState(target: BatchTarget): TargetState {
   const { state } = target;
   if (state === 'Waiting' && target.canDecide) return 'WaitingForYou';
-  if (target.continuedIn && !isUnderWay(target)) return 'Continued';
+  if (target.continuedIn && !isInProgress(target)) return 'Continued';
   // A newer backend can have more states.
   return state in TARGET_TONES ? state : 'Unknown';
 }
@@ -69,7 +69,7 @@ export function getPullRequestState({
 export function listStates(target: BatchTarget): TargetState[] {
   const { pullRequest, failedCheck } = target;
   const run = getRunState(target);
-  const isOver = hasEnded(target) && !isUnderWay(target);
+  const isOver = hasEnded(target) && !isInProgress(target);
   const isQuiet =
     pullRequest && ['Done', 'NothingToChange', 'Continued'].includes(run);
   const states = [

@@ -13,26 +13,27 @@ import {
   useServerMutation,
   useServerQuery,
 } from '../shared/hooks/useServerQuery';
-import { isUnderWay, type Owners } from './targetStates';
+import { isInProgress, type Owners } from './targetStates';
 
 export const useBatch = (id: string): ServerQuery<Batch> =>
   useLiveQuery(['batch', id], (api, options) => api.getBatch(id, options), {
-    isWaiting: ({ targets }) => targets.some(isUnderWay),
+    isWaiting: ({ targets }) => targets.some(isInProgress),
   });
 
 /** `run` and `stop` reject on failure, because their dialogs show the error. */
 export function useBatchControl(id: string) {
   const api = useApi(agentWorkloadsApiRef);
   const client = useQueryClient();
-  const show = async (batch: Batch) => {
+  const updateCache = async (batch: Batch) => {
     // A poll that started earlier would bring the old states back.
     await client.cancelQueries({ queryKey: ['batch', id] });
     client.setQueryData(['batch', id], batch);
   };
-  const run = (refs: string[]) => api.runBatchTargets(id, refs).then(show);
+  const run = (refs: string[]) =>
+    api.runBatchTargets(id, refs).then(updateCache);
   return {
     run,
-    stop: () => api.controlBatch(id, 'stop').then(show),
+    stop: () => api.controlBatch(id, 'stop').then(updateCache),
     launch: useServerMutation((_, refs: string[]) => run(refs)),
     remind: useServerMutation(() => api.remindBatchApprovers(id)),
   };

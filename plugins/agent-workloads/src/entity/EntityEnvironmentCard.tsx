@@ -4,10 +4,10 @@ import Skeleton from '@material-ui/lab/Skeleton';
 import { Await } from '../shared/components/Await';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { ChangeEnvironmentLink } from '../shared/components/ChangeLink';
-import { Readable } from '../shared/components/Readable';
+import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { useEnvironment } from '../shared/hooks/useEnvironments';
 import { useText } from '../shared/hooks/useText';
-import { placeOfEntity } from './entityPlace';
+import { getAnnotatedRef } from './entityAnnotations';
 import { EnvironmentFacts } from './EnvironmentFacts';
 import { useEnvironmentLinks } from './useEnvironmentLinks';
 import { EnvironmentTrial } from './EnvironmentTrial';
@@ -16,10 +16,10 @@ import { EnvironmentTrial } from './EnvironmentTrial';
 export const EntityEnvironmentCard = () => {
   const t = useText();
   const { cluster = '', namespace = '' } =
-    placeOfEntity(useEntity().entity) ?? {};
-  const place = { cluster, namespace };
-  const query = useEnvironment(place);
-  const { addLink, removeLink } = useEnvironmentLinks(place);
+    getAnnotatedRef(useEntity().entity) ?? {};
+  const environmentRef = { cluster, namespace };
+  const query = useEnvironment(environmentRef);
+  const { addLink, removeLink } = useEnvironmentLinks(environmentRef);
   return (
     <EntityInfoCard
       title={t('entity.environment')}
@@ -27,16 +27,16 @@ export const EntityEnvironmentCard = () => {
         query.data && (
           <ButtonRow gap={16}>
             {addLink && <Link to={addLink}>{t('entity.addPipeline')}</Link>}
-            <ChangeEnvironmentLink {...place} />
+            <ChangeEnvironmentLink {...environmentRef} />
             {removeLink && <Link to={removeLink}>{t('entity.remove')}</Link>}
           </ButtonRow>
         )
       }
     >
-      <Readable>
+      <AccessibleTheme>
         <Await
           query={query}
-          failed={t('entity.unread')}
+          errorTitle={t('entity.unread')}
           skeleton={<Skeleton height={120} />}
         >
           {environment => (
@@ -45,9 +45,9 @@ export const EntityEnvironmentCard = () => {
         </Await>
         {/* No pods run in an environment without a bucket. */}
         {query.data?.bucket && (
-          <EnvironmentTrial environment={place} withButton />
+          <EnvironmentTrial environment={environmentRef} withButton />
         )}
-      </Readable>
+      </AccessibleTheme>
     </EntityInfoCard>
   );
 };

@@ -1,21 +1,21 @@
 import type { PipelineRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useEntity } from '@backstage/plugin-catalog-react';
 import { PolicyTab } from '../policies/PolicyTab';
-import { Readable } from '../shared/components/Readable';
-import { placeOfEntity } from './entityPlace';
+import { AccessibleTheme } from '../shared/components/AccessibleTheme';
+import { getAnnotatedRef } from './entityAnnotations';
 import { Notice } from '../shared/components/Notice';
 import { usePipeline } from '../shared/hooks/usePipelines';
 import { useText } from '../shared/hooks/useText';
 
 /** The policy of the page's pipeline. */
 export const EntityPolicyContent = () => {
-  const place = placeOfEntity(useEntity().entity);
-  if (!place?.pipeline) return null;
-  const { cluster, namespace, pipeline: name } = place;
+  const ref = getAnnotatedRef(useEntity().entity);
+  if (!ref?.pipeline) return null;
+  const { cluster, namespace, pipeline: name } = ref;
   return (
-    <Readable>
+    <AccessibleTheme>
       <PipelinePolicy pipeline={{ cluster, namespace, name }} />
-    </Readable>
+    </AccessibleTheme>
   );
 };
 

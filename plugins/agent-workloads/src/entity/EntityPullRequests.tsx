@@ -3,7 +3,7 @@ import { PullRequestStatus } from '../batches/PullRequestStatus';
 import { RefreshButton } from '../batches/RefreshButton';
 import { ListRow } from '../list/ListRow';
 import { DividedList } from '../shared/components/DividedList';
-import { Failure } from '../shared/components/Failure';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { Section } from '../shared/components/Section';
 import { toHeadline } from '../shared/format/headline';
 import { useShowMore } from '../shared/hooks/useShowMore';
@@ -19,7 +19,7 @@ export const EntityPullRequests = (props: {
   const { data, error } = usePullRequests(stringifyEntityRef(props.entity));
   const { shown, moreButton } = useShowMore(data?.items ?? [], props.limit);
   if (error)
-    return <Failure title={t('batch.pullRequestsFailed')} error={error} />;
+    return <ErrorAlert title={t('batch.pullRequestsFailed')} error={error} />;
   if (shown.length === 0) return null;
   return (
     <Section

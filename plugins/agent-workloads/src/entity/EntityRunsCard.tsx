@@ -14,40 +14,44 @@ import { ButtonRow } from '../shared/components/ButtonRow';
 import { ChangeLink } from '../shared/components/ChangeLink';
 import { RunList } from '../list/RunList';
 import { useText } from '../shared/hooks/useText';
-import { Readable } from '../shared/components/Readable';
+import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { useLinks } from '../shared/hooks/useLinks';
-import { isComponent, launchQuery, placeOfEntity } from './entityPlace';
+import {
+  isComponent,
+  toLaunchQuery,
+  getAnnotatedRef,
+} from './entityAnnotations';
 import { EntityPullRequests } from './EntityPullRequests';
 import { LaunchHint } from './LaunchHint';
-import { useOffersLaunch } from './useOffersLaunch';
+import { useCanLaunchFromEntity } from './useCanLaunchFromEntity';
 import { useChangeLink } from './useChangeLink';
 import { type EntityRuns, useEntityRuns } from './useEntityRuns';
 import { usePipeline } from '../shared/hooks/usePipelines';
 
 /** A card has room for this many runs. */
-const SHOWN = 5;
+const MAX_RUNS = 5;
 
 /** The latest agent workloads of the page's entity. Waiting ones come first. */
 export const EntityRunsCard = () => {
   const t = useText();
   const { entity } = useEntity();
-  const query = useEntityRuns(entity, SHOWN);
+  const query = useEntityRuns(entity, MAX_RUNS);
   return (
     <EntityInfoCard title={t('entity.title')} footerActions={<CardLinks />}>
-      <Readable>
+      <AccessibleTheme>
         {isComponent(entity) && (
           <EntityPullRequests entity={entity} limit={3} />
         )}
         <Await
           query={query}
-          failed={t('list.failed')}
+          errorTitle={t('list.failed')}
           skeleton={[0, 1, 2].map(row => (
             <Skeleton key={row} height={44} />
           ))}
         >
           {value => <Runs value={value} />}
         </Await>
-      </Readable>
+      </AccessibleTheme>
     </EntityInfoCard>
   );
 };
@@ -78,23 +82,32 @@ function CardLinks() {
   const links = useLinks();
   const { entity } = useEntity();
   const page = useRouteRef(entityRouteRef)(entityRouteParams(entity));
-  const place = placeOfEntity(entity);
-  const mayLaunch = useOffersLaunch(place);
-  const change = useChangeLink(entity);
+  const annotatedRef = getAnnotatedRef(entity);
+  const mayLaunch = useCanLaunchFromEntity(annotatedRef);
+  const changeLink = useChangeLink(entity);
   return (
     <ButtonRow gap={16}>
-      {change && (
-        <ButtonLink to={change} variant="outlined" color="primary" size="small">
+      {changeLink && (
+        <ButtonLink
+          to={changeLink}
+          variant="outlined"
+          color="primary"
+          size="small"
+        >
           {t('entity.change')}
         </ButtonLink>
       )}
       {mayLaunch && (
-        <Link to={links.launch(launchQuery(place))}>{t('list.launch')}</Link>
+        <Link to={links.launch(toLaunchQuery(annotatedRef))}>
+          {t('list.launch')}
+        </Link>
       )}
 
-      {place?.pipeline && <PipelineLinks {...place} name={place.pipeline} />}
+      {annotatedRef?.pipeline && (
+        <PipelineLinks {...annotatedRef} name={annotatedRef.pipeline} />
+      )}
       <Link to={`${page}/agent-workloads`}>{t('entity.all')}</Link>
-      <LaunchHint place={place} />
+      <LaunchHint environmentRef={annotatedRef} />
     </ButtonRow>
   );
 }

@@ -9,48 +9,55 @@ import { Muted } from '../shared/components/Muted';
 import { Section } from '../shared/components/Section';
 import { useText } from '../shared/hooks/useText';
 import { WorkloadTable } from '../list/WorkloadTable';
-import { Readable } from '../shared/components/Readable';
+import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { useLinks } from '../shared/hooks/useLinks';
-import { isComponent, launchQuery, placeOfEntity } from './entityPlace';
+import {
+  isComponent,
+  toLaunchQuery,
+  getAnnotatedRef,
+} from './entityAnnotations';
 import { EntityPullRequests } from './EntityPullRequests';
 import { LaunchHint } from './LaunchHint';
-import { useOffersLaunch } from './useOffersLaunch';
+import { useCanLaunchFromEntity } from './useCanLaunchFromEntity';
 import { useChangeLink } from './useChangeLink';
 import { useEntityRuns } from './useEntityRuns';
 
 /** The list of all workloads has the rest. */
-const SHOWN = 50;
+const MAX_RUNS = 50;
 
 /** The agent workloads of the page's entity. */
 export const EntityRunsContent = () => {
   const t = useText();
   const { entity } = useEntity();
   const links = useLinks();
-  const query = useEntityRuns(entity, SHOWN);
-  const place = placeOfEntity(entity);
-  const change = useChangeLink(entity);
-  const offersLaunch = useOffersLaunch(place);
+  const query = useEntityRuns(entity, MAX_RUNS);
+  const annotatedRef = getAnnotatedRef(entity);
+  const changeLink = useChangeLink(entity);
+  const offersLaunch = useCanLaunchFromEntity(annotatedRef);
   const launch = (
     <ButtonRow>
-      {change && (
-        <ButtonLink to={change} variant="outlined" color="primary">
+      {changeLink && (
+        <ButtonLink to={changeLink} variant="outlined" color="primary">
           {t('entity.change')}
         </ButtonLink>
       )}
-      {offersLaunch || !place ? (
-        <LaunchLink to={links.launch(launchQuery(place))} place={place} />
+      {offersLaunch || !annotatedRef ? (
+        <LaunchLink
+          to={links.launch(toLaunchQuery(annotatedRef))}
+          environmentRef={annotatedRef}
+        />
       ) : (
-        <LaunchHint place={place} />
+        <LaunchHint environmentRef={annotatedRef} />
       )}
     </ButtonRow>
   );
   return (
-    <Readable>
+    <AccessibleTheme>
       {isComponent(entity) && <EntityPullRequests entity={entity} limit={10} />}
       <Section flush title={t('entity.title')} aside={launch}>
         <Await
           query={query}
-          failed={t('list.failed')}
+          errorTitle={t('list.failed')}
           skeleton={<ListSkeleton />}
         >
           {({ runs, total }) =>
@@ -62,9 +69,9 @@ export const EntityRunsContent = () => {
             ) : (
               <>
                 <WorkloadTable workloads={runs} />
-                {total > runs.length && runs.length === SHOWN && (
+                {total > runs.length && runs.length === MAX_RUNS && (
                   <Muted as="div" style={{ padding: 16 }}>
-                    {t('entity.newest', { max: String(SHOWN) })}
+                    {t('entity.newest', { max: String(MAX_RUNS) })}
                   </Muted>
                 )}
               </>
@@ -72,6 +79,6 @@ export const EntityRunsContent = () => {
           }
         </Await>
       </Section>
-    </Readable>
+    </AccessibleTheme>
   );
 };

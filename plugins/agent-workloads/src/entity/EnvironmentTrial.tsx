@@ -3,7 +3,7 @@ import type { EnvironmentRef } from '@agent-workloads/backstage-plugin-agent-wor
 import { CheckList } from '../setup/CheckList';
 import { Await } from '../shared/components/Await';
 import { ButtonRow } from '../shared/components/ButtonRow';
-import { Failure } from '../shared/components/Failure';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { RelativeTime } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
@@ -28,7 +28,7 @@ export function EnvironmentTrial({
   const query = useEnvironmentTrial(environment);
   const start = useStartTrial(environment);
   return (
-    <Await query={query} failed={t('entity.trial.unread')} skeleton={56}>
+    <Await query={query} errorTitle={t('entity.trial.unread')} skeleton={56}>
       {({ state, startedAt, checks, network, mayStart }) => (
         <>
           <ButtonRow style={{ margin: '16px 0 8px' }}>
@@ -50,7 +50,10 @@ export function EnvironmentTrial({
             )}
           </ButtonRow>
           {start.error && (
-            <Failure title={t('entity.trial.notStarted')} error={start.error} />
+            <ErrorAlert
+              title={t('entity.trial.notStarted')}
+              error={start.error}
+            />
           )}
           {state !== 'Running' && (
             <CheckList

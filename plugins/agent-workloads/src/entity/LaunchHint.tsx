@@ -5,9 +5,13 @@ import { Muted } from '../shared/components/Muted';
 import { useText } from '../shared/hooks/useText';
 
 /** Says whom to ask if the user may not launch in an environment. The permission policy can't list who may, so it names the owner. */
-export function LaunchHint({ place }: { place?: EnvironmentRef }) {
+export function LaunchHint({
+  environmentRef,
+}: {
+  environmentRef?: EnvironmentRef;
+}) {
   const t = useText();
-  const environment = useListedEnvironment(place);
+  const environment = useListedEnvironment(environmentRef);
   if (!environment || environment.mayLaunch) return null;
   return (
     <Muted as="div">

@@ -59,7 +59,7 @@ const workloads = [
   ...[3, 4, 5, 6].map(n => run(`old-${n}`, n * 10)),
 ];
 
-const on = (entity: Entity, page: ReactNode) => (
+const withEntity = (entity: Entity, page: ReactNode) => (
   <EntityProvider entity={entity}>{page}</EntityProvider>
 );
 
@@ -91,7 +91,7 @@ describe('the card of an environment', () => {
   it('shows limits, pipelines, state and version, and leads to its form', async () => {
     const { container } = await renderPages('', {
       answers: detail({ form: {} }),
-      pages: on(ENVIRONMENT, <EntityEnvironmentCard />),
+      pages: withEntity(ENVIRONMENT, <EntityEnvironmentCard />),
     });
     expect(await screen.findByText('3 of 16')).toBeVisible();
     expect(screen.getByText('40')).toBeVisible();
@@ -113,7 +113,7 @@ describe('the card of an environment', () => {
   it('offers no form to people who may not change it', async () => {
     await renderPages('', {
       answers: detail({ checks: [] }),
-      pages: on(ENVIRONMENT, <EntityEnvironmentCard />),
+      pages: withEntity(ENVIRONMENT, <EntityEnvironmentCard />),
     });
     expect(await screen.findByText('All checks passed')).toBeVisible();
     expect(screen.queryByRole('link', { name: /^Change/ })).toBeNull();
@@ -124,7 +124,7 @@ describe('the card on an entity page', () => {
   it('shows the latest runs of a pipeline, those that wait first', async () => {
     const { container } = await renderPages('', {
       workloads,
-      pages: on(PIPELINE, <EntityRunsCard />),
+      pages: withEntity(PIPELINE, <EntityRunsCard />),
     });
     const list = await screen.findByRole('list', { name: 'Workloads' });
     const names = within(list)
@@ -145,7 +145,7 @@ describe('the card on an entity page', () => {
   });
 
   it('leads to the launch of this pipeline, and to all runs', async () => {
-    await renderPages('', { pages: on(PIPELINE, <EntityRunsCard />) });
+    await renderPages('', { pages: withEntity(PIPELINE, <EntityRunsCard />) });
     expect(
       await screen.findByRole('link', { name: 'Launch workload' }),
     ).toHaveAttribute(
@@ -165,7 +165,7 @@ describe('the card on an entity page', () => {
   it('offers no launch to those who may not', async () => {
     await renderPages('', {
       environments: [anEnvironment({ mayLaunch: false })],
-      pages: on(COMPONENT, <EntityRunsCard />),
+      pages: withEntity(COMPONENT, <EntityRunsCard />),
     });
     await screen.findByRole('link', { name: 'All runs' });
     await waitFor(() =>
@@ -181,7 +181,7 @@ describe('the card on an entity page', () => {
         aPipeline({ name: 'mine', dependencyOf: ['component:default/shop'] }),
         aPipeline(),
       ],
-      pages: on(COMPONENT, <EntityRunsCard />),
+      pages: withEntity(COMPONENT, <EntityRunsCard />),
     });
     await waitFor(() =>
       expect(api.queries.map(({ pipeline }) => pipeline)).toContain('mine'),
@@ -206,7 +206,7 @@ describe('the card on an entity page', () => {
         run('archived', 3, { target, archived: true }),
         run('unrelated', 4, { archived: true }),
       ],
-      pages: on(COMPONENT, <EntityRunsCard />),
+      pages: withEntity(COMPONENT, <EntityRunsCard />),
     });
     expect(
       await screen.findByRole('link', { name: 'Change with an agent' }),
@@ -235,7 +235,7 @@ describe('the card on an entity page', () => {
       pipelines: ['other', 'fitting'].map(name =>
         aPipeline({ name, targetParameter: 'component' }),
       ),
-      pages: on(COMPONENT, <EntityRunsCard />),
+      pages: withEntity(COMPONENT, <EntityRunsCard />),
     });
     const link = await screen.findByRole('link', {
       name: 'Change with an agent',
@@ -245,7 +245,7 @@ describe('the card on an entity page', () => {
   });
 
   it('offers no change without a pipeline that has a target', async () => {
-    await renderPages('', { pages: on(COMPONENT, <EntityRunsCard />) });
+    await renderPages('', { pages: withEntity(COMPONENT, <EntityRunsCard />) });
     await screen.findByRole('list', { name: 'Workloads' });
     expect(screen.queryByText('Change with an agent')).toBeNull();
   });
@@ -253,7 +253,7 @@ describe('the card on an entity page', () => {
   it('shows runs that the cluster has removed since', async () => {
     await renderPages('', {
       workloads: [run('long-gone', 9_999, { archived: true, gates: [] })],
-      pages: on(PIPELINE, <EntityRunsCard />),
+      pages: withEntity(PIPELINE, <EntityRunsCard />),
     });
     expect(
       await screen.findByRole('link', { name: 'long-gone' }),
@@ -263,7 +263,7 @@ describe('the card on an entity page', () => {
   it('says that nothing has run', async () => {
     await renderPages('', {
       workloads: [],
-      pages: on(PIPELINE, <EntityRunsCard />),
+      pages: withEntity(PIPELINE, <EntityRunsCard />),
     });
     expect(
       await screen.findByText('No workloads have run for this entity yet.'),
@@ -274,7 +274,7 @@ describe('the card on an entity page', () => {
     const list = jest
       .spyOn(RecordedPortal.prototype, 'listWorkloads')
       .mockRejectedValue(new Error('The portal is away.'));
-    await renderPages('', { pages: on(PIPELINE, <EntityRunsCard />) });
+    await renderPages('', { pages: withEntity(PIPELINE, <EntityRunsCard />) });
     expect(await screen.findByText('The portal is away.')).toBeVisible();
     list.mockRestore();
   });
@@ -284,7 +284,7 @@ describe('the tab on an entity page', () => {
   it('shows the runs as a table', async () => {
     await renderPages('', {
       workloads,
-      pages: on(PIPELINE, <EntityRunsContent />),
+      pages: withEntity(PIPELINE, <EntityRunsContent />),
     });
     const table = await screen.findByRole('table', { name: 'Workloads' });
     await within(table).findByRole('link', { name: 'waits-for-me' });
@@ -294,7 +294,7 @@ describe('the tab on an entity page', () => {
   it('says how many it shows of many', async () => {
     await renderPages('', {
       workloads: Array.from({ length: 60 }, (_, i) => run(`run-${i}`, i)),
-      pages: on(PIPELINE, <EntityRunsContent />),
+      pages: withEntity(PIPELINE, <EntityRunsContent />),
     });
     expect(await screen.findByText(/^Showing the latest 50\./)).toBeVisible();
   });
@@ -302,7 +302,7 @@ describe('the tab on an entity page', () => {
   it('leads to a first launch when nothing has run', async () => {
     await renderPages('', {
       workloads: [],
-      pages: on(PIPELINE, <EntityRunsContent />),
+      pages: withEntity(PIPELINE, <EntityRunsContent />),
     });
     expect(await screen.findByText('No workloads yet')).toBeVisible();
     expect(screen.getByRole('link', { name: 'Launch workload' })).toBeVisible();
@@ -314,7 +314,7 @@ describe('the tab on an entity page', () => {
         anEnvironment({ mayLaunch: false }),
         anEnvironment({ namespace: 'team-b' }),
       ],
-      pages: on(PIPELINE, <EntityRunsContent />),
+      pages: withEntity(PIPELINE, <EntityRunsContent />),
     });
     expect(
       await screen.findByText(/permission to launch here. Ask the owner/),

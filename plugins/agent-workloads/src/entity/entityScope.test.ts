@@ -1,7 +1,7 @@
 import type { Entity } from '@backstage/catalog-model';
 import { aPipeline, anEnvironment } from '../../dev/examples';
-import { isAgentWorkloadsAvailable } from './entityPlace';
-import { needsInventory, scopeOf } from './entityScope';
+import { isAgentWorkloadsAvailable } from './entityAnnotations';
+import { needsInventory, getScopeQueries } from './entityScope';
 
 const entity = (
   kind: string,
@@ -18,7 +18,7 @@ const AT = {
 };
 const NOTHING = { pipelines: [], environments: [] };
 
-describe('scopeOf', () => {
+describe('getScopeQueries', () => {
   it.each<[string, Entity, object[]]>([
     [
       'an environment are those of its namespace',
@@ -42,7 +42,7 @@ describe('scopeOf', () => {
     ],
   ])('finds that the runs of %s', (_, of, want) => {
     expect(needsInventory(of)).toBe(false);
-    expect(scopeOf(of, NOTHING)).toEqual(want);
+    expect(getScopeQueries(of, NOTHING)).toEqual(want);
   });
 
   it('finds the pipelines that work for a component, whatever their refs look like', () => {
@@ -54,7 +54,7 @@ describe('scopeOf', () => {
       aPipeline({ name: 'c', dependencyOf: ['component:default/other'] }),
       aPipeline({ name: 'd' }),
     ];
-    expect(scopeOf(component, { ...NOTHING, pipelines })).toEqual([
+    expect(getScopeQueries(component, { ...NOTHING, pipelines })).toEqual([
       { owner: 'component:default/shop' },
       { target: 'component:default/shop' },
       expect.objectContaining({ pipeline: 'a' }),
@@ -73,7 +73,7 @@ describe('scopeOf', () => {
       aPipeline({ namespace: 'team-b', name: 'outside', system }),
     ];
     expect(
-      scopeOf(entity('System', 'pricing'), { environments, pipelines }),
+      getScopeQueries(entity('System', 'pricing'), { environments, pipelines }),
     ).toEqual([
       { owner: system },
       { cluster: 'embedded', namespace: 'team-a' },
@@ -86,7 +86,7 @@ describe('scopeOf', () => {
       aPipeline({ name: `p-${i}`, dependencyOf: ['shop'] }),
     );
     expect(
-      scopeOf(entity('Component', 'shop'), { ...NOTHING, pipelines }),
+      getScopeQueries(entity('Component', 'shop'), { ...NOTHING, pipelines }),
     ).toHaveLength(12);
   });
 });

@@ -5,7 +5,7 @@ import type {
   PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isSameEnvironment } from '../shared/isSameEnvironment';
-import { isComponent, placeOfEntity, refOf } from './entityPlace';
+import { isComponent, getAnnotatedRef, toEntityRef } from './entityAnnotations';
 
 /** A query for some of the entity's runs. */
 export type ScopeQuery = Pick<
@@ -13,18 +13,18 @@ export type ScopeQuery = Pick<
   'cluster' | 'namespace' | 'pipeline' | 'owner' | 'requester' | 'target'
 >;
 
-/** Limits the number of requests: one per place. */
-const MAX_PLACES = 10;
+/** Each environment or pipeline costs a separate query. */
+const MAX_QUERIES = 10;
 
 type Inventory = {
   pipelines: readonly PipelineView[];
   environments: readonly EnvironmentView[];
 };
 
-/** Whether `scopeOf` needs the list of pipelines and environments. */
+/** Whether `getScopeQueries` needs the list of pipelines and environments. */
 export function needsInventory(entity: Entity): boolean {
   return (
-    !placeOfEntity(entity) &&
+    !getAnnotatedRef(entity) &&
     ['component', 'system'].includes(entity.kind.toLocaleLowerCase('en-US'))
   );
 }
@@ -33,27 +33,30 @@ export function needsInventory(entity: Entity): boolean {
  * Queries for the runs of an entity. For an environment or pipeline: its own runs. For others: runs that they own or
  * requested, changes to them, and runs of their environments and pipelines.
  */
-export function scopeOf(entity: Entity, inventory: Inventory): ScopeQuery[] {
-  const place = placeOfEntity(entity);
-  if (place) {
-    return [place];
+export function getScopeQueries(
+  entity: Entity,
+  inventory: Inventory,
+): ScopeQuery[] {
+  const annotatedRef = getAnnotatedRef(entity);
+  if (annotatedRef) {
+    return [annotatedRef];
   }
-  const ref = refOf(entity);
+  const ref = toEntityRef(entity);
   if (entity.kind.toLocaleLowerCase('en-US') === 'user') {
     return [{ owner: ref }, { requester: ref }];
   }
   const environments = inventory.environments.filter(each =>
-    sameRef(each.system, ref, 'System'),
+    isSameRef(each.system, ref, 'System'),
   );
-  const covered = (pipeline: PipelineView) =>
+  const isCovered = (pipeline: PipelineView) =>
     environments.some(each => isSameEnvironment(each, pipeline));
   const pipelines = inventory.pipelines.filter(
     each =>
-      !covered(each) &&
-      (sameRef(each.system, ref, 'System') ||
-        each.dependencyOf?.some(other => sameRef(other, ref, 'Component'))),
+      !isCovered(each) &&
+      (isSameRef(each.system, ref, 'System') ||
+        each.dependencyOf?.some(other => isSameRef(other, ref, 'Component'))),
   );
-  const places = [
+  const queries = [
     ...environments.map(({ cluster, namespace }) => ({ cluster, namespace })),
     ...pipelines.map(({ cluster, namespace, name }) => ({
       cluster,
@@ -62,10 +65,10 @@ export function scopeOf(entity: Entity, inventory: Inventory): ScopeQuery[] {
     })),
   ];
   const changes = isComponent(entity) ? [{ target: ref }] : [];
-  return [{ owner: ref }, ...changes, ...places.slice(0, MAX_PLACES)];
+  return [{ owner: ref }, ...changes, ...queries.slice(0, MAX_QUERIES)];
 }
 
-function sameRef(
+function isSameRef(
   text: string | undefined,
   ref: string,
   defaultKind: string,

@@ -6,7 +6,7 @@ import {
   isAgentEnvironment,
   isAgentPipeline,
   isAgentWorkloadsAvailable,
-} from './entityPlace';
+} from './entityAnnotations';
 
 /** Card and tab for entity pages in apps of the new frontend system. */
 export const entityExtensions = [

@@ -3,11 +3,11 @@ import type {
   AgentWorkloadsApi,
   PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
+import { toPipelineKey, useLinks } from '../shared/hooks/useLinks';
 import { useServerQuery } from '../shared/hooks/useServerQuery';
 import { newIdempotencyKey } from '../shared/idempotencyKey';
 import { isSameEnvironment } from '../shared/isSameEnvironment';
-import { isComponent, refOf } from './entityPlace';
+import { isComponent, toEntityRef } from './entityAnnotations';
 
 /** Limits the dry runs for one page view. */
 const MAX_CANDIDATES = 10;
@@ -15,7 +15,7 @@ const MAX_CANDIDATES = 10;
 /** The launch page for a change to this component. Undefined if the user can launch no pipeline with a target. */
 export function useChangeLink(entity: Entity): string | undefined {
   const links = useLinks();
-  const ref = refOf(entity);
+  const ref = toEntityRef(entity);
   const { data: pipeline } = useServerQuery(
     ['change pipeline', ref],
     async api => (await findPipeline(api, ref)) ?? null,
@@ -23,7 +23,7 @@ export function useChangeLink(entity: Entity): string | undefined {
   );
   if (!pipeline) return undefined;
   return links.launch({
-    pipeline: pipelineKey(pipeline),
+    pipeline: toPipelineKey(pipeline),
     [`parameters.${pipeline.targetParameter}`]: ref,
   });
 }

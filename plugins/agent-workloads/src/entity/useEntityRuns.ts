@@ -5,9 +5,9 @@ import type {
   WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLiveQuery } from '../shared/hooks/useServerQuery';
-import { latestRuns } from '../list/latestRuns';
-import { refOf } from './entityPlace';
-import { needsInventory, scopeOf } from './entityScope';
+import { selectLatestRuns } from '../list/selectLatestRuns';
+import { toEntityRef } from './entityAnnotations';
+import { needsInventory, getScopeQueries } from './entityScope';
 
 /** Content of the entity card and tab. */
 export type EntityRuns = {
@@ -18,7 +18,7 @@ export type EntityRuns = {
 
 /** The latest runs of an entity, live. Waiting ones come first. Uses the history for changes to a component, and if the clusters have no runs. */
 export function useEntityRuns(entity: Entity, limit: number) {
-  return useLiveQuery(['runs of', refOf(entity), limit], (api, options) =>
+  return useLiveQuery(['runs of', toEntityRef(entity), limit], (api, options) =>
     findRuns(api, entity, { limit, ...options }),
   );
 }
@@ -43,8 +43,8 @@ async function findRuns(
         api.listEnvironments({ signal }).then(({ items }) => items),
       ])
     : [[], []];
-  const scope = scopeOf(entity, { pipelines, environments });
-  const ask = (change: ListWorkloadsQuery, queries = scope) =>
+  const scope = getScopeQueries(entity, { pipelines, environments });
+  const listRuns = (change: ListWorkloadsQuery, queries = scope) =>
     Promise.all(
       queries.map(query =>
         api.listWorkloads({ ...query, ...change, limit }, { signal }),
@@ -52,13 +52,13 @@ async function findRuns(
     );
   // Waiting runs may be older than the newest ones, so ask for both.
   const [waiting, newest] = await Promise.all([
-    ask({ state: ['Suspended'] }),
-    ask({}),
+    listRuns({ state: ['Suspended'] }),
+    listRuns({}),
   ]);
-  const current = newest.some(({ items }) => items.length > 0);
-  const archived = await ask(
+  const hasLiveRuns = newest.some(({ items }) => items.length > 0);
+  const archived = await listRuns(
     { archived: true },
-    current ? scope.filter(({ target }) => target) : scope,
+    hasLiveRuns ? scope.filter(({ target }) => target) : scope,
   );
   const live = [...waiting, ...newest].flatMap(({ items }) => items);
   // The history also has the finished attempts of live workloads.
@@ -66,7 +66,7 @@ async function findRuns(
     .flatMap(({ items }) => items)
     .filter(run => !live.some(({ uid }) => uid === run.uid));
   return {
-    runs: latestRuns([...live, ...past], limit),
+    runs: selectLatestRuns([...live, ...past], limit),
     total: [...newest, ...archived].reduce((sum, { total }) => sum + total, 0),
   };
 }

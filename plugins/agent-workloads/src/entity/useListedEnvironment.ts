@@ -5,7 +5,7 @@ import type {
 import { useEnvironments } from '../shared/hooks/useEnvironments';
 import { isSameEnvironment } from '../shared/isSameEnvironment';
 
-/** An environment as the list has it, which says what the user may do there. */
+/** Finds an environment in the list response, which includes the user's permissions. */
 export function useListedEnvironment(
   ref: EnvironmentRef | undefined,
 ): EnvironmentView | undefined {

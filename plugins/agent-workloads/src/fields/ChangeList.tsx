@@ -3,10 +3,10 @@ import Alert from '@material-ui/lab/Alert';
 import type { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { RefText } from '../shared/components/RefText';
 import { type Text, useText } from '../shared/hooks/useText';
-import { type Change, differentLines } from './listChanges';
-import type { Existing } from './useExisting';
+import { type Change, trimCommonLines } from './listChanges';
+import type { ExistingResource } from './useExistingResource';
 
-/** Of longer texts, the list shows only what differs, and folds that. */
+/** Longer values are collapsed, and show only the lines that differ. */
 const MAX_LINES = 6;
 
 const useStyles = makeStyles(theme => ({
@@ -24,7 +24,7 @@ const useStyles = makeStyles(theme => ({
   warning: { marginTop: theme.spacing(1), overflowWrap: 'anywhere' },
 }));
 
-type Props = Pick<Existing, 'form' | 'uses' | 'isOlder'> & {
+type Props = Pick<ExistingResource, 'form' | 'uses' | 'isOlder'> & {
   changes: readonly Change[];
 };
 
@@ -58,7 +58,7 @@ export function listChangeWarnings(
   ].filter(text => text !== false);
 }
 
-/** What a form changes, and whom that concerns. */
+/** Lists the form's changes and their side effects. */
 export const ChangeList = (props: Props) => {
   const { form, changes, isOlder } = props;
   const t = useText();
@@ -96,7 +96,7 @@ function ChangeText({ title, before, after }: Change) {
   const t = useText();
   const classes = useStyles();
   const isLong = `${before}\n${after}`.split('\n').length > MAX_LINES;
-  const texts = isLong ? differentLines(before, after) : [before, after];
+  const texts = isLong ? trimCommonLines(before, after) : [before, after];
   const [one, other] = texts.map(text => (
     <code className={classes.text}>{text || t('fields.changes.nothing')}</code>
   ));

@@ -6,22 +6,22 @@ import type { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workl
 import { templateRouteRef } from '../routes';
 import { Await } from '../shared/components/Await';
 import { useText } from '../shared/hooks/useText';
-import { placeIn } from './fieldProps';
-import { useExisting } from './useExisting';
+import { readLinkedValues } from './fieldProps';
+import { useExistingResource } from './useExistingResource';
 
 /** Opens the form of a template with the values of the environment or pipeline in the URL. */
 export const ChangePage = () => {
   const t = useText();
   const [params] = useSearchParams();
-  const place = placeIn(Object.fromEntries(params));
-  const query = useExisting(place, place.pipeline !== undefined);
-  if (!place.cluster || !place.namespace)
+  const linked = readLinkedValues(Object.fromEntries(params));
+  const query = useExistingResource(linked, linked.pipeline !== undefined);
+  if (!linked.cluster || !linked.namespace)
     return <Alert severity="warning">{t('fields.changes.gone')}</Alert>;
   return (
-    <Await query={query} failed={t('fields.changes.failed')} skeleton={360}>
+    <Await query={query} errorTitle={t('fields.changes.failed')} skeleton={360}>
       {({ existing, refusal }) =>
         existing ? (
-          <OpenForm {...existing.form} />
+          <RedirectToForm {...existing.form} />
         ) : (
           <Alert severity="warning">
             {refusal ?? t('fields.changes.gone')}
@@ -32,14 +32,17 @@ export const ChangePage = () => {
   );
 };
 
-function OpenForm({ template, answers, basis }: TemplateForm) {
+function RedirectToForm({ template, answers, basis }: TemplateForm) {
   const t = useText();
-  const formOf = useRouteRef(templateRouteRef);
+  const templateRoute = useRouteRef(templateRouteRef);
   const { namespace, name: templateName } = parseEntityRef(template);
   const formData = JSON.stringify({ ...answers, basis });
   const query = new URLSearchParams({ formData });
-  return formOf ? (
-    <Navigate replace to={`${formOf({ namespace, templateName })}?${query}`} />
+  return templateRoute ? (
+    <Navigate
+      replace
+      to={`${templateRoute({ namespace, templateName })}?${query}`}
+    />
   ) : (
     <Alert severity="warning">{t('fields.changes.noForms')}</Alert>
   );

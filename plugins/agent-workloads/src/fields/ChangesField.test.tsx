@@ -13,7 +13,7 @@ const FORM = {
   managers: [],
   notInForm: [],
 };
-const formOf = (options: object) =>
+const createForm = (options: object) =>
   page({
     command: { type: 'string', title: 'Command' },
     bucket: { type: 'string', title: 'Bucket' },
@@ -23,7 +23,7 @@ const formOf = (options: object) =>
       'ui:options': { dataFields: ['bucket'], ...options },
     },
   });
-const PIPELINE = formOf({ pipelineField: 'name' });
+const PIPELINE = createForm({ pipelineField: 'name' });
 const PATH = '/pipelines/embedded/team-a/refunds/form';
 const press = async (name: string) =>
   userEvent.click(await screen.findByRole('button', { name }));
@@ -50,7 +50,7 @@ describe('AgentWorkloadChanges', () => {
       ignoredFields: ['basis', 'summary'],
     };
     const form = page({
-      ...formOf(options).schema.properties,
+      ...createForm(options).schema.properties,
       summary: {
         type: 'array',
         items: { type: 'string' },
@@ -99,7 +99,7 @@ describe('AgentWorkloadChanges', () => {
   it('asks before an environment loses its files', async () => {
     const uses = { waiting: ['prices'], schedules: ['nightly'] };
     const content = { ...uses, running: 0, pipelines: [] };
-    const { created } = await renderForm([formOf({})], {
+    const { created } = await renderForm([createForm({})], {
       answers: new Map([
         ['/environments/embedded/team-a', { form: FORM, content, checks: [] }],
       ]),
@@ -132,7 +132,7 @@ describe('AgentWorkloadChanges', () => {
       checks: [],
     };
     const answers = new Map([['/environments/embedded/team-a', detail]]);
-    await renderForm([formOf({})], {
+    await renderForm([createForm({})], {
       answers,
       initial: { ...before, s3Size: '50Gi' },
     });
@@ -143,7 +143,7 @@ describe('AgentWorkloadChanges', () => {
       screen.getByText(/volume of versitygw can’t be resized/),
     ).toBeVisible();
     expect(screen.getByText(/exceed the storage limit/)).toBeVisible();
-    await renderForm([formOf({})], {
+    await renderForm([createForm({})], {
       answers,
       initial: { ...before, removeData: true },
     });
@@ -171,7 +171,7 @@ describe('AgentWorkloadChanges', () => {
 
   it('lets people open a pull request for what the portal may not read', async () => {
     const reason = 'The portal has no account.';
-    const { created } = await renderForm([formOf({})], {
+    const { created } = await renderForm([createForm({})], {
       answers: new Map([
         [
           '/environments/embedded/team-a',

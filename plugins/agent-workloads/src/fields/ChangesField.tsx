@@ -5,31 +5,31 @@ import FormControlLabel from '@material-ui/core/FormControlLabel';
 import FormLabel from '@material-ui/core/FormLabel';
 import Alert from '@material-ui/lab/Alert';
 import { Await } from '../shared/components/Await';
-import { Readable } from '../shared/components/Readable';
+import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { useText } from '../shared/hooks/useText';
 import { ChangeList } from './ChangeList';
 import { EnvironmentHints } from './EnvironmentHints';
 import {
-  type FormPlace,
+  type LinkedValues,
   isChange,
   isVersion,
   NEW,
-  placeIn,
+  readLinkedValues,
   TAKEN,
   UNCONFIRMED,
   UNREAD,
 } from './fieldProps';
 import { type ChangeOptions, useChanges } from './useChanges';
 import { useDerivedValue } from './useDerivedValue';
-import { type Existing, toTargetKey } from './useExisting';
+import { type ExistingResource, toTargetKey } from './useExistingResource';
 
-/** The task applies nothing then. It can still open a pull request. */
+/** With this value the task applies nothing, but it can still open a pull request. */
 const UNREADABLE = 'unreadable';
 
 /** Whether the form was opened to change this, or to try again to create it. Typing a name never starts a change. */
 function isOpenedFor(
-  { form }: Existing,
-  opened: FormPlace,
+  { form }: ExistingResource,
+  opened: LinkedValues,
   isPipeline: boolean,
 ): boolean {
   if (opened.basis === NEW) return opened.owner === form.answers.owner;
@@ -37,7 +37,7 @@ function isOpenedFor(
   return isChange(opened) || (isPipeline && opened.basis === undefined);
 }
 
-/** Says what the form changes. The value is the version of what the user saw, or "new". */
+/** Previews the form's changes. The value is the version that the user reviewed, or "new". */
 export const ChangesField = (
   props: FieldExtensionComponentProps<string, ChangeOptions>,
 ) => {
@@ -52,9 +52,9 @@ export const ChangesField = (
   const t = useText();
   const { query, answers, unused, changes } = useChanges(props);
   const { existing, refusal } = query.data ?? {};
-  const place = placeIn(answers, options);
-  const [opened] = useState({ ...place, basis: formData });
-  const target = toTargetKey(place, isPipeline);
+  const linked = readLinkedValues(answers, options);
+  const [opened] = useState({ ...linked, basis: formData });
+  const target = toTargetKey(linked, isPipeline);
   const isSameTarget = target === toTargetKey(opened, isPipeline);
   // Otherwise an earlier page has checked the name.
   const isNamedHere =
@@ -66,7 +66,7 @@ export const ChangesField = (
   const losses = changes.filter(({ field }) => dataFields.includes(field));
   const losesData = losses.length > 0;
   // After a reload, an unconfirmed form no longer knows its version.
-  const needsYes =
+  const needsConfirmation =
     losesData || (isChange(opened) && opened.basis !== existing?.form.basis);
   const isOutdated =
     isVersion(opened.basis) && opened.basis !== existing?.form.basis;
@@ -77,7 +77,9 @@ export const ChangesField = (
   const findValue = () => {
     if (isTaken) return TAKEN;
     if (existing)
-      return needsYes && !isConfirmed ? UNCONFIRMED : existing.form.basis;
+      return needsConfirmation && !isConfirmed
+        ? UNCONFIRMED
+        : existing.form.basis;
     if (query.data) return refusal === undefined ? NEW : UNREADABLE;
     if (!isNamedHere) return UNREAD;
     // The page's other fields must go on treating this as a change.
@@ -100,15 +102,19 @@ export const ChangesField = (
   );
   if (isNamedHere && value === NEW)
     return (
-      <Readable>
+      <AccessibleTheme>
         {earlierRuns}
         {hints}
-      </Readable>
+      </AccessibleTheme>
     );
   return (
-    <Readable>
+    <AccessibleTheme>
       <FormLabel>{schema.title ?? t('fields.changes.title')}</FormLabel>
-      <Await query={query} failed={t('fields.changes.failed')} skeleton={56}>
+      <Await
+        query={query}
+        errorTitle={t('fields.changes.failed')}
+        skeleton={56}
+      >
         {() =>
           existing ? (
             <>
@@ -116,7 +122,7 @@ export const ChangesField = (
               {isOutdated && (
                 <Alert severity="warning">{t('fields.changes.outdated')}</Alert>
               )}
-              {needsYes && (
+              {needsConfirmation && (
                 <FormControlLabel
                   control={
                     <Checkbox
@@ -150,6 +156,6 @@ export const ChangesField = (
         }
       </Await>
       {hints}
-    </Readable>
+    </AccessibleTheme>
   );
 };

@@ -1,7 +1,7 @@
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { useClusters } from '../shared/hooks/useClusters';
 import { useText } from '../shared/hooks/useText';
-import { type FieldProps, isChange, placeOf } from './fieldProps';
+import { type FieldProps, isChange, getLinkedValues } from './fieldProps';
 import { Picker } from './Picker';
 
 /** Selects a cluster. The value is its name. An only cluster is shown only if it's unreachable. */
@@ -12,14 +12,14 @@ export const ClusterPicker = (props: FieldProps<string>) => {
   return (
     <Picker
       {...props}
-      disabled={props.disabled || isChange(placeOf(props))}
+      disabled={props.disabled || isChange(getLinkedValues(props))}
       query={query}
       isHidden={data ? data.length === 1 && data[0]?.healthy : !error}
-      own={{
+      labels={{
         title: t('fields.cluster.title'),
         failed: t('fields.cluster.failed'),
       }}
-      offer={clusters => {
+      getOptions={clusters => {
         const chosen = clusters.find(({ name }) => name === props.formData);
         const { message = t('fields.cluster.unhealthyDefault') } = chosen ?? {};
         return {
@@ -32,7 +32,7 @@ export const ClusterPicker = (props: FieldProps<string>) => {
               </StatusLabel>
             ),
           })),
-          nothing: {
+          emptyState: {
             title: t('fields.cluster.empty'),
             text: t('fields.cluster.emptyText'),
           },

@@ -1,25 +1,28 @@
 import { useEffect } from 'react';
 import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
-import { useSettled } from '../shared/hooks/useSettled';
+import { useDebouncedValue } from '../shared/hooks/useDebouncedValue';
 
-/** Servers refuse longer addresses. */
-const MAX_ADDRESS = 7000;
+/** Servers reject longer URLs. */
+const MAX_URL_LENGTH = 7000;
 
 const askBeforeLeaving = (event: BeforeUnloadEvent) => event.preventDefault();
 
 /**
- * Shows nothing, and writes the answers of its form into the address. The scaffolder starts with them after a reload, and
- * after Back and Forward. If they don't fit there, the browser asks before a reload.
+ * Saves the form's values in the URL, from which the scaffolder restores them
+ * after a reload or history navigation. If they don't fit, the browser warns
+ * before leaving.
  */
 export const DraftField = (props: FieldExtensionComponentProps<null>) => {
-  const answers = useSettled(JSON.stringify(props.formContext?.formData ?? {}));
+  const answers = useDebouncedValue(
+    JSON.stringify(props.formContext?.formData ?? {}),
+  );
   useEffect(() => {
-    const address = new URL(window.location.href);
-    address.searchParams.set('formData', answers);
-    const fits = address.href.length <= MAX_ADDRESS;
-    if (!fits) address.searchParams.delete('formData');
-    // The router need not know: it would draw the whole page again.
-    window.history.replaceState(window.history.state, '', address);
+    const url = new URL(window.location.href);
+    url.searchParams.set('formData', answers);
+    const fits = url.href.length <= MAX_URL_LENGTH;
+    if (!fits) url.searchParams.delete('formData');
+    // Bypass the router, which would re-render the whole page.
+    window.history.replaceState(window.history.state, '', url);
     if (!fits) window.addEventListener('beforeunload', askBeforeLeaving);
     return () => window.removeEventListener('beforeunload', askBeforeLeaving);
   }, [answers]);

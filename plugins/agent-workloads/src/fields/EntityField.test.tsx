@@ -6,10 +6,10 @@ import { screen } from '@testing-library/react';
 import type { ComponentProps } from 'react';
 import { RecordedPortal } from '../../dev/RecordedPortal';
 import { agentWorkloadsApiRef } from '../api';
-import { useMe } from '../shared/hooks/usePeople';
+import { useUserEntityRef } from '../shared/hooks/usePeople';
 import { EntityField } from './EntityField';
 
-const Me = () => <>{useMe()}</>;
+const Me = () => <>{useUserEntityRef()}</>;
 
 async function renderField(groups: string[], formData?: string) {
   const onChange = jest.fn();

@@ -2,12 +2,12 @@ import { useRef } from 'react';
 import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
 import { PeoplePicker } from '../shared/components/PeoplePicker';
 import type { PeopleFilter } from '../shared/format/people';
-import { Readable } from '../shared/components/Readable';
+import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { useMissingEntities } from '../shared/hooks/useMissingEntities';
 import { useOwnGroup } from '../shared/hooks/usePeople';
 import { useText } from '../shared/hooks/useText';
-import { frameOf } from './fieldProps';
+import { getTextFieldProps } from './fieldProps';
 import { useDerivedValue } from './useDerivedValue';
 
 type Options = {
@@ -33,13 +33,15 @@ export const EntityField = (
     props,
     ownGroup && !hadValue.current ? group : props.formData,
   );
-  const { helperText, error, ...frame } = frameOf(props, { title: props.name });
+  const { helperText, error, ...inputProps } = getTextFieldProps(props, {
+    title: props.name,
+  });
   return (
-    <Readable>
+    <AccessibleTheme>
       <PeoplePicker
-        {...frame}
+        {...inputProps}
         help={helperText}
-        isWrong={error}
+        isInvalid={error}
         value={value}
         filter={[catalogFilter]}
         onChange={refs =>
@@ -53,6 +55,6 @@ export const EntityField = (
           </StatusLabel>
         </div>
       ))}
-    </Readable>
+    </AccessibleTheme>
   );
 };

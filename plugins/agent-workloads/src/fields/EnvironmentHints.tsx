@@ -10,12 +10,12 @@ import { useText } from '../shared/hooks/useText';
 import { Fold } from './Fold';
 import type { Answers } from './listChanges';
 import { useNetworkWarnings } from './useNetworkWarnings';
-import { exceedsStorage, resizedServices } from './volumes';
+import { exceedsStorage, listResizedServices } from './volumes';
 
 /** What people should know before they create an environment with these answers. */
 export const EnvironmentHints = (props: {
   answers: Answers;
-  /** Those of today. */
+  /** The environment's current values. */
   before?: Answers;
   /** The existing values that the form doesn't show. */
   kept?: Answers;
@@ -28,7 +28,7 @@ export const EnvironmentHints = (props: {
     const text = answers[limit];
     return (typeof text === 'string' && limitProblem(limit, text)) || [];
   });
-  const resized = resizedServices(before, answers);
+  const resized = listResizedServices(before, answers);
   const network = useNetworkWarnings(answers, props.kept);
   const warnings = [
     ...network,

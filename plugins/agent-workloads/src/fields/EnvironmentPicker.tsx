@@ -1,9 +1,9 @@
 import type { EnvironmentView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useEnvironments } from '../shared/hooks/useEnvironments';
-import { entityName } from '../shared/format/format';
-import { gapsIn } from '../shared/format/gaps';
+import { getEntityName } from '../shared/format/format';
+import { filterGaps } from '../shared/format/gaps';
 import { useText } from '../shared/hooks/useText';
-import { type FieldProps, placeOf } from './fieldProps';
+import { type FieldProps, getLinkedValues } from './fieldProps';
 import { Picker } from './Picker';
 
 /** Keeps the environments in which the user may do what the form does. */
@@ -26,17 +26,17 @@ function filterUsable(
 /** Selects an environment of the chosen cluster. The value is its namespace. */
 export const EnvironmentPicker = (props: FieldProps<string>) => {
   const t = useText();
-  const { cluster } = placeOf(props);
+  const { cluster } = getLinkedValues(props);
   return (
     <Picker
       {...props}
       query={useEnvironments()}
-      own={{
+      labels={{
         title: t('fields.environment.title'),
         help: t('fields.environment.help'),
         failed: t('fields.environment.failed'),
       }}
-      offer={({ items, incomplete }) => ({
+      getOptions={({ items, incomplete }) => ({
         choices: filterUsable(
           items.filter(each => each.cluster === cluster),
           props,
@@ -45,15 +45,17 @@ export const EnvironmentPicker = (props: FieldProps<string>) => {
           title,
           detail: t('fields.environment.where', {
             namespace,
-            owner: owner ? entityName(owner) : t('fields.environment.unowned'),
+            owner: owner
+              ? getEntityName(owner)
+              : t('fields.environment.unowned'),
           }),
         })),
         waitsFor: cluster ? undefined : t('fields.environment.first'),
-        nothing: {
+        emptyState: {
           title: t('fields.environment.empty', { cluster: cluster ?? '' }),
           text: t('fields.environment.emptyText'),
         },
-        gaps: gapsIn(incomplete, { cluster }),
+        gaps: filterGaps(incomplete, { cluster }),
       })}
     />
   );

@@ -1,11 +1,15 @@
 import TextField from '@material-ui/core/TextField';
 import { useClusters } from '../shared/hooks/useClusters';
-import { type FieldProps, frameOf, placeOf } from './fieldProps';
+import {
+  type FieldProps,
+  getTextFieldProps,
+  getLinkedValues,
+} from './fieldProps';
 
 /** An optional value of an environment. Its default is only a placeholder, so that it keeps following the platform's config. */
 export const EnvironmentValue = (props: FieldProps<string>) => {
   const { name, formData = '', onChange } = props;
-  const { cluster, namespace } = placeOf(props);
+  const { cluster, namespace } = getLinkedValues(props);
   const defaults: Partial<Record<string, string>> = {
     bucket: namespace && `${namespace}-artifacts`,
     ...useClusters().data?.find(each => each.name === cluster)
@@ -13,7 +17,7 @@ export const EnvironmentValue = (props: FieldProps<string>) => {
   };
   return (
     <TextField
-      {...frameOf(props, { title: name })}
+      {...getTextFieldProps(props, { title: name })}
       fullWidth
       value={formData}
       placeholder={defaults[name]}

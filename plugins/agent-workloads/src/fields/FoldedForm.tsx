@@ -3,14 +3,14 @@ import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import Alert from '@material-ui/lab/Alert';
-import { Readable } from '../shared/components/Readable';
+import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { useText } from '../shared/hooks/useText';
 import { isEqual } from '../shared/isEqual';
-import { type FormSources, isChange, placeIn } from './fieldProps';
+import { type FormSources, isChange, readLinkedValues } from './fieldProps';
 import { findForbiddenChanges, isApplied } from './findForbiddenChanges';
 import { Fold, useReveal } from './Fold';
 import { type FormField, listFormFields, matchesPath } from './listFormFields';
-import { useExisting } from './useExisting';
+import { useExistingResource } from './useExistingResource';
 
 type Options = FormSources & {
   heading?: string;
@@ -20,7 +20,10 @@ type Options = FormSources & {
 };
 type Props = FieldExtensionComponentProps<FormField['formData'], Options>;
 
-/** These follow the title, and open their fold themselves if they can't. */
+/**
+ * These fields derive their value from the title, and expand their section
+ * themselves if that fails.
+ */
 const NAME_FIELDS: unknown[] = [
   'AgentWorkloadNamespaceName',
   'AgentWorkloadPipelineName',
@@ -38,17 +41,20 @@ const useStyles = makeStyles(theme => ({
   },
 }));
 
-/** A whole page of a template: the fields that no fold names, then the folds, then the list of changes. */
+/**
+ * Lays out a template step: the ungrouped fields, then the collapsible
+ * sections, then the list of changes.
+ */
 export const FoldedForm = (props: Props) => {
   const options: Options = props.uiSchema['ui:options'] ?? {};
   const { folds = [], fixedFields = [], basisField } = options;
   const classes = useStyles();
   const t = useText();
   const answers = props.formData ?? {};
-  const place = placeIn(answers, options);
-  const isChanging = isChange(place);
-  const form = useExisting(
-    isChanging && options.pipelineField ? place : {},
+  const linked = readLinkedValues(answers, options);
+  const isChanging = isChange(linked);
+  const form = useExistingResource(
+    isChanging && options.pipelineField ? linked : {},
     true,
   ).data?.existing?.form;
   const problems = findForbiddenChanges(t, form, answers);
@@ -70,7 +76,7 @@ export const FoldedForm = (props: Props) => {
     </div>
   );
   return (
-    <Readable>
+    <AccessibleTheme>
       <div className={classes.page}>
         {heading && (
           <Typography variant="h5" component="h3" className={classes.heading}>
@@ -83,11 +89,11 @@ export const FoldedForm = (props: Props) => {
         {unfolded.filter(({ path }) => path !== basisField).map(renderField)}
         <div className={classes.folds}>
           {folds.map(fold => {
-            const own = fields.filter(field => findFold(field) === fold);
+            const foldFields = fields.filter(field => findFold(field) === fold);
             return (
-              own.length > 0 && (
+              foldFields.length > 0 && (
                 <Fold key={fold.title} title={fold.title}>
-                  {own.map(renderField)}
+                  {foldFields.map(renderField)}
                 </Fold>
               )
             );
@@ -95,7 +101,7 @@ export const FoldedForm = (props: Props) => {
         </div>
         {unfolded.filter(({ path }) => path === basisField).map(renderField)}
       </div>
-    </Readable>
+    </AccessibleTheme>
   );
 };
 

@@ -1,9 +1,9 @@
 import type { FieldProps } from './fieldProps';
 
-/** Things that a program finds by their names. */
+/** List items that are identified by name. */
 export type Named = Array<{ name?: string }>;
 
-/** The usual list of a form. Its validation refuses two items with one name. */
+/** The standard array field. Its validator rejects duplicate names. */
 export const NamedList = (props: FieldProps<Named>) => {
   const { ArrayField } = props.registry.fields;
   return ArrayField ? <ArrayField {...props} /> : null;

@@ -1,6 +1,6 @@
 import { Link } from '@backstage/core-components';
 import TextField from '@material-ui/core/TextField';
-import { Readable } from '../shared/components/Readable';
+import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import type { Tone } from '../shared/theme/tone';
 import { useClusters } from '../shared/hooks/useClusters';
@@ -9,10 +9,15 @@ import { useText } from '../shared/hooks/useText';
 import {
   MAX_LENGTH,
   type NamespaceCheck,
-  namespaceNameProblem,
+  getNamespaceNameProblem,
   suggestNamespace,
 } from './checkNamespace';
-import { type FieldProps, frameOf, isChange, placeOf } from './fieldProps';
+import {
+  type FieldProps,
+  getTextFieldProps,
+  isChange,
+  getLinkedValues,
+} from './fieldProps';
 import { useNamespaceCheck } from './useNamespaceCheck';
 import { useReveal } from './Fold';
 import { useSuggestedName } from './useSuggestedName';
@@ -30,11 +35,11 @@ export const NamespaceName = (props: FieldProps<string>) => {
   const { formData: name = '', schema } = props;
   const { maxLength = MAX_LENGTH } = schema;
   const t = useText();
-  const frame = frameOf(props, {
+  const textFieldProps = getTextFieldProps(props, {
     title: t('fields.namespace.title'),
     help: t('fields.namespace.help'),
   });
-  const { cluster, title = '' } = placeOf(props);
+  const { cluster, title = '' } = getLinkedValues(props);
   const chosen = useClusters().data?.find(each => each.name === cluster);
   const allowed = chosen?.newNamespaces ?? [];
   const onEdit = useSuggestedName(
@@ -42,33 +47,33 @@ export const NamespaceName = (props: FieldProps<string>) => {
     chosen && (suggestNamespace(title, allowed, maxLength) ?? ''),
   );
   const invalid =
-    name === '' ? undefined : namespaceNameProblem(name, maxLength);
+    name === '' ? undefined : getNamespaceNameProblem(name, maxLength);
   const problem =
     invalid && t(`fields.namespace.${invalid}`, { max: String(maxLength) });
-  if (isChange(placeOf(props)))
+  if (isChange(getLinkedValues(props)))
     return (
-      <Readable>
+      <AccessibleTheme>
         <TextField
-          {...frame}
+          {...textFieldProps}
           fullWidth
           value={name}
           helperText={t('fields.namespace.fixed')}
           InputProps={{ readOnly: true }}
         />
-      </Readable>
+      </AccessibleTheme>
     );
   return (
-    <Readable>
+    <AccessibleTheme>
       <TextField
-        {...frame}
+        {...textFieldProps}
         fullWidth
         autoComplete="off"
         value={name}
-        error={frame.error || problem !== undefined}
+        error={textFieldProps.error || problem !== undefined}
         helperText={
           problem ?? (
             <>
-              {frame.helperText}{' '}
+              {textFieldProps.helperText}{' '}
               {allowed.length > 0 &&
                 t('fields.namespace.allowed', { names: allowed.join(', ') })}
             </>
@@ -81,17 +86,17 @@ export const NamespaceName = (props: FieldProps<string>) => {
       <div aria-live="polite">
         {name !== '' && !invalid && <LiveCheck {...props} name={name} />}
       </div>
-    </Readable>
+    </AccessibleTheme>
   );
 };
 
 function LiveCheck(props: FieldProps<string> & { name: string }) {
   const { name: namespace } = props;
-  const { cluster = '', owner, basis } = placeOf(props);
-  const place = { cluster, namespace, owner, basis };
+  const { cluster = '', owner, basis } = getLinkedValues(props);
+  const request = { cluster, namespace, owner, basis };
   const t = useText();
   const links = useLinks();
-  const { state, detail = '' } = useNamespaceCheck(place) ?? {};
+  const { state, detail = '' } = useNamespaceCheck(request) ?? {};
   useReveal(state === 'taken' || state === 'refused' || state === 'again');
   const waiting = cluster ? 'checking' : 'first';
   return (

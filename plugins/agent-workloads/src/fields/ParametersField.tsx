@@ -7,16 +7,20 @@ import {
   type PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ParameterList } from '../launch/ParameterList';
-import { parameterProblem } from '../form/parameterProblem';
-import { parameterValue } from '../form/parameterValue';
-import { sentText } from '../form/sentText';
+import { getParameterProblem } from '../form/getParameterProblem';
+import { getParameterValue } from '../form/getParameterValue';
+import { toSubmittedValue } from '../form/toSubmittedValue';
 import { usePipelines } from '../shared/hooks/usePipelines';
 import { Await } from '../shared/components/Await';
-import { Readable } from '../shared/components/Readable';
+import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { formatProblem } from '../form/formatProblem';
 import { useText } from '../shared/hooks/useText';
-import { type FieldProps, frameOf, placeOf } from './fieldProps';
-import { pipelineAt } from './pipelinesIn';
+import {
+  type FieldProps,
+  getTextFieldProps,
+  getLinkedValues,
+} from './fieldProps';
+import { findSelectedPipeline } from './filterPipelines';
 
 /** Values by parameter name. All are texts, as in Argo. */
 export type ParameterValues = Record<string, string>;
@@ -24,22 +28,25 @@ export type ParameterValues = Record<string, string>;
 /** Parameters of the chosen pipeline. The value contains only fields that are filled in. */
 export const ParametersField = (props: FieldProps<ParameterValues>) => {
   const t = useText();
-  const { label, helperText } = frameOf(props, {
+  const { label, helperText } = getTextFieldProps(props, {
     title: t('fields.parameters.title'),
     help: t('launch.field.parameters.description'),
   });
   return (
-    <Readable>
+    <AccessibleTheme>
       <fieldset style={{ border: 0, margin: 0, padding: 0, minWidth: 0 }}>
         <FormLabel component="legend">{label}</FormLabel>
         {helperText && <FormHelperText>{helperText}</FormHelperText>}
         <Await
           query={usePipelines()}
-          failed={t('fields.pipeline.failed')}
+          errorTitle={t('fields.pipeline.failed')}
           skeleton={120}
         >
           {({ items }) => {
-            const pipeline = pipelineAt(items, placeOf(props));
+            const pipeline = findSelectedPipeline(
+              items,
+              getLinkedValues(props),
+            );
             return pipeline ? (
               <Parameters {...props} pipeline={pipeline} />
             ) : (
@@ -48,7 +55,7 @@ export const ParametersField = (props: FieldProps<ParameterValues>) => {
           }}
         </Await>
       </fieldset>
-    </Readable>
+    </AccessibleTheme>
   );
 };
 
@@ -58,22 +65,24 @@ function Parameters(
   const { pipeline, formData: values = {}, rawErrors, onChange } = props;
   const t = useText();
   const [typed, setTyped] = useState(values);
-  const own = new Map(ownParameters(pipeline).map(each => [each.name, each]));
+  const parametersByName = new Map(
+    ownParameters(pipeline).map(each => [each.name, each]),
+  );
   const change = (next: ParameterValues) => {
     setTyped(next);
     onChange(
       Object.fromEntries(
         Object.entries(next).flatMap(([name, value]) => {
-          const parameter = own.get(name);
+          const parameter = parametersByName.get(name);
           return parameter
-            ? [[name, sentText(parameterField(parameter), value)]]
+            ? [[name, toSubmittedValue(parameterField(parameter), value)]]
             : [];
         }),
       ),
     );
   };
   const preselected = Object.fromEntries(
-    [...own.values()].flatMap(({ name, preselected: value }) =>
+    [...parametersByName.values()].flatMap(({ name, preselected: value }) =>
       value === undefined ? [] : [[name, value]],
     ),
   );
@@ -84,23 +93,23 @@ function Parameters(
     const key = JSON.stringify(preselected);
     if (
       applied.current !== key ||
-      Object.keys(values).some(name => !own.has(name))
+      Object.keys(values).some(name => !parametersByName.has(name))
     )
       change({ ...preselected, ...values });
     applied.current = key;
   });
-  if (own.size === 0) return t('fields.parameters.none');
+  if (parametersByName.size === 0) return t('fields.parameters.none');
   return (
     <ParameterList
       pipeline={pipeline}
       values={typed}
       getProblem={name => {
-        const parameter = own.get(name);
-        const value = parameterValue(typed, name);
+        const parameter = parametersByName.get(name);
+        const value = getParameterValue(typed, name);
         // Report missing values only when the user continues, not at the start.
         const isSilent = value === '' && rawErrors.length === 0;
         return parameter && !isSilent
-          ? formatProblem(t, parameterProblem(parameter, value))
+          ? formatProblem(t, getParameterProblem(parameter, value))
           : undefined;
       }}
       onChange={change}

@@ -8,13 +8,13 @@ import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-comm
 import { Await } from '../shared/components/Await';
 import { GapNotice } from '../shared/components/GapNotice';
 import type { ServerQuery } from '../shared/hooks/useServerQuery';
-import { Readable } from '../shared/components/Readable';
+import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { useText } from '../shared/hooks/useText';
-import { type FieldProps, frameOf } from './fieldProps';
+import { type FieldProps, getTextFieldProps } from './fieldProps';
 import { useDerivedValue } from './useDerivedValue';
 
-/** What a field offers for the other answers in the form. */
-export type Offer = {
+/** A picker's options, given the form's other values. */
+export type PickerOptions = {
   choices: Array<{
     value: string;
     title: string;
@@ -22,10 +22,10 @@ export type Offer = {
     detail?: ReactNode;
     disabled?: boolean;
   }>;
-  /** The field that people must fill in first. */
+  /** Disables the picker, with a hint about which field to fill in first. */
   waitsFor?: string;
   /** Says why there are no choices, and what to do. */
-  nothing: { title: string; text: string };
+  emptyState: { title: string; text: string };
   gaps?: Gap[];
   help?: string;
 };
@@ -47,31 +47,32 @@ const useStyles = makeStyles(theme => ({
 }));
 
 /**
- * Offers what the portal knows. Selects the only choice, and clears a value that is no longer a choice. A link may choose
- * a disabled one: the form then says what is wrong with it.
+ * A select with options from the backend. It auto-selects a sole option, and
+ * clears a value that is no longer available. A disabled option that a link
+ * prefilled is kept, so that validation can explain the problem.
  */
 export function Picker<T>(
   props: FieldProps<string> & {
     query: ServerQuery<T>;
-    own: { title: string; help?: string; failed: string };
-    offer(value: T): Offer;
+    labels: { title: string; help?: string; failed: string };
+    getOptions(value: T): PickerOptions;
     /** Only selects, and shows nothing. */
     isHidden?: boolean;
   },
 ) {
-  const { query, own, offer, formData } = props;
+  const { query, labels, getOptions, formData } = props;
   const t = useText();
   const data = query.data;
   useDerivedValue(
     props,
-    data === undefined ? formData : selectValue(offer(data), formData),
+    data === undefined ? formData : selectValue(getOptions(data), formData),
   );
   if (props.isHidden) return null;
   return (
-    <Readable>
-      <Await query={query} failed={own.failed} skeleton={56}>
+    <AccessibleTheme>
+      <Await query={query} errorTitle={labels.failed} skeleton={56}>
         {value => {
-          const { gaps = [], ...offered } = offer(value);
+          const { gaps = [], ...offered } = getOptions(value);
           return (
             <>
               <Choices {...props} {...offered} />
@@ -80,31 +81,39 @@ export function Picker<T>(
           );
         }}
       </Await>
-    </Readable>
+    </AccessibleTheme>
   );
 }
 
-function selectValue({ choices }: Offer, current?: string): string | undefined {
+function selectValue(
+  { choices }: PickerOptions,
+  current?: string,
+): string | undefined {
   if (choices.some(({ value }) => value === current)) return current;
   const [first, second] = choices.filter(({ disabled }) => !disabled);
   return second ? undefined : first?.value;
 }
 
 function Choices(
-  props: FieldProps<string> & Offer & { own: { title: string; help?: string } },
+  props: FieldProps<string> &
+    PickerOptions & { labels: { title: string; help?: string } },
 ) {
-  const { choices, waitsFor, nothing, help, own, formData, onChange } = props;
+  const { choices, waitsFor, emptyState, help, labels, formData, onChange } =
+    props;
   const classes = useStyles();
   if (!waitsFor && choices.length === 0)
     return (
       <Alert severity="info">
-        <AlertTitle>{nothing.title}</AlertTitle>
-        {nothing.text}
+        <AlertTitle>{emptyState.title}</AlertTitle>
+        {emptyState.text}
       </Alert>
     );
-  const frame = frameOf(props, own);
+  const textFieldProps = getTextFieldProps(props, labels);
   const chosen = choices.find(({ value }) => value === formData);
-  const text = ({ title, detail }: Offer['choices'][number]) => (
+  const renderChoice = ({
+    title,
+    detail,
+  }: PickerOptions['choices'][number]) => (
     <>
       <strong>{title}</strong>
       {detail && <span className={classes.detail}>{detail}</span>}
@@ -112,23 +121,25 @@ function Choices(
   );
   return (
     <TextField
-      {...frame}
+      {...textFieldProps}
       select
       fullWidth
-      disabled={frame.disabled || waitsFor !== undefined}
-      helperText={waitsFor ?? help ?? frame.helperText}
+      disabled={textFieldProps.disabled || waitsFor !== undefined}
+      helperText={waitsFor ?? help ?? textFieldProps.helperText}
       value={chosen?.value ?? ''}
       SelectProps={{
         // Screen readers read the label and the chosen option.
-        labelId: `${frame.id}-label`,
+        labelId: `${textFieldProps.id}-label`,
         renderValue: () =>
-          chosen && <span className={classes.chosen}>{text(chosen)}</span>,
+          chosen && (
+            <span className={classes.chosen}>{renderChoice(chosen)}</span>
+          ),
       }}
       onChange={event => onChange(event.target.value)}
     >
       {choices.map(each => (
         <MenuItem key={each.value} value={each.value} disabled={each.disabled}>
-          <span className={classes.item}>{text(each)}</span>
+          <span className={classes.item}>{renderChoice(each)}</span>
         </MenuItem>
       ))}
     </TextField>

@@ -1,12 +1,17 @@
 import { Link } from '@backstage/core-components';
 import TextField from '@material-ui/core/TextField';
-import { Readable } from '../shared/components/Readable';
+import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { useLinks } from '../shared/hooks/useLinks';
-import { useSettled } from '../shared/hooks/useSettled';
+import { useDebouncedValue } from '../shared/hooks/useDebouncedValue';
 import { useText } from '../shared/hooks/useText';
-import { type FieldProps, frameOf, isChange, placeOf } from './fieldProps';
-import { useExisting } from './useExisting';
+import {
+  type FieldProps,
+  getTextFieldProps,
+  isChange,
+  getLinkedValues,
+} from './fieldProps';
+import { useExistingResource } from './useExistingResource';
 import { useReveal } from './Fold';
 import { slugify } from './slugify';
 import { useSuggestedName } from './useSuggestedName';
@@ -23,13 +28,13 @@ const suggestName = (title: string): string =>
 export const PipelineName = (props: FieldProps<string>) => {
   const { formData: name = '' } = props;
   const t = useText();
-  const { cluster, namespace, title = '', basis } = placeOf(props);
+  const { cluster, namespace, title = '', basis } = getLinkedValues(props);
   const onEdit = useSuggestedName(props, suggestName(title));
-  const isSettled = useSettled(name) === name;
+  const isSettled = useDebouncedValue(name) === name;
   return (
-    <Readable>
+    <AccessibleTheme>
       <TextField
-        {...frameOf(props, { title: t('fields.pipeline.name') })}
+        {...getTextFieldProps(props, { title: t('fields.pipeline.name') })}
         fullWidth
         autoComplete="off"
         value={name}
@@ -38,20 +43,20 @@ export const PipelineName = (props: FieldProps<string>) => {
       />
       <div aria-live="polite">
         {cluster && namespace && name && isSettled && !isChange({ basis }) && (
-          <LiveCheck place={{ cluster, namespace, pipeline: name }} />
+          <LiveCheck target={{ cluster, namespace, pipeline: name }} />
         )}
       </div>
-    </Readable>
+    </AccessibleTheme>
   );
 };
 
 function LiveCheck(props: {
-  place: { cluster: string; namespace: string; pipeline: string };
+  target: { cluster: string; namespace: string; pipeline: string };
 }) {
-  const { place } = props;
+  const { target } = props;
   const t = useText();
   const links = useLinks();
-  const { data, error } = useExisting(place, true);
+  const { data, error } = useExistingResource(target, true);
   useReveal(data?.existing !== undefined);
   if (!error && !data?.existing) return null;
   return (
@@ -63,7 +68,7 @@ function LiveCheck(props: {
           {t('fields.pipeline.exists')}{' '}
           {data?.existing?.form.notInForm.length !== 0 &&
             `${t('fields.pipeline.partly')} `}
-          <Link to={links.change(place)}>{t('fields.pipeline.change')}</Link>
+          <Link to={links.change(target)}>{t('fields.pipeline.change')}</Link>
         </>
       )}
     </StatusLabel>

@@ -1,27 +1,27 @@
 import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 import { usePipelines } from '../shared/hooks/usePipelines';
-import { gapsIn } from '../shared/format/gaps';
+import { filterGaps } from '../shared/format/gaps';
 import { useText } from '../shared/hooks/useText';
-import { type FieldProps, placeOf } from './fieldProps';
+import { type FieldProps, getLinkedValues } from './fieldProps';
 import { Picker } from './Picker';
-import { pipelinesIn } from './pipelinesIn';
+import { filterPipelines } from './filterPipelines';
 
 /** Selects a pipeline of the chosen environment. The value is its name. */
 export const PipelinePicker = (props: FieldProps<string>) => {
   const t = useText();
-  const place = placeOf(props);
-  const { cluster = '', namespace = '' } = place;
+  const linked = getLinkedValues(props);
+  const { cluster = '', namespace = '' } = linked;
   const mayLaunch = useMayLaunch({ cluster, namespace });
   return (
     <Picker
       {...props}
       query={usePipelines()}
-      own={{
+      labels={{
         title: t('fields.pipeline.title'),
         failed: t('fields.pipeline.failed'),
       }}
-      offer={({ items, incomplete }) => ({
-        choices: (mayLaunch ? pipelinesIn(items, place) : []).map(
+      getOptions={({ items, incomplete }) => ({
+        choices: (mayLaunch ? filterPipelines(items, linked) : []).map(
           ({ name, title, description, problems }) => ({
             value: name,
             title,
@@ -33,7 +33,7 @@ export const PipelinePicker = (props: FieldProps<string>) => {
           }),
         ),
         waitsFor: namespace ? undefined : t('fields.pipeline.first'),
-        nothing: mayLaunch
+        emptyState: mayLaunch
           ? {
               title: t('fields.pipeline.empty', { namespace }),
               text: t('fields.pipeline.emptyText'),
@@ -42,7 +42,7 @@ export const PipelinePicker = (props: FieldProps<string>) => {
               title: t('launch.refused.here', { namespace }),
               text: t('launch.refused.next'),
             },
-        gaps: namespace ? gapsIn(incomplete, place) : [],
+        gaps: namespace ? filterGaps(incomplete, linked) : [],
       })}
     />
   );

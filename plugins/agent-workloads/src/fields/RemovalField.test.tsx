@@ -17,7 +17,7 @@ const FORM = page(
   },
   ['confirmation'],
 );
-const show = (detail: object) =>
+const renderField = (detail: object) =>
   renderForm([FORM], {
     answers: new Map([
       [
@@ -37,7 +37,7 @@ const press = async (name: string) =>
 
 describe('AgentWorkloadRemoval', () => {
   it('says what ends and stays, and takes only the name of the environment', async () => {
-    const { created, container } = await show({
+    const { created, container } = await renderField({
       bucket: 'files',
       dataLoss: ['Its S3 server is deleted.'],
       content: {
@@ -77,7 +77,7 @@ describe('AgentWorkloadRemoval', () => {
   });
 
   it('says that somebody may not remove the environment', async () => {
-    await show({});
+    await renderField({});
     expect(
       await screen.findByText(
         'You don’t have permission to remove this environment.',

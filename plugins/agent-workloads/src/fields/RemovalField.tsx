@@ -2,39 +2,43 @@ import TextField from '@material-ui/core/TextField';
 import Alert from '@material-ui/lab/Alert';
 import type { EnvironmentDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Await } from '../shared/components/Await';
-import { Readable } from '../shared/components/Readable';
+import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { useEnvironment } from '../shared/hooks/useEnvironments';
 import { type Text, useText } from '../shared/hooks/useText';
-import { type FieldProps, frameOf, placeOf } from './fieldProps';
+import {
+  type FieldProps,
+  getTextFieldProps,
+  getLinkedValues,
+} from './fieldProps';
 
-/** Says what ends with the chosen environment, and asks for its name. */
+/** Lists the effects of removing the environment, and asks for its name as confirmation. */
 export const RemovalField = (props: FieldProps<string>) => {
   const t = useText();
-  const place = placeOf(props);
-  const query = useEnvironment(place);
+  const linked = getLinkedValues(props);
+  const query = useEnvironment(linked);
   return (
-    <Readable>
-      {place.namespace && (
+    <AccessibleTheme>
+      {linked.namespace && (
         <div aria-live="polite" style={{ marginBottom: 16 }}>
           <Await
             query={query}
-            failed={t('fields.removal.failed')}
+            errorTitle={t('fields.removal.failed')}
             skeleton={96}
           >
-            {environment => <WhatEnds environment={environment} />}
+            {environment => <RemovalEffects environment={environment} />}
           </Await>
         </div>
       )}
       <TextField
-        {...frameOf(props, { title: t('fields.removal.title') })}
+        {...getTextFieldProps(props, { title: t('fields.removal.title') })}
         fullWidth
         autoComplete="off"
         value={props.formData ?? ''}
         inputProps={{ spellCheck: false }}
-        // People copy a name with the blanks around it.
+        // A pasted name often has surrounding whitespace.
         onChange={event => props.onChange(event.target.value.trim())}
       />
-    </Readable>
+    </AccessibleTheme>
   );
 };
 
@@ -61,7 +65,7 @@ export function listRemovalEffects(
   ].filter(text => text !== false);
 }
 
-function WhatEnds({ environment }: { environment: EnvironmentDetail }) {
+function RemovalEffects({ environment }: { environment: EnvironmentDetail }) {
   const t = useText();
   if (!environment.content)
     return <Alert severity="error">{t('fields.removal.refused')}</Alert>;

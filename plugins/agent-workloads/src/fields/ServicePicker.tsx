@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useClusters } from '../shared/hooks/useClusters';
-import { type FieldProps, isChange, placeOf } from './fieldProps';
-import type { FormPart } from './listChanges';
+import { type FieldProps, isChange, getLinkedValues } from './fieldProps';
+import type { SchemaNode } from './listChanges';
 import { useDerivedValue } from './useDerivedValue';
 
 const INSTALLING = ['install', 'versitygw'];
@@ -11,26 +11,29 @@ const lastDefaults = new Map<string, unknown>();
 /** Selects where a service comes from, without the choices that would fail in the cluster. The field is named after the service. */
 export const ServicePicker = (props: FieldProps<string>) => {
   const { name, schema, uiSchema, formData } = props;
-  const place = placeOf(props);
-  const cluster = useClusters().data?.find(each => each.name === place.cluster);
+  const linked = getLinkedValues(props);
+  const cluster = useClusters().data?.find(
+    each => each.name === linked.cluster,
+  );
   // An existing environment can always keep what it has.
-  const [present] = useState(isChange(place) ? formData : undefined);
+  const [existingValue] = useState(isChange(linked) ? formData : undefined);
   const isOffered = (choice: string) => {
-    if (choice === present) return true;
+    if (choice === existingValue) return true;
     if (uiSchema['ui:enumDisabled']?.includes(choice))
       return choice === formData;
     if (choice === 'shared')
       return cluster?.sharedServices?.includes(name) ?? true;
     return !INSTALLING.includes(choice) || cluster?.offerInstall !== false;
   };
-  const { enum: all = [], enumNames } = schema as FormPart;
+  const { enum: all = [], enumNames } = schema as SchemaNode;
   const choices = all.map(String).filter(isOffered);
-  const key = `${place.namespace}/${name}`;
+  const key = `${linked.namespace}/${name}`;
   const lastDefault = useRef(lastDefaults.get(key) ?? schema.default);
-  const isLeftOver = !isChange(place) && lastDefault.current !== schema.default;
+  const isLeftOver =
+    !isChange(linked) && lastDefault.current !== schema.default;
   const wanted = isLeftOver ? schema.default : formData;
   const selected =
-    choices.find(each => each === wanted) ?? choices[0] ?? present;
+    choices.find(each => each === wanted) ?? choices[0] ?? existingValue;
   useDerivedValue(props, selected);
   useEffect(() => {
     if (selected !== formData) return;

@@ -2,8 +2,8 @@ import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-
 import { useEnvironment } from '../shared/hooks/useEnvironments';
 import { useText } from '../shared/hooks/useText';
 import { formatChangesTitle, listChangeWarnings } from './ChangeList';
-import { placeIn } from './fieldProps';
-import { differentLines } from './listChanges';
+import { readLinkedValues } from './fieldProps';
+import { trimCommonLines } from './listChanges';
 import { listRemovalEffects } from './RemovalField';
 import { type ChangeOptions, useChanges } from './useChanges';
 import { useDerivedValue } from './useDerivedValue';
@@ -29,12 +29,12 @@ export const SummaryField = (props: Props) =>
 
 function RemovalSummary(props: Props) {
   const t = useText();
-  const place = placeIn(
+  const linked = readLinkedValues(
     props.formContext?.formData,
     props.uiSchema['ui:options'],
   );
-  const { data } = useEnvironment(place);
-  useDerivedValue(props, listRemovalEffects(t, place.namespace ?? '', data));
+  const { data } = useEnvironment(linked);
+  useDerivedValue(props, listRemovalEffects(t, linked.namespace ?? '', data));
   return null;
 }
 
@@ -52,7 +52,7 @@ function ChangeSummary(props: Props) {
     if (!existing) return query.data ? [t('fields.changes.new')] : [];
     const lines = [
       ...changes.map(({ title, before, after }) => {
-        const texts = differentLines(before, after).map(shorten);
+        const texts = trimCommonLines(before, after).map(shorten);
         return `${title}: ${texts.join(' → ')}`;
       }),
       ...(existing.isOlder ? [t('fields.changes.renews')] : []),

@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react';
-import { typedUrls } from '../launch/launchForm';
-import { urlProblems } from '../launch/launchProblems';
+import { normalizeUrls } from '../launch/launchForm';
+import { getUrlProblems } from '../launch/getLaunchProblems';
 import { UrlListField } from '../launch/UrlListField';
 import { usePipelines } from '../shared/hooks/usePipelines';
-import { Readable } from '../shared/components/Readable';
+import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { formatProblem } from '../form/formatProblem';
 import { useText } from '../shared/hooks/useText';
-import { type FieldProps, placeOf } from './fieldProps';
-import { takesPages } from './pipelinesIn';
+import { type FieldProps, getLinkedValues } from './fieldProps';
+import { acceptsTargetUrls } from './filterPipelines';
 
 /** URLs for the agent, one per row. Pasted lines become separate rows. The value has no empty rows. */
 export const UrlsField = (props: FieldProps<string[]>) => {
@@ -16,16 +16,18 @@ export const UrlsField = (props: FieldProps<string[]>) => {
   // If the template requires at least one URL, the form starts with `[undefined]`.
   const given = formData.filter(url => url !== undefined);
   const [rows, setRows] = useState(given.length > 0 ? given : ['']);
-  const problems = urlProblems(rows);
+  const problems = getUrlProblems(rows);
   const { items = [] } = usePipelines().data ?? {};
-  const isAsked = takesPages(items, placeOf(props));
-  // After a change of the pipeline, remove the pages of the one before. The backend would refuse them.
+  const needsUrls = acceptsTargetUrls(items, getLinkedValues(props));
+  // Clear the URLs if the new pipeline takes none. The backend would reject
+  // them.
   useEffect(() => {
-    if (!isAsked && given.length > 0) onChange([]);
+    if (!needsUrls && given.length > 0) onChange([]);
   });
-  if (!isAsked) return <Readable>{t('fields.urls.none')}</Readable>;
+  if (!needsUrls)
+    return <AccessibleTheme>{t('fields.urls.none')}</AccessibleTheme>;
   return (
-    <Readable>
+    <AccessibleTheme>
       <UrlListField
         urls={rows}
         getProblem={field =>
@@ -36,9 +38,9 @@ export const UrlsField = (props: FieldProps<string[]>) => {
         }
         onChange={next => {
           setRows(next);
-          onChange(typedUrls(next));
+          onChange(normalizeUrls(next));
         }}
       />
-    </Readable>
+    </AccessibleTheme>
   );
 };

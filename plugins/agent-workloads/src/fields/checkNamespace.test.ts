@@ -6,7 +6,7 @@ import {
 import { anEnvironment } from '../../dev/examples';
 import {
   checkNamespace,
-  namespaceNameProblem,
+  getNamespaceNameProblem,
   suggestNamespace,
 } from './checkNamespace';
 
@@ -45,7 +45,7 @@ it.each([
   ['a'.repeat(64), 'tooLong'],
   ['kube-system', 'reserved'],
 ])('finds out what is wrong with “%s”', (name, problem) => {
-  expect(namespaceNameProblem(name)).toBe(problem);
+  expect(getNamespaceNameProblem(name)).toBe(problem);
 });
 
 it.each([

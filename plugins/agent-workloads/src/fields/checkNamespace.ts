@@ -11,8 +11,9 @@ import { slugify } from './slugify';
 /** Result of the check of a new environment's name. */
 export type NamespaceCheck = {
   /**
-   * `taken`: the environment exists, and the form has its own values. `again`: it exists, and the form began with its
-   * values, or tried to create it. `unknown`: the check failed. The template's steps check again before they change
+   * `taken`: the environment exists, and this form may not overwrite it.
+   * `again`: it exists, and the form is editing it or retrying its creation.
+   * `unknown`: the check failed. The template checks again before it changes
    * anything.
    */
   state: 'free' | 'again' | 'taken' | 'refused' | 'unknown';
@@ -21,7 +22,7 @@ export type NamespaceCheck = {
 };
 
 /** Where a form would create an environment. */
-export type NamespacePlace = {
+export type NamespaceRequest = {
   cluster: string;
   namespace: string;
   owner?: string;
@@ -32,10 +33,10 @@ export const MAX_LENGTH = 63;
 const LABEL = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 const RESERVED = /^(kube-|default$)/;
 /** Other errors say nothing about the name. */
-const REFUSALS = [400, 403, 409, 422];
+const REJECTION_STATUSES = [400, 403, 409, 422];
 
 /** Why a name is invalid in every cluster. */
-export function namespaceNameProblem(
+export function getNamespaceNameProblem(
   name: string,
   maxLength: number = MAX_LENGTH,
 ): 'tooLong' | 'notALabel' | 'reserved' | undefined {
@@ -58,10 +59,13 @@ export function suggestNamespace(
   return name.slice(0, maxLength).replace(/-+$/, '');
 }
 
-/** Forms that say what they change may only change what they were opened for, or what they tried to create. */
+/**
+ * A form may overwrite an environment only if it was opened to edit it, or is
+ * retrying its creation.
+ */
 function mayApplyAgain(
   environment: EnvironmentView,
-  { owner, basis }: NamespacePlace,
+  { owner, basis }: NamespaceRequest,
 ): boolean {
   const isOwner = owner !== undefined && environment.owner === owner;
   return basis === undefined || basis === 'new'
@@ -75,16 +79,16 @@ function mayApplyAgain(
  */
 export async function checkNamespace(
   api: Pick<AgentWorkloadsApi, 'listEnvironments' | 'planManifests'>,
-  place: NamespacePlace,
+  request: NamespaceRequest,
   options?: RequestOptions,
 ): Promise<NamespaceCheck> {
-  const { cluster, namespace } = place;
+  const { cluster, namespace } = request;
   try {
     const { items } = await api.listEnvironments(options);
     const environment = items.find(
       each => each.cluster === cluster && each.namespace === namespace,
     );
-    if (environment && !mayApplyAgain(environment, place))
+    if (environment && !mayApplyAgain(environment, request))
       return { state: 'taken', detail: environment.title };
     const labels = {
       [LABELS.environment]: 'true',
@@ -100,10 +104,11 @@ export async function checkNamespace(
   } catch (cause) {
     const message = cause instanceof Error ? cause.message : String(cause);
     const isRefusal =
-      cause instanceof ApiError && REFUSALS.includes(cause.status);
+      cause instanceof ApiError && REJECTION_STATUSES.includes(cause.status);
     return {
       state: isRefusal ? 'refused' : 'unknown',
-      // People filled in only one field, so the path of the manifest says nothing to them.
+      // Strip the manifest path, which means nothing to a user who only entered
+      // a name.
       detail: message.replace(/^manifests\[0\][\w.[\]]*: /, ''),
     };
   }

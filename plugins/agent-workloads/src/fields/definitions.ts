@@ -5,7 +5,7 @@ import { DraftField } from './DraftField';
 import { EntityField } from './EntityField';
 import { EnvironmentPicker } from './EnvironmentPicker';
 import { EnvironmentValue } from './EnvironmentValue';
-import type { FormPlace } from './fieldProps';
+import type { LinkedValues } from './fieldProps';
 import { FoldedForm } from './FoldedForm';
 import { NamedList } from './NamedList';
 import { NamespaceName } from './NamespaceName';
@@ -29,8 +29,8 @@ import {
 type Zod = Parameters<Parameters<typeof makeFieldSchema>[0]['output']>[0];
 
 /** Options that name other fields of the form. */
-const sources =
-  (...names: Array<keyof FormPlace>) =>
+const linkedFieldOptions =
+  (...names: Array<keyof LinkedValues>) =>
   (z: Zod) =>
     z.object(
       Object.fromEntries(
@@ -45,7 +45,7 @@ const sources =
     );
 
 const changeOptions = (z: Zod) =>
-  sources(
+  linkedFieldOptions(
     'cluster',
     'namespace',
     'pipeline',
@@ -65,7 +65,7 @@ export const clusterPicker = {
   component: ClusterPicker,
   schema: makeFieldSchema({
     output: z => z.string(),
-    uiOptions: sources('basis'),
+    uiOptions: linkedFieldOptions('basis'),
   }),
 };
 export const environmentPicker = {
@@ -74,7 +74,7 @@ export const environmentPicker = {
   schema: makeFieldSchema({
     output: z => z.string(),
     uiOptions: z =>
-      sources('cluster')(z).extend({
+      linkedFieldOptions('cluster')(z).extend({
         requires: z
           .enum(['mayLaunch', 'mayAddPipeline', 'mayRemove'])
           .describe('Offer only environments in which the user may do this')
@@ -87,7 +87,7 @@ export const servicePicker = {
   component: ServicePicker,
   schema: makeFieldSchema({
     output: z => z.string(),
-    uiOptions: sources('cluster', 'basis'),
+    uiOptions: linkedFieldOptions('cluster', 'basis'),
   }),
 };
 export const environmentValue = {
@@ -95,7 +95,7 @@ export const environmentValue = {
   component: EnvironmentValue,
   schema: makeFieldSchema({
     output: z => z.string(),
-    uiOptions: sources('cluster', 'namespace'),
+    uiOptions: linkedFieldOptions('cluster', 'namespace'),
   }),
 };
 export const pipelinePicker = {
@@ -104,7 +104,7 @@ export const pipelinePicker = {
   validation: validatePipeline,
   schema: makeFieldSchema({
     output: z => z.string(),
-    uiOptions: sources('cluster', 'namespace'),
+    uiOptions: linkedFieldOptions('cluster', 'namespace'),
   }),
 };
 export const parameters = {
@@ -113,7 +113,7 @@ export const parameters = {
   validation: validateParameters,
   schema: makeFieldSchema({
     output: z => z.record(z.string()),
-    uiOptions: sources('cluster', 'namespace', 'pipeline'),
+    uiOptions: linkedFieldOptions('cluster', 'namespace', 'pipeline'),
   }),
 };
 export const namespaceName = {
@@ -122,7 +122,7 @@ export const namespaceName = {
   validation: validateNamespaceName,
   schema: makeFieldSchema({
     output: z => z.string(),
-    uiOptions: sources('cluster', 'owner', 'title', 'basis'),
+    uiOptions: linkedFieldOptions('cluster', 'owner', 'title', 'basis'),
   }),
 };
 export const entityPicker = {
@@ -149,7 +149,7 @@ export const urls = {
   validation: validateUrls,
   schema: makeFieldSchema({
     output: z => z.array(z.string()),
-    uiOptions: sources('cluster', 'namespace', 'pipeline'),
+    uiOptions: linkedFieldOptions('cluster', 'namespace', 'pipeline'),
   }),
 };
 export const changes = {
@@ -166,7 +166,7 @@ export const pipelineName = {
   component: PipelineName,
   schema: makeFieldSchema({
     output: z => z.string(),
-    uiOptions: sources('cluster', 'namespace', 'title', 'basis'),
+    uiOptions: linkedFieldOptions('cluster', 'namespace', 'title', 'basis'),
   }),
 };
 export const namedList = {
@@ -183,7 +183,7 @@ export const removal = {
   validation: validateRemoval,
   schema: makeFieldSchema({
     output: z => z.string(),
-    uiOptions: sources('cluster', 'namespace'),
+    uiOptions: linkedFieldOptions('cluster', 'namespace'),
   }),
 };
 export const draft = {
@@ -211,7 +211,7 @@ export const form = {
   schema: makeFieldSchema({
     output: z => z.record(z.unknown()),
     uiOptions: z =>
-      sources(
+      linkedFieldOptions(
         'basis',
         'pipeline',
       )(z).extend({

@@ -1,6 +1,6 @@
 import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
 
-/** Names of other fields in the form that this field depends on, and what it offers. */
+/** A field's `ui:options`, which mostly name the other fields that it depends on. */
 export type FormSources = {
   clusterField?: string;
   namespaceField?: string;
@@ -17,40 +17,43 @@ export type FormSources = {
 export type FieldProps<T> = FieldExtensionComponentProps<T, FormSources>;
 
 /** Current values of the other fields. */
-export type FormPlace = {
+export type LinkedValues = {
   cluster?: string;
   namespace?: string;
   pipeline?: string;
   owner?: string;
   title?: string;
-  /** What `AgentWorkloadChanges` says of what exists. Empty if it was not asked. */
+  /** The value of the `AgentWorkloadChanges` field. Empty until it has loaded. */
   basis?: string;
 };
 
 /** Reads the values of the other fields. Their default names are cluster, namespace, pipeline, owner and title. */
-export function placeIn(form: unknown, sources: FormSources = {}): FormPlace {
+export function readLinkedValues(
+  form: unknown,
+  sources: FormSources = {},
+): LinkedValues {
   const values = new Map<string, unknown>(Object.entries(form ?? {}));
-  const textOf = (name: string) => {
+  const readString = (name: string) => {
     const value = values.get(name);
     return typeof value === 'string' && value !== '' ? value : undefined;
   };
   return {
-    cluster: textOf(sources.clusterField ?? 'cluster'),
-    namespace: textOf(sources.namespaceField ?? 'namespace'),
-    pipeline: textOf(sources.pipelineField ?? 'pipeline'),
-    owner: textOf(sources.ownerField ?? 'owner'),
-    title: textOf(sources.titleField ?? 'title'),
-    basis: sources.basisField && (textOf(sources.basisField) ?? ''),
+    cluster: readString(sources.clusterField ?? 'cluster'),
+    namespace: readString(sources.namespaceField ?? 'namespace'),
+    pipeline: readString(sources.pipelineField ?? 'pipeline'),
+    owner: readString(sources.ownerField ?? 'owner'),
+    title: readString(sources.titleField ?? 'title'),
+    basis: sources.basisField && (readString(sources.basisField) ?? ''),
   };
 }
 
-export const placeOf = <T>({
+export const getLinkedValues = <T>({
   formContext,
   uiSchema,
-}: FieldProps<T>): FormPlace =>
-  placeIn(formContext?.formData, uiSchema['ui:options']);
+}: FieldProps<T>): LinkedValues =>
+  readLinkedValues(formContext?.formData, uiSchema['ui:options']);
 
-/** Values of `AgentWorkloadChanges` with which the form does not go on. */
+/** Values of `AgentWorkloadChanges` that fail validation. */
 export const UNREAD = '';
 export const UNCONFIRMED = 'unconfirmed';
 export const TAKEN = 'taken';
@@ -58,23 +61,27 @@ export const TAKEN = 'taken';
 /** The value of `AgentWorkloadChanges` for something that does not exist yet. */
 export const NEW = 'new';
 
-/** Programs and earlier tries have other words than the version of something. */
+/** Whether the basis is a version hash, as opposed to a marker such as "new". */
 export const isVersion = (basis = ''): boolean => /^[0-9a-f]{8}$/.test(basis);
 
-/** Whether the form has the values of something that exists. They must not replace those of something else. */
-export const isChange = ({ basis }: FormPlace): boolean =>
+/**
+ * Whether the form is editing an existing environment or pipeline. If so, its
+ * values must not overwrite a different one.
+ */
+export const isChange = ({ basis }: LinkedValues): boolean =>
   isVersion(basis) || basis === UNCONFIRMED;
 
 /** Label, help and state of a field. The author of the template can change the texts. */
-export function frameOf<T, O>(
+export function getTextFieldProps<T, O>(
   props: FieldExtensionComponentProps<T, O>,
-  own: { title: string; help?: string },
+  defaults: { title: string; help?: string },
 ) {
   const { schema, uiSchema, required, disabled, rawErrors } = props;
   return {
     id: props.idSchema.$id,
-    label: schema.title ?? own.title,
-    helperText: uiSchema['ui:description'] ?? schema.description ?? own.help,
+    label: schema.title ?? defaults.title,
+    helperText:
+      uiSchema['ui:description'] ?? schema.description ?? defaults.help,
     required: required ?? false,
     disabled: disabled || Boolean(uiSchema['ui:disabled']),
     error: rawErrors.length > 0,

@@ -1,11 +1,11 @@
-import { differentLines, type FormPart, listChanges } from './listChanges';
+import { trimCommonLines, type SchemaNode, listChanges } from './listChanges';
 
 const STORE = {
   title: 'Store',
   enum: ['shared', 'own'],
   enumNames: ['Shared by the platform', 'My own'],
 };
-const PAGES: FormPart[] = [
+const PAGES: SchemaNode[] = [
   {
     properties: {
       title: { title: 'Title' },
@@ -103,6 +103,6 @@ it.each([
   ['a\nb\nc', 'a\nx\nc', ['b', 'x']],
   ['a\na', 'a\na\na', ['', 'a']],
   ['a', 'b', ['a', 'b']],
-])('differentLines(%j, %j)', (one, other, expected) => {
-  expect(differentLines(one, other)).toEqual(expected);
+])('trimCommonLines(%j, %j)', (one, other, expected) => {
+  expect(trimCommonLines(one, other)).toEqual(expected);
 });

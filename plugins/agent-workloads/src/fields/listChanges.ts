@@ -1,17 +1,17 @@
 /** A form's answers by field. */
 export type Answers = Readonly<Record<string, unknown>>;
 
-/** What matters here of the schema of a form, a page or a field. */
-export interface FormPart {
+/** The subset of JSON Schema that is needed to compare answers. */
+export interface SchemaNode {
   title?: string;
   type?: string;
   enum?: unknown[];
   enumNames?: string[];
   default?: unknown;
-  properties?: Record<string, FormPart>;
-  dependencies?: Record<string, { oneOf?: FormPart[] }>;
-  allOf?: FormPart[];
-  items?: FormPart;
+  properties?: Record<string, SchemaNode>;
+  dependencies?: Record<string, { oneOf?: SchemaNode[] }>;
+  allOf?: SchemaNode[];
+  items?: SchemaNode;
 }
 
 /** A field whose answer is different. An empty text stands for no answer. */
@@ -23,23 +23,23 @@ export interface Change {
   after: string;
 }
 
-/** The words for answers that are no texts. */
-export interface AnswerWords {
+/** How to display boolean answers. */
+export interface BooleanLabels {
   yes: string;
   no: string;
 }
 
-type Shown = { title: string; text: string };
+type DisplayedValue = { title: string; text: string };
 
 /** Compares two sets of answers as people see them: only fields that the form shows, with its own titles. */
 export function listChanges(
-  pages: readonly FormPart[],
+  pages: readonly SchemaNode[],
   [before, after]: readonly [Answers, Answers],
-  words: AnswerWords,
+  labels: BooleanLabels,
 ): Change[] {
-  const textsOf = (answers: Answers) =>
-    new Map(pages.flatMap(page => shownIn(page, answers, words)));
-  const [old, next] = [textsOf(before), textsOf(after)];
+  const toDisplayedValues = (answers: Answers) =>
+    new Map(pages.flatMap(page => listDisplayedValues(page, answers, labels)));
+  const [old, next] = [toDisplayedValues(before), toDisplayedValues(after)];
   return [...new Map([...next, ...old])].flatMap(([path, { title }]) => {
     const texts = {
       before: old.get(path)?.text ?? '',
@@ -53,28 +53,33 @@ export function listChanges(
 const isAnswers = (value: unknown): value is Answers =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-function shownIn(
-  part: FormPart,
+function listDisplayedValues(
+  part: SchemaNode,
   answers: Answers,
-  words: AnswerWords,
+  labels: BooleanLabels,
   prefix = '',
-): Array<[string, Shown]> {
-  return fieldsOf(part, answers).flatMap(([name, field]) => {
+): Array<[string, DisplayedValue]> {
+  return listVisibleFields(part, answers).flatMap(([name, field]) => {
     const path = prefix + name;
     const { title = name, items, properties } = field;
     const value = answers[name];
     if (properties)
-      return shownIn(field, isAnswers(value) ? value : {}, words, `${path}/`);
+      return listDisplayedValues(
+        field,
+        isAnswers(value) ? value : {},
+        labels,
+        `${path}/`,
+      );
     if (!items?.properties)
-      return [[path, { title, text: textOf(field, value, words) }]];
+      return [[path, { title, text: formatAnswer(field, value, labels) }]];
     const rows = Array.isArray(value) ? value.filter(isAnswers) : [];
     const names = rows.map((row, at) => String(row.name ?? at + 1));
     return [
       // The order counts, too.
       [path, { title, text: names.join(', ') }],
-      ...rows.map((row, at): [string, Shown] => {
+      ...rows.map((row, at): [string, DisplayedValue] => {
         const { name: _, ...rest } = row;
-        const text = shownIn(items, rest, words)
+        const text = listDisplayedValues(items, rest, labels)
           .filter(([, shown]) => shown.text !== '')
           .map(([, shown]) => `${shown.title}: ${shown.text}`)
           .join('\n');
@@ -86,9 +91,12 @@ function shownIn(
 }
 
 /** The fields that the form shows for these answers. */
-function fieldsOf(part: FormPart, answers: Answers): Array<[string, FormPart]> {
+function listVisibleFields(
+  part: SchemaNode,
+  answers: Answers,
+): Array<[string, SchemaNode]> {
   const { properties = {}, allOf = [] } = part;
-  const asked = [part, ...allOf]
+  const dependentFields = [part, ...allOf]
     .flatMap(({ dependencies = {} }) => Object.entries(dependencies))
     .flatMap(([name, { oneOf = [] }]) =>
       oneOf.filter(branch =>
@@ -98,14 +106,18 @@ function fieldsOf(part: FormPart, answers: Answers): Array<[string, FormPart]> {
     .flatMap(branch => Object.entries(branch.properties ?? {}));
   return [
     ...Object.entries(properties),
-    ...asked.filter(([name]) => !(name in properties)),
+    ...dependentFields.filter(([name]) => !(name in properties)),
   ];
 }
 
 /** An emptied field has its default. */
-function textOf(field: FormPart, answer: unknown, words: AnswerWords): string {
+function formatAnswer(
+  field: SchemaNode,
+  answer: unknown,
+  labels: BooleanLabels,
+): string {
   const value = answer ?? field.default;
-  if (field.type === 'boolean') return value === true ? words.yes : words.no;
+  if (field.type === 'boolean') return value === true ? labels.yes : labels.no;
   if (value === undefined || value === null) return '';
   if (Array.isArray(value)) return value.map(String).join(', ');
   if (typeof value === 'object') return JSON.stringify(value);
@@ -113,13 +125,13 @@ function textOf(field: FormPart, answer: unknown, words: AnswerWords): string {
 }
 
 /** The lines of two texts that differ, without the equal ones before and after them. */
-export function differentLines(one: string, other: string): [string, string] {
+export function trimCommonLines(one: string, other: string): [string, string] {
   const [a, b] = [one.split('\n'), other.split('\n')];
-  const least = Math.min(a.length, b.length);
+  const minLength = Math.min(a.length, b.length);
   let start = 0;
-  while (start < least && a[start] === b[start]) start += 1;
+  while (start < minLength && a[start] === b[start]) start += 1;
   let end = 0;
-  while (end < least - start && a.at(-1 - end) === b.at(-1 - end)) end += 1;
+  while (end < minLength - start && a.at(-1 - end) === b.at(-1 - end)) end += 1;
   const cut = (lines: string[]) =>
     lines.slice(start, lines.length - end).join('\n');
   return [cut(a), cut(b)];

@@ -1,14 +1,14 @@
 import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
 import { useText } from '../shared/hooks/useText';
-import { type FormSources, placeIn } from './fieldProps';
+import { type FormSources, readLinkedValues } from './fieldProps';
 import { type Answers, type Change, listChanges } from './listChanges';
-import { useExisting } from './useExisting';
-import { unusedServices } from './volumes';
+import { useExistingResource } from './useExistingResource';
+import { listUnusedServices } from './volumes';
 
 export type ChangeOptions = FormSources & {
-  /** Fields about the task, and not about what it makes. */
+  /** Fields that configure the task itself, and are left out of the comparison. */
   ignoredFields?: string[];
-  /** Fields that say where data is. */
+  /** Fields that determine where data is stored. Changing one needs confirmation. */
   dataFields?: string[];
 };
 
@@ -18,7 +18,7 @@ export function useChanges<T>({
   formContext,
   uiSchema,
 }: FieldExtensionComponentProps<T, ChangeOptions>): {
-  query: ReturnType<typeof useExisting>;
+  query: ReturnType<typeof useExistingResource>;
   answers: Answers;
   /** Services with data that nothing uses after the change. */
   unused: string[];
@@ -28,12 +28,12 @@ export function useChanges<T>({
   const ignored = [name, ...(options.ignoredFields ?? [])];
   const t = useText();
   const answers: Answers = formContext?.formData ?? {};
-  const query = useExisting(
-    placeIn(answers, options),
+  const query = useExistingResource(
+    readLinkedValues(answers, options),
     options.pipelineField !== undefined,
   );
   const { existing } = query.data ?? {};
-  const unused = unusedServices(existing?.dataServices ?? [], answers);
+  const unused = listUnusedServices(existing?.dataServices ?? [], answers);
   const edits = existing
     ? listChanges(existing.pages, [existing.form.answers, answers], {
         yes: t('fields.changes.yes'),

@@ -1,20 +1,20 @@
 import { useServerQuery } from '../shared/hooks/useServerQuery';
-import { useSettled } from '../shared/hooks/useSettled';
+import { useDebouncedValue } from '../shared/hooks/useDebouncedValue';
 import {
   checkNamespace,
   type NamespaceCheck,
-  type NamespacePlace,
+  type NamespaceRequest,
 } from './checkNamespace';
 
 /** Checks the name of an environment when the user pauses. Waits for a cluster. */
 export function useNamespaceCheck(
-  place: NamespacePlace,
+  request: NamespaceRequest,
 ): NamespaceCheck | undefined {
-  const { cluster, namespace } = place;
-  const isSettled = useSettled(namespace) === namespace;
+  const { cluster, namespace } = request;
+  const isSettled = useDebouncedValue(namespace) === namespace;
   return useServerQuery(
-    ['namespace', place],
-    (api, options) => checkNamespace(api, place, options),
+    ['namespace', request],
+    (api, options) => checkNamespace(api, request, options),
     { enabled: cluster !== '' && isSettled },
   ).data;
 }

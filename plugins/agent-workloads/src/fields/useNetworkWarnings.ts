@@ -1,8 +1,8 @@
 import { CHANGE_PIPELINE } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useServerQuery } from '../shared/hooks/useServerQuery';
-import { useSettled } from '../shared/hooks/useSettled';
+import { useDebouncedValue } from '../shared/hooks/useDebouncedValue';
 import { useText } from '../shared/hooks/useText';
-import { placeIn } from './fieldProps';
+import { readLinkedValues } from './fieldProps';
 import type { Answers } from './listChanges';
 
 const ADDRESSES = {
@@ -45,10 +45,10 @@ export function useNetworkWarnings(
   kept: Answers = {},
 ): string[] {
   const t = useText();
-  const { cluster = '', namespace = '' } = placeIn(answers);
+  const { cluster = '', namespace = '' } = readLinkedValues(answers);
   const values = toNetworkValues(answers, kept);
   const key = JSON.stringify([cluster, namespace, values]);
-  const settledKey = useSettled(key);
+  const settledKey = useDebouncedValue(key);
   const { data, error } = useServerQuery(
     ['network-preview', settledKey],
     (api, options) =>

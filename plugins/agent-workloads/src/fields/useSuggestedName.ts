@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { type FieldProps, isChange, placeOf } from './fieldProps';
+import { type FieldProps, isChange, getLinkedValues } from './fieldProps';
 import { useReveal } from './Fold';
 import { useDerivedValue } from './useDerivedValue';
 
@@ -12,18 +12,19 @@ export function useSuggestedName(
   suggestion: string | undefined,
 ): (name: string) => void {
   const { formData, onChange } = props;
-  const place = placeOf(props);
-  const follows = useRef<boolean>();
-  if (isChange(place)) follows.current = false;
-  // After Back or a reload, the name is already there. Only the basis tells that it's that of something new.
+  const linked = getLinkedValues(props);
+  const followsTitle = useRef<boolean>();
+  if (isChange(linked)) followsTitle.current = false;
+  // After Back or a reload, the name is prefilled, and only the basis shows
+  // whether the resource is new.
   if (suggestion !== undefined)
-    follows.current ??=
-      !formData || (Boolean(place.basis) && formData === suggestion);
-  const name = follows.current ? suggestion || undefined : formData;
+    followsTitle.current ??=
+      !formData || (Boolean(linked.basis) && formData === suggestion);
+  const name = followsTitle.current ? suggestion || undefined : formData;
   useDerivedValue(props, name);
-  useReveal(!name && suggestion !== undefined && place.title !== undefined);
+  useReveal(!name && suggestion !== undefined && linked.title !== undefined);
   return edited => {
-    follows.current = false;
+    followsTitle.current = false;
     onChange(edited || undefined);
   };
 }

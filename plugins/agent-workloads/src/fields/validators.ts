@@ -5,23 +5,23 @@ import {
   parameterFields,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { agentWorkloadsApiRef } from '../api';
-import { urlProblems } from '../launch/launchProblems';
-import { parameterProblem } from '../form/parameterProblem';
-import { parameterValue } from '../form/parameterValue';
+import { getUrlProblems } from '../launch/getLaunchProblems';
+import { getParameterProblem } from '../form/getParameterProblem';
+import { getParameterValue } from '../form/getParameterValue';
 import { formatProblem } from '../form/formatProblem';
 import type { Text } from '../shared/hooks/useText';
 import { agentWorkloadsTranslationRef } from '../translation';
 import {
   checkNamespace,
   MAX_LENGTH,
-  namespaceNameProblem,
+  getNamespaceNameProblem,
 } from './checkNamespace';
 import {
-  type FormPlace,
+  type LinkedValues,
   type FormSources,
   isVersion,
   NEW,
-  placeIn,
+  readLinkedValues,
   TAKEN,
   UNCONFIRMED,
   UNREAD,
@@ -30,23 +30,23 @@ import { findForbiddenChanges, isApplied } from './findForbiddenChanges';
 import type { Answers } from './listChanges';
 import type { Named } from './NamedList';
 import type { ParameterValues } from './ParametersField';
-import { pipelineAt, takesPages } from './pipelinesIn';
-import { isAbsent } from './useExisting';
+import { findSelectedPipeline, acceptsTargetUrls } from './filterPipelines';
+import { isAbsent } from './useExistingResource';
 
-type Tools = {
+type ValidatorContext = {
   api: AgentWorkloadsApi;
   t: Text;
-  place: FormPlace;
+  linked: LinkedValues;
   options: FormSources;
   answers: Answers;
 };
 
 /** Makes a validator from a function that finds problems. It runs outside of React. */
-const validator =
+const createValidator =
   <T>(
-    find: (
+    findProblems: (
       value: T | undefined,
-      tools: Tools,
+      context: ValidatorContext,
     ) => Promise<Array<string | undefined>>,
   ): CustomFieldValidator<T, FormSources> =>
   async (value, validation, { apiHolder, formData, uiSchema }) => {
@@ -58,11 +58,11 @@ const validator =
     if (!api || !texts?.ready)
       throw new Error('The texts of this form are not loaded yet. Try again.');
     const options = uiSchema?.['ui:options'] ?? {};
-    const place = placeIn(formData, options);
-    const problems = await find(value, {
+    const linked = readLinkedValues(formData, options);
+    const problems = await findProblems(value, {
       api,
       t: texts.t,
-      place,
+      linked,
       options,
       answers: formData,
     });
@@ -71,11 +71,11 @@ const validator =
   };
 
 /** Refuses a pipeline that does not exist any more or can't be launched. */
-export const validatePipeline = validator<string>(
-  async (name, { api, t, place }) => {
+export const validatePipeline = createValidator<string>(
+  async (name, { api, t, linked }) => {
     if (!name) return [];
     const { items } = await api.listPipelines();
-    const pipeline = pipelineAt(items, { ...place, pipeline: name });
+    const pipeline = findSelectedPipeline(items, { ...linked, pipeline: name });
     if (!pipeline) return [t('fields.pipeline.unknown', { name })];
     const problems = pipeline.problems.join(' ');
     return problems ? [t('fields.pipeline.broken', { name, problems })] : [];
@@ -83,41 +83,41 @@ export const validatePipeline = validator<string>(
 );
 
 /** Reports missing parameters and values of the wrong type. */
-export const validateParameters = validator<ParameterValues>(
-  async (values = {}, { api, t, place }) => {
+export const validateParameters = createValidator<ParameterValues>(
+  async (values = {}, { api, t, linked }) => {
     const { items } = await api.listPipelines();
-    const pipeline = pipelineAt(items, place);
+    const pipeline = findSelectedPipeline(items, linked);
     return (pipeline ? parameterFields(pipeline) : []).map(
       ({ parameter, field }) => {
         const { title: name = parameter.name } = field;
-        const value = parameterValue(values, parameter.name);
-        const problem = formatProblem(t, parameterProblem(parameter, value));
+        const value = getParameterValue(values, parameter.name);
+        const problem = formatProblem(t, getParameterProblem(parameter, value));
         return problem && t('fields.parameters.problem', { name, problem });
       },
     );
   },
 );
 
-/** Reports invalid URLs, and that there is none. */
-export const validateUrls = validator<string[]>(
-  async (urls = [], { api, t, place }) => {
+/** Reports invalid URLs and an empty list. */
+export const validateUrls = createValidator<string[]>(
+  async (urls = [], { api, t, linked }) => {
     const { items } = await api.listPipelines();
-    if (!takesPages(items, place)) return [];
-    const problems = urlProblems(urls.filter(Boolean));
+    if (!acceptsTargetUrls(items, linked)) return [];
+    const problems = getUrlProblems(urls.filter(Boolean));
     return Object.values(problems).map(problem => formatProblem(t, problem));
   },
 );
 
 /** Refuses a name that is invalid or taken, or that the portal may not create. */
-export const validateNamespaceName = validator<string>(
-  async (namespace, { api, t, place: { cluster, owner, basis } }) => {
+export const validateNamespaceName = createValidator<string>(
+  async (namespace, { api, t, linked: { cluster, owner, basis } }) => {
     if (!namespace) return [];
-    const problem = namespaceNameProblem(namespace);
+    const problem = getNamespaceNameProblem(namespace);
     if (problem)
       return [t(`fields.namespace.${problem}`, { max: String(MAX_LENGTH) })];
     if (!cluster) return [];
-    const place = { cluster, namespace, owner, basis };
-    const { state, detail = '' } = await checkNamespace(api, place);
+    const request = { cluster, namespace, owner, basis };
+    const { state, detail = '' } = await checkNamespace(api, request);
     return state === 'taken' || state === 'refused'
       ? [t(`fields.namespace.${state}`, { detail })]
       : [];
@@ -127,11 +127,11 @@ export const validateNamespaceName = validator<string>(
 async function checkPermissions({
   api,
   t,
-  place,
+  linked,
   answers,
-}: Tools): Promise<string[]> {
+}: ValidatorContext): Promise<string[]> {
   if (!isApplied(answers)) return [];
-  const { cluster = '', namespace = '', pipeline: name = '' } = place;
+  const { cluster = '', namespace = '', pipeline: name = '' } = linked;
   // The task reads it again, and reports why that fails.
   const form = await api
     .getPipelineForm({ cluster, namespace, name })
@@ -142,15 +142,18 @@ async function checkPermissions({
     : [];
 }
 
-/** Refuses to go on while the user does not know what changes, or may not change it. */
-export const validateChanges = validator<string>(
-  async (value = UNREAD, tools) => {
-    const { api, t, place, options } = tools;
+/**
+ * Blocks the form until the user has reviewed the changes, or if they lack
+ * permission to make them.
+ */
+export const validateChanges = createValidator<string>(
+  async (value = UNREAD, context) => {
+    const { api, t, linked, options } = context;
     const isPipeline = options.pipelineField !== undefined;
     // People can submit a name before the field has looked it up.
-    if (value === NEW && !(await isAbsent(api, place, isPipeline)))
+    if (value === NEW && !(await isAbsent(api, linked, isPipeline)))
       return [t('fields.changes.notNew')];
-    if (isPipeline && isVersion(value)) return checkPermissions(tools);
+    if (isPipeline && isVersion(value)) return checkPermissions(context);
     if (value === TAKEN) return [t('fields.changes.taken')];
     if (value === UNREAD) return [t('fields.changes.unread')];
     return value === UNCONFIRMED ? [t('fields.changes.unconfirmed')] : [];
@@ -158,18 +161,20 @@ export const validateChanges = validator<string>(
 );
 
 /** Refuses two items with one name. */
-export const validateNames = validator<Named>(async (items = [], { t }) => {
-  const names = items.map(({ name }) => name);
-  return names.map((name, at) =>
-    name && names.indexOf(name) < at
-      ? t('fields.names.twice', { name })
-      : undefined,
-  );
-});
+export const validateNames = createValidator<Named>(
+  async (items = [], { t }) => {
+    const names = items.map(({ name }) => name);
+    return names.map((name, at) =>
+      name && names.indexOf(name) < at
+        ? t('fields.names.twice', { name })
+        : undefined,
+    );
+  },
+);
 
 /** Refuses a name that is not that of the chosen environment. */
-export const validateRemoval = validator<string>(
-  async (name, { t, place: { namespace = '' } }) =>
+export const validateRemoval = createValidator<string>(
+  async (name, { t, linked: { namespace = '' } }) =>
     !name || name.trim() === namespace
       ? []
       : [t('fields.removal.differs', { name, namespace })],

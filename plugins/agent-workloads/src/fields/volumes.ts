@@ -1,7 +1,10 @@
 import { readQuantity } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Answers } from './listChanges';
 
-/** The services with a volume that an environment can install: the answer that installs each, and that of its size. */
+/**
+ * Installable services that have a volume. Each is installed if `field` equals
+ * `choice`, and `size` names the field for its volume size.
+ */
 const SERVICES = [
   {
     name: 'postgres',
@@ -13,29 +16,35 @@ const SERVICES = [
   { name: 'minio', field: 's3', choice: 'install', size: 's3Size' },
 ];
 
-const installed = (answers: Answers) =>
+const listInstalledServices = (answers: Answers) =>
   SERVICES.filter(({ field, choice }) => answers[field] === choice);
-const bytesOf = (size: unknown) => readQuantity(String(size));
+const parseBytes = (size: unknown) => readQuantity(String(size));
 
 /** The services with data that an environment with these answers does not use. */
-export const unusedServices = (
+export const listUnusedServices = (
   present: readonly string[],
   answers: Answers,
 ): string[] =>
   SERVICES.filter(
     service =>
-      present.includes(service.name) && !installed(answers).includes(service),
+      present.includes(service.name) &&
+      !listInstalledServices(answers).includes(service),
   ).map(({ name }) => name);
 
 /** The services whose volume would get another size. Kubernetes refuses that. */
-export const resizedServices = (before: Answers, answers: Answers): string[] =>
-  installed(before)
-    .filter(service => installed(answers).includes(service))
-    .filter(({ size }) => bytesOf(before[size]) !== bytesOf(answers[size]))
+export const listResizedServices = (
+  before: Answers,
+  answers: Answers,
+): string[] =>
+  listInstalledServices(before)
+    .filter(service => listInstalledServices(answers).includes(service))
+    .filter(
+      ({ size }) => parseBytes(before[size]) !== parseBytes(answers[size]),
+    )
     .map(({ name }) => name);
 
 export const exceedsStorage = (answers: Answers): boolean =>
-  installed(answers).reduce(
-    (sum, { size }) => sum + (bytesOf(answers[size]) ?? 0),
+  listInstalledServices(answers).reduce(
+    (sum, { size }) => sum + (parseBytes(answers[size]) ?? 0),
     0,
-  ) > (bytesOf(answers.storage) ?? Infinity);
+  ) > (parseBytes(answers.storage) ?? Infinity);

@@ -3,14 +3,14 @@ import { renderInTestApp, TestApiProvider } from '@backstage/test-utils';
 
 import { artifactsOf, WAITING } from '../../dev/examples';
 import { agentWorkloadsApiRef } from '../api';
-import { imagesOf } from './artifacts';
+import { listImages } from './artifacts';
 import { ArtifactImage } from './ArtifactImage';
 
 describe('ArtifactImage', () => {
   it('offers a picture that is too large as a download, and does not fetch it', async () => {
     const readArtifact = jest.fn();
     const workload = { cluster: 'c', namespace: 'n', name: 'w' };
-    const [image] = imagesOf(
+    const [image] = listImages(
       artifactsOf(WAITING).map(file => ({ ...file, workload, attempt: 1 })),
     );
     if (!image) {

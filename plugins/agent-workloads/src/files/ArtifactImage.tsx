@@ -2,7 +2,7 @@ import { type ReactElement, useRef, useState } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import Skeleton from '@material-ui/lab/Skeleton';
 import { useInView } from '../shared/hooks/useInView';
-import { usePicture } from './useStoredFile';
+import { useArtifactImage } from './useStoredFile';
 import { type Artifact, isTooLarge } from './artifacts';
 import { MissingImage, type OnMissing } from './MissingImage';
 import { useText } from '../shared/hooks/useText';
@@ -10,7 +10,7 @@ import { useText } from '../shared/hooks/useText';
 const useStyles = makeStyles({ waiting: { height: '100%', minHeight: 124 } });
 
 /** Charts often have black lines and no background. */
-export const PAPER = { backgroundColor: 'white' };
+export const WHITE_BACKGROUND = { backgroundColor: 'white' };
 
 type Props = {
   artifact: Artifact;
@@ -19,7 +19,7 @@ type Props = {
   /** Loads the image at once. By default it loads when it comes near the viewport. */
   eager?: boolean;
   /** Wraps the image, e.g. in a button. */
-  wrap?(picture: ReactElement): ReactElement;
+  wrap?(image: ReactElement): ReactElement;
   onMissing?: OnMissing;
 };
 
@@ -31,12 +31,12 @@ export const ArtifactImage = (props: Props) => {
   const t = useText();
   const classes = useStyles();
   const frame = useRef<HTMLSpanElement>(null);
-  const near = useInView(frame);
+  const isInView = useInView(frame);
   if (isTooLarge(props.artifact)) {
     const reason = t('workload.artifacts.imageTooLarge');
     return <MissingImage {...props} reason={reason} />;
   }
-  return near || props.eager ? (
+  return isInView || props.eager ? (
     <FetchedImage {...props} />
   ) : (
     <span ref={frame}>
@@ -46,10 +46,10 @@ export const ArtifactImage = (props: Props) => {
 };
 
 function FetchedImage(props: Props) {
-  const { artifact, alt, className, wrap = picture => picture } = props;
+  const { artifact, alt, className, wrap = image => image } = props;
   const t = useText();
   const classes = useStyles();
-  const { data, error, refetch } = usePicture(artifact);
+  const { data, error, refetch } = useArtifactImage(artifact);
   const [broken, setBroken] = useState(false);
   if (error) {
     return <MissingImage {...props} reason={error.message} onRetry={refetch} />;
@@ -64,7 +64,7 @@ function FetchedImage(props: Props) {
         src={data}
         alt={alt}
         className={className}
-        style={PAPER}
+        style={WHITE_BACKGROUND}
         onError={() => setBroken(true)}
       />
     ) : (

@@ -2,9 +2,9 @@ import Button from '@material-ui/core/Button';
 import Tooltip from '@material-ui/core/Tooltip';
 import { type Column, DataTable } from '../shared/components/DataTable';
 import { Muted } from '../shared/components/Muted';
-import { type Artifact, artifactKey } from './artifacts';
-import { formatBytes, shortDigest } from '../shared/format/format';
-import { Clipped } from '../shared/components/Clipped';
+import { type Artifact, getArtifactKey } from './artifacts';
+import { formatBytes, shortenDigest } from '../shared/format/format';
+import { TruncatedText } from '../shared/components/TruncatedText';
 import { DownloadButton } from './DownloadButton';
 import { useText } from '../shared/hooks/useText';
 import { ArgoLink } from '../shared/components/ArgoLink';
@@ -27,7 +27,7 @@ export const ArtifactTable = ({ artifacts, stepTitles, onView }: Props) => {
       sha256 ? (
         <Tooltip title={`sha256:${sha256}`} interactive>
           <span style={{ font: '0.8125rem monospace' }}>
-            {shortDigest(sha256)}
+            {shortenDigest(sha256)}
           </span>
         </Tooltip>
       ) : (
@@ -40,9 +40,9 @@ export const ArtifactTable = ({ artifacts, stepTitles, onView }: Props) => {
       width: '40%',
       render: ({ file, artifact, title, problem }) => (
         <>
-          <Clipped text={file ?? artifact} />
+          <TruncatedText text={file ?? artifact} />
           <Muted small>
-            {title && <Clipped text={title} />}
+            {title && <TruncatedText text={title} />}
             {problem}
           </Muted>
         </>
@@ -52,7 +52,7 @@ export const ArtifactTable = ({ artifacts, stepTitles, onView }: Props) => {
       title: t('workload.artifacts.step'),
       width: '18%',
       render: ({ nodeId, step }) => (
-        <Clipped text={stepTitles?.get(nodeId) ?? step} />
+        <TruncatedText text={stepTitles?.get(nodeId) ?? step} />
       ),
     },
     {
@@ -74,7 +74,7 @@ export const ArtifactTable = ({ artifacts, stepTitles, onView }: Props) => {
       label={t('workload.artifacts.files')}
       columns={columns}
       rows={artifacts}
-      getKey={artifactKey}
+      getKey={getArtifactKey}
     />
   );
 };

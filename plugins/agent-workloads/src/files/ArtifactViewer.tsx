@@ -3,7 +3,7 @@ import DialogActions from '@material-ui/core/DialogActions';
 import DialogContent from '@material-ui/core/DialogContent';
 import DialogTitle from '@material-ui/core/DialogTitle';
 import Button from '@material-ui/core/Button';
-import { type Artifact, artifactTitle } from './artifacts';
+import { type Artifact, getArtifactTitle } from './artifacts';
 import { DownloadButton } from './DownloadButton';
 import { StoredFile } from './StoredFile';
 import { useText } from '../shared/hooks/useText';
@@ -25,7 +25,9 @@ export const ArtifactViewer = (props: Props & { onClose(): void }) => {
       onClose={onClose}
       aria-labelledby="artifact-title"
     >
-      <DialogTitle id="artifact-title">{artifactTitle(artifact)}</DialogTitle>
+      <DialogTitle id="artifact-title">
+        {getArtifactTitle(artifact)}
+      </DialogTitle>
       <DialogContent dividers tabIndex={0}>
         <StoredFile {...props} />
       </DialogContent>

@@ -33,7 +33,7 @@ export const CsvTable = ({ text }: { text: string }) => {
   const { head, rows } = useMemo(() => readCsv(text), [text]);
   const shown = rows.slice(0, MAX_ROWS);
   const width = Math.max(...[head ?? [], ...shown].map(row => row.length));
-  const cellsOf = (row: string[]) =>
+  const renderCells = (row: string[]) =>
     Array.from({ length: Math.min(width, MAX_COLUMNS) }, (_, column) => (
       <TableCell key={column} className={classes.cell}>
         {row[column]}
@@ -53,12 +53,12 @@ export const CsvTable = ({ text }: { text: string }) => {
         <Table size="small" stickyHeader>
           {head && (
             <TableHead>
-              <TableRow>{cellsOf(head)}</TableRow>
+              <TableRow>{renderCells(head)}</TableRow>
             </TableHead>
           )}
           <TableBody>
             {shown.map((row, index) => (
-              <TableRow key={index}>{cellsOf(row)}</TableRow>
+              <TableRow key={index}>{renderCells(row)}</TableRow>
             ))}
           </TableBody>
         </Table>

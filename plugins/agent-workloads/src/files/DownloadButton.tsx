@@ -1,11 +1,11 @@
 import Button from '@material-ui/core/Button';
 import { useDownload } from './useDownload';
-import { type Artifact, fileName } from './artifacts';
+import { type Artifact, getFileName } from './artifacts';
 import { useText } from '../shared/hooks/useText';
 
 export const DownloadButton = (props: { artifact: Artifact }) => {
   const t = useText();
-  const name = fileName(props.artifact);
+  const name = getFileName(props.artifact);
   const { isBusy, download } = useDownload(name, api =>
     api.readArtifact(props.artifact),
   );

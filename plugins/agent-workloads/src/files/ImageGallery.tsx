@@ -3,12 +3,12 @@ import ButtonBase from '@material-ui/core/ButtonBase';
 import { makeStyles } from '@material-ui/core/styles';
 import {
   type Artifact,
-  artifactCaption,
-  artifactKey,
-  artifactTitle,
+  getArtifactCaption,
+  getArtifactKey,
+  getArtifactTitle,
 } from './artifacts';
 import { ArtifactImage } from './ArtifactImage';
-import { Clipped } from '../shared/components/Clipped';
+import { TruncatedText } from '../shared/components/TruncatedText';
 import type { OnMissing } from './MissingImage';
 import { useText } from '../shared/hooks/useText';
 
@@ -70,7 +70,7 @@ export const ImageGallery = (props: {
     <>
       <ul className={classes.grid}>
         {images.map((image, index) => (
-          <li key={artifactKey(image)}>
+          <li key={getArtifactKey(image)}>
             <div className={classes.frame}>
               <ArtifactImage
                 artifact={image}
@@ -82,7 +82,7 @@ export const ImageGallery = (props: {
                   <ButtonBase
                     className={classes.button}
                     aria-label={t('workload.artifacts.image', {
-                      title: artifactTitle(image),
+                      title: getArtifactTitle(image),
                     })}
                     onClick={() => setOpen(index)}
                   >
@@ -92,7 +92,7 @@ export const ImageGallery = (props: {
               />
             </div>
             <div className={classes.caption}>
-              <Clipped text={artifactCaption(image)} lines={2} />
+              <TruncatedText text={getArtifactCaption(image)} lines={2} />
             </div>
           </li>
         ))}

@@ -1,7 +1,7 @@
 import { makeStyles } from '@material-ui/core/styles';
 import Lightbox, { type Slide } from 'yet-another-react-lightbox';
 import 'yet-another-react-lightbox/styles.css';
-import { type Artifact, artifactKey, artifactTitle } from './artifacts';
+import { type Artifact, getArtifactKey, getArtifactTitle } from './artifacts';
 import { ArtifactImage } from './ArtifactImage';
 
 const useStyles = makeStyles(theme => ({
@@ -33,7 +33,7 @@ type Props = {
 /** Shows large images, one at a time. */
 export const LightBox = ({ images, index, onClose }: Props) => {
   const classes = useStyles();
-  const bySource = new Map(images.map(image => [artifactKey(image), image]));
+  const bySource = new Map(images.map(image => [getArtifactKey(image), image]));
   const renderSlide = ({ slide }: { slide: Slide }) => {
     const image = 'src' in slide ? bySource.get(slide.src ?? '') : undefined;
     return (
@@ -42,12 +42,12 @@ export const LightBox = ({ images, index, onClose }: Props) => {
           <div className={classes.scroll}>
             <ArtifactImage
               artifact={image}
-              alt={artifactTitle(image)}
+              alt={getArtifactTitle(image)}
               className={classes.image}
             />
           </div>
           <figcaption className={classes.caption}>
-            {artifactTitle(image)}
+            {getArtifactTitle(image)}
           </figcaption>
         </figure>
       )

@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import { CopyTextButton } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
-import { OWN_DIRECTION } from '../shared/theme/readableTheme';
-import { blocksOf } from './blocksOf';
+import { AUTO_DIRECTION } from '../shared/theme/createAccessibleTheme';
+import { splitTextBlocks } from './splitTextBlocks';
 
 const LINE_PX = 20;
 
@@ -19,18 +19,18 @@ const useStyles = makeStyles({
     overflowWrap: 'anywhere',
   },
   block: { display: 'block', contentVisibility: 'auto' },
-  prose: OWN_DIRECTION,
+  prose: AUTO_DIRECTION,
 });
 
 /** Shows a whole text unchanged. The browser lays out only visible blocks, so even megabytes open fast. */
 export const LongText = (props: {
   text: string;
-  /** Code runs from left to right. Other lines run as their letters do. */
+  /** Forces left-to-right. Otherwise the direction is detected for each line. */
   isCode?: boolean;
 }) => {
   const { text, isCode } = props;
   const classes = useStyles();
-  const blocks = useMemo(() => blocksOf(text), [text]);
+  const blocks = useMemo(() => splitTextBlocks(text), [text]);
   return (
     <div className={classes.root}>
       <pre className={classes.text}>

@@ -3,7 +3,7 @@ import { renderInTestApp } from '@backstage/test-utils';
 import { array, assert, constantFrom, nat, oneof, property } from 'fast-check';
 import { Markdown } from './Markdown';
 
-const textOf = (markdown: string) => {
+const renderText = (markdown: string) => {
   const { container, unmount } = render(<Markdown text={markdown} />);
   const text = container.textContent;
   unmount();
@@ -16,7 +16,7 @@ it('shows words and ranges as they are written', () => {
   assert(
     property(array(oneof(word, range), { minLength: 1 }), words => {
       const text = `Takes ${words.join(' ')}`;
-      expect(textOf(text)).toBe(text);
+      expect(renderText(text)).toBe(text);
     }),
     { seed: 1, numRuns: 100 },
   );
@@ -24,7 +24,7 @@ it('shows words and ranges as they are written', () => {
 
 it('shows each cell of a table, also after a pipe in code', () => {
   const row = '| 2 | `cat old.txt | xargs rm` | Deletes all |';
-  const text = textOf(`| step | command | effect |\n|---|---|---|\n${row}`);
+  const text = renderText(`| step | command | effect |\n|---|---|---|\n${row}`);
   expect(text).toContain('Deletes all');
 });
 
@@ -45,7 +45,7 @@ it.each([
   ['HTML that it knows', 'a <u>b</u>', 'a b'],
   ['a script', 'a <script>b</script>', 'a '],
 ])('does not show the tags of %s', (_, markdown, text) => {
-  expect(textOf(markdown)).toBe(text);
+  expect(renderText(markdown)).toBe(text);
 });
 
 it('colours a diff like a file with a diff, and no other code', async () => {

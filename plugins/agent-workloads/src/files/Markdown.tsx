@@ -3,18 +3,18 @@ import rehypeRaw from 'rehype-raw';
 import rehypeSanitize, { defaultSchema } from 'rehype-sanitize';
 import remarkGfm from 'remark-gfm';
 import { makeStyles } from '@material-ui/core/styles';
-import { OWN_DIRECTION } from '../shared/theme/readableTheme';
+import { AUTO_DIRECTION } from '../shared/theme/createAccessibleTheme';
 import { DiffView } from './diff/DiffView';
-import { keepLead, type Part, textOf } from './keepLead';
+import { keepLead, type MarkdownNode, getNodeText } from './keepLead';
 import { ReportLink } from './ReportLink';
-import { ReportPicture } from './ReportPicture';
+import { ReportImage } from './ReportImage';
 
 const useStyles = makeStyles(theme => ({
   markdown: {
     maxWidth: 940,
     overflowWrap: 'anywhere',
     '& p, & li, & blockquote, & h1, & h2, & h3, & h4, & td, & th':
-      OWN_DIRECTION,
+      AUTO_DIRECTION,
     // Links need more than a colour to stand out from the text around them.
     '& a': { color: theme.palette.link, textDecoration: 'underline' },
     // A larger area to click for links that stand alone.
@@ -53,7 +53,7 @@ const useStyles = makeStyles(theme => ({
   },
 }));
 
-/** Numbers have a single tilde between them, e.g. 3~5 days. */
+/** A single tilde is a range, as in 3~5 days, and not strikethrough. */
 const REMARK: NonNullable<Options['remarkPlugins']> = [
   [remarkGfm, { singleTilde: false }],
   () => showAllCells,
@@ -75,12 +75,12 @@ const REHYPE: Options['rehypePlugins'] = [
   ],
 ];
 
-/** A sentence, or an address. */
+/** Matches cells long enough to hold a sentence or a URL. */
 const LONG_CELL = /[^]{31}|\S{20}/;
 
 const COMPONENTS: Components = {
   a: ReportLink,
-  img: ReportPicture,
+  img: ReportImage,
   // Colours for syntax would make comments faint, and those are often the warnings.
   pre: ({ node, children }) => {
     const [code] = node.children;
@@ -88,7 +88,7 @@ const COMPONENTS: Components = {
       code?.type === 'element' &&
       String(code.properties?.className) === 'language-diff';
     return isDiff ? (
-      <DiffView text={textOf(node).replace(/\n+$/, '')} />
+      <DiffView text={getNodeText(node).replace(/\n+$/, '')} />
     ) : (
       <pre>{children}</pre>
     );
@@ -106,7 +106,7 @@ const COMPONENTS: Components = {
     <td
       {...cell}
       style={
-        LONG_CELL.test(textOf(node))
+        LONG_CELL.test(getNodeText(node))
           ? { ...style, minWidth: 130, overflowWrap: 'anywhere' }
           : style
       }
@@ -136,17 +136,18 @@ export const Markdown = ({
 );
 
 /**
- * Shows each row of a table with its own cells if they are not alike. With `align`, rows get as many as the head has, so
- * the text after a `|` in code would be lost, and many short rows below a wide head would block the page.
+ * Keeps the rows of a ragged table as they are. With `align`, every row is cut
+ * or padded to the header's width, which loses text after a pipe in code, and
+ * can freeze the page if the header is very wide.
  */
-function showAllCells(part: Part & { align?: unknown[] }): void {
+function showAllCells(part: MarkdownNode & { align?: unknown[] }): void {
   const lengths = new Set(part.children?.map(row => row.children?.length));
   if (part.type === 'table' && lengths.size > 1) delete part.align;
   part.children?.forEach(showAllCells);
 }
 
 /** Turns tags that HTML does not have into text, e.g. `<name>`. The sanitizer would remove them. */
-function showPlaceholders(part: Part): void {
+function showPlaceholders(part: MarkdownNode): void {
   const [, tag] = /^<\/?([a-z][\w-]*)/i.exec(part.value ?? '') ?? [];
   if (part.type === 'raw' && tag && isUnknown(tag)) part.type = 'text';
   part.children?.forEach(showPlaceholders);

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
-import { type Artifact, artifactKey } from './artifacts';
+import { type Artifact, getArtifactKey } from './artifacts';
 import { DownloadButton } from './DownloadButton';
 import { useText } from '../shared/hooks/useText';
 
@@ -33,7 +33,7 @@ export const MissingImage = (props: {
   const { artifact, alt, reason, onRetry, onMissing } = props;
   const t = useText();
   const classes = useStyles();
-  const key = artifactKey(artifact);
+  const key = getArtifactKey(artifact);
   useEffect(() => {
     onMissing?.(key, true);
     return () => onMissing?.(key, false);

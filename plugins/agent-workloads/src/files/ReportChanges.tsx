@@ -3,7 +3,7 @@ import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
 import { compareReports } from './compareReports';
 
-/** What a report says differently than an earlier one. The texts are not formatted. */
+/** The differences between two reports, as plain text. */
 export const ReportChanges = (props: { before: string; after: string }) => {
   const { before, after } = props;
   const t = useText();

@@ -1,7 +1,7 @@
 import type { MouseEvent, ReactNode } from 'react';
 import { Link } from '@backstage/core-components';
 import { useText } from '../shared/hooks/useText';
-import { decoded, isRelative } from './artifacts';
+import { safeDecodeUri, isRelative } from './artifacts';
 import { useReportFile } from './useReportFile';
 
 /** A link in a report: to a part of it, to the page of a stored file, or to another site. */
@@ -15,7 +15,7 @@ export const ReportLink = (props: {
   const stored = useReportFile(href);
   if (href.startsWith('#'))
     return (
-      <a id={id} href={href} onClick={showPart}>
+      <a id={id} href={href} onClick={scrollToAnchor}>
         {children}
       </a>
     );
@@ -32,22 +32,23 @@ export const ReportLink = (props: {
 };
 
 /** Scrolls to a heading or a footnote. The address stays, because the page can show several reports. */
-function showPart(event: MouseEvent<HTMLAnchorElement>): void {
+function scrollToAnchor(event: MouseEvent<HTMLAnchorElement>): void {
   event.preventDefault();
   const { currentTarget: link } = event;
-  const part = decoded(link.hash.slice(1));
-  const parts = link
+  const anchor = safeDecodeUri(link.hash.slice(1));
+  const targets = link
     .closest('article')
     ?.querySelectorAll('h1, h2, h3, h4, h5, h6, [id]');
-  [...(parts ?? [])]
+  [...(targets ?? [])]
     .find(
       ({ id, textContent }) =>
-        id.endsWith(part) || lettersOf(textContent ?? '') === lettersOf(part),
+        id.endsWith(anchor) ||
+        normalizeAnchor(textContent ?? '') === normalizeAnchor(anchor),
     )
     ?.scrollIntoView();
 }
 
 /** Tools write `Sales by day` in several ways, e.g. `#sales-by-day`. */
-function lettersOf(text: string): string {
+function normalizeAnchor(text: string): string {
   return text.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '');
 }

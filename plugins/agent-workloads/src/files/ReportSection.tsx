@@ -23,7 +23,7 @@ export const ReportSection = (
   const timeFormat = useTimeFormat();
   const earlier = useEarlierReport(workload, attempt);
   const [isCompared, setCompared] = useState(false);
-  const failed = t('workload.artifacts.reportFailed');
+  const errorTitle = t('workload.artifacts.reportFailed');
   return (
     <Section
       title={t('workload.artifacts.report')}
@@ -41,9 +41,9 @@ export const ReportSection = (
       }
     >
       {earlier && isCompared ? (
-        <StoredText artifact={earlier.report} failed={failed}>
+        <StoredText artifact={earlier.report} errorTitle={errorTitle}>
           {before => (
-            <StoredText artifact={report} failed={failed}>
+            <StoredText artifact={report} errorTitle={errorTitle}>
               {after => <ReportChanges before={before} after={after} />}
             </StoredText>
           )}

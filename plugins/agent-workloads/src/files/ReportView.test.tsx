@@ -6,7 +6,7 @@ import { rootRouteRef } from '../routes';
 import type { Artifact } from './artifacts';
 import { ReportView } from './ReportView';
 
-const stored = (file: string, view: Artifact['view']): Artifact => ({
+const anArtifact = (file: string, view: Artifact['view']): Artifact => ({
   workload: { cluster: 'c', namespace: 'n', name: 'w' },
   attempt: 1,
   nodeId: 'n',
@@ -16,18 +16,18 @@ const stored = (file: string, view: Artifact['view']): Artifact => ({
   view,
   contentType: 'text/plain',
 });
-const report = stored('report.md', 'markdown');
+const report = anArtifact('report.md', 'markdown');
 const artifacts = [
   report,
-  stored('list.md', 'markdown'),
-  stored('chart.png', 'image'),
-  stored('chart.svg', 'download'),
+  anArtifact('list.md', 'markdown'),
+  anArtifact('chart.png', 'image'),
+  anArtifact('chart.svg', 'download'),
 ];
 
 const LIST =
   '/agent-workloads/c/n/w/artifacts?artifact=n%2Fevidence%2Flist.md&attempt=1';
 
-async function show(markdown: string): Promise<void> {
+async function renderReport(markdown: string): Promise<void> {
   const readArtifact = async ({ file }: { file?: string }) =>
     new Blob([file === report.file ? markdown : 'picture']);
   await renderInTestApp(
@@ -43,7 +43,7 @@ it.each([
   ['at the end', '![Sales][chart]\n\n[chart]: chart.png "By day"'],
   ['in HTML', '<img src="chart.png" alt="Sales" onerror="alert(1)">'],
 ])('shows a stored picture that a report names %s', async (_, markdown) => {
-  await show(markdown);
+  await renderReport(markdown);
   const picture = await screen.findByRole('img', { name: 'Sales' });
   expect(picture).toHaveAttribute('src', expect.stringMatching(/^data:/));
   expect(picture).not.toHaveAttribute('onerror');
@@ -66,7 +66,7 @@ it.each([
     /^Sales \(only images that the run stored/,
   ],
 ])('says why it does not show %s', async (markdown, words) => {
-  await show(markdown);
+  await renderReport(markdown);
   expect(await screen.findByText(words)).toBeInTheDocument();
   expect(screen.queryByRole('img')).toBeNull();
 });
@@ -77,14 +77,16 @@ it.each([
   ['https://x.test/list.md', 'https://x.test/list.md'],
   ['/catalog', '/catalog'],
 ])('leads from %s to %s', async (link, page) => {
-  await show(`[the list](${link})`);
+  await renderReport(`[the list](${link})`);
   const shown = await screen.findByRole('link', { name: /^the list/ });
   expect(shown).toHaveAttribute('href', page);
   expect(shown).toHaveAttribute('target', '_blank');
 });
 
 it('says that the run did not store the file of a link', async () => {
-  await show('See [the list](gone.md), and [run](javascript:alert(1)).');
+  await renderReport(
+    'See [the list](gone.md), and [run](javascript:alert(1)).',
+  );
   expect(await screen.findByText(/^See/)).toHaveTextContent(
     'See the list (the run did not store this file), and run.',
   );
@@ -97,7 +99,7 @@ it.each([
   ['a footnote', 'Go[^Go]\n\n[^Go]: A note', 'A note ↩'],
 ])('scrolls from a link to %s', async (_, markdown, words) => {
   const scrolled = jest.spyOn(Element.prototype, 'scrollIntoView');
-  await show(markdown);
+  await renderReport(markdown);
   const [link] = await screen.findAllByRole('link');
   if (!link) throw new Error('There is no link');
   await userEvent.click(link);

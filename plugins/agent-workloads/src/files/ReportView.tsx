@@ -5,7 +5,7 @@ import { LongText } from './LongText';
 import { Markdown } from './Markdown';
 import { StoredText } from './StoredText';
 import { ReportContext, type ReportFiles } from './useReportFile';
-import { withFrontMatterAsCode, withoutWholeFence } from './wholeFence';
+import { withFrontMatterAsCode, unwrapMarkdownFence } from './wholeFence';
 
 /** A stored Markdown file, sanitized, with its stored images. */
 export const ReportView = (
@@ -17,7 +17,10 @@ export const ReportView = (
   const { report, onlyLead } = props;
   const t = useText();
   return (
-    <StoredText artifact={report} failed={t('workload.artifacts.reportFailed')}>
+    <StoredText
+      artifact={report}
+      errorTitle={t('workload.artifacts.reportFailed')}
+    >
       {text =>
         isHeavyMarkdown(text) ? (
           !onlyLead && (
@@ -30,7 +33,7 @@ export const ReportView = (
           <ReportContext.Provider value={props}>
             <Markdown
               onlyLead={onlyLead}
-              text={withFrontMatterAsCode(withoutWholeFence(text))}
+              text={withFrontMatterAsCode(unwrapMarkdownFence(text))}
             />
           </ReportContext.Provider>
         )

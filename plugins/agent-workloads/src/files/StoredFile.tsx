@@ -2,7 +2,7 @@ import { withoutTerminalCodes } from '@agent-workloads/backstage-plugin-agent-wo
 import { useMemo } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import { Notice } from '../shared/components/Notice';
-import { type Artifact, artifactTitle } from './artifacts';
+import { type Artifact, getArtifactTitle } from './artifacts';
 import { formatJson } from './formatJson';
 import { ArtifactImage } from './ArtifactImage';
 import { CsvTable } from './CsvTable';
@@ -28,7 +28,7 @@ export const StoredFile = (props: {
     return (
       <ArtifactImage
         artifact={artifact}
-        alt={artifactTitle(artifact)}
+        alt={getArtifactTitle(artifact)}
         className={classes.image}
       />
     );
@@ -39,26 +39,30 @@ export const StoredFile = (props: {
   return artifact.view === 'markdown' ? (
     <ReportView report={artifact} artifacts={artifacts} />
   ) : (
-    <StoredText artifact={artifact} failed={t('workload.artifacts.viewFailed')}>
-      {text => <Shown view={artifact.view} text={text} />}
+    <StoredText
+      artifact={artifact}
+      errorTitle={t('workload.artifacts.viewFailed')}
+    >
+      {text => <TextContent view={artifact.view} text={text} />}
     </StoredText>
   );
 };
 
-/** Signs that no text has: controls that are no space. */
-const NO_TEXT = /[^\P{Cc}\s]/u;
-/** Logs have it before each colour. */
+/** Control characters other than whitespace indicate a binary file. */
+const CONTROL_CHARACTER = /[^\P{Cc}\s]/u;
+/** Starts an ANSI color code, so it is allowed in text files. */
 const ESCAPE = '\u001b';
 
-/** A file whose name tells nothing, e.g. `Makefile`. Its content decides whether people can read it here. */
+/** A file of unknown type, such as `Makefile`. It is shown inline if its content is text. */
 function UnknownFile(props: { artifact: Artifact }) {
   const { artifact } = props;
   const t = useText();
   const { data, error } = useArtifactText(artifact);
   const isLoading = data === undefined && !error;
-  const isText = data && !NO_TEXT.test(data.text.replaceAll(ESCAPE, ''));
+  const isText =
+    data && !CONTROL_CHARACTER.test(data.text.replaceAll(ESCAPE, ''));
   return isText || isLoading ? (
-    <StoredText {...props} failed={t('workload.artifacts.viewFailed')}>
+    <StoredText {...props} errorTitle={t('workload.artifacts.viewFailed')}>
       {text => <LongText isCode text={withoutTerminalCodes(text)} />}
     </StoredText>
   ) : (
@@ -68,7 +72,7 @@ function UnknownFile(props: { artifact: Artifact }) {
   );
 }
 
-function Shown({ view, text }: { view: Artifact['view']; text: string }) {
+function TextContent({ view, text }: { view: Artifact['view']; text: string }) {
   const t = useText();
   switch (view) {
     case 'csv':

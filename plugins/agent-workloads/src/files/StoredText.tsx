@@ -4,21 +4,21 @@ import type { ReactNode } from 'react';
 import Skeleton from '@material-ui/lab/Skeleton';
 import { useArtifactText } from './useStoredFile';
 import { DownloadButton } from './DownloadButton';
-import { Failure } from '../shared/components/Failure';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { useText } from '../shared/hooks/useText';
 
 /** Loads a stored text. Offers a download if the text is too large for a page. */
 export const StoredText = (props: {
   artifact: Artifact;
   /** Title of the error message. */
-  failed: string;
+  errorTitle: string;
   children(text: string): ReactNode;
 }) => {
-  const { artifact, failed, children } = props;
+  const { artifact, errorTitle, children } = props;
   const t = useText();
   const { data, error, refetch } = useArtifactText(artifact);
   if (error) {
-    return <Failure title={failed} error={error} onRetry={refetch} />;
+    return <ErrorAlert title={errorTitle} error={error} onRetry={refetch} />;
   }
   if (data === undefined) {
     return <Skeleton variant="rect" height={280} />;

@@ -1,13 +1,13 @@
 import { artifactsOf, DONE } from '../../dev/examples';
 import {
   type Artifact,
-  artifactTitle,
-  fileName,
-  imagesOf,
+  getArtifactTitle,
+  getFileName,
+  listImages,
   isTooLarge,
-  reportOf,
+  findReport,
   resolveArtifact,
-  textsOf,
+  groupDocuments,
 } from './artifacts';
 
 const RUN = {
@@ -15,15 +15,16 @@ const RUN = {
   attempt: 1,
 };
 const STORED = artifactsOf(DONE).map(file => ({ ...file, ...RUN }));
-const REPORT = reportOf(STORED) as Artifact;
-const fileOf = (link: string) => resolveArtifact(link, STORED, REPORT)?.file;
+const REPORT = findReport(STORED) as Artifact;
+const resolveFile = (link: string) =>
+  resolveArtifact(link, STORED, REPORT)?.file;
 
-describe('reportOf', () => {
+describe('findReport', () => {
   it('finds the report among all files', () => {
-    expect(reportOf(STORED)?.artifact).toBe('report');
+    expect(findReport(STORED)?.artifact).toBe('report');
   });
   it('finds none before it is written', () => {
-    expect(reportOf([])).toBeUndefined();
+    expect(findReport([])).toBeUndefined();
   });
 });
 
@@ -34,7 +35,7 @@ describe('resolveArtifact', () => {
     './harbor-goods-1.png',
     'harbor%2Dgoods-1.png',
   ])('finds the stored picture that %s means', link => {
-    expect(fileOf(link)).toBe('harbor-goods-1.png');
+    expect(resolveFile(link)).toBe('harbor-goods-1.png');
   });
 
   it.each([
@@ -53,20 +54,20 @@ describe('resolveArtifact', () => {
   });
 });
 
-describe('fileName', () => {
+describe('getFileName', () => {
   it.each([
     [{ artifact: 'facts' }, 'facts'],
     [{ artifact: 'shots', file: 'shop/tents.png' }, 'tents.png'],
   ])('calls the download of %j %s', (change, name) => {
-    const [image] = imagesOf(STORED);
-    expect(image && fileName({ ...image, file: undefined, ...change })).toBe(
+    const [image] = listImages(STORED);
+    expect(image && getFileName({ ...image, file: undefined, ...change })).toBe(
       name,
     );
   });
 });
 
 it('takes the picture beside its report, and none of another one', () => {
-  const at = (nodeId: string, file: string): Artifact => ({
+  const anArtifact = (nodeId: string, file: string): Artifact => ({
     ...RUN,
     nodeId,
     step: nodeId,
@@ -75,20 +76,25 @@ it('takes the picture beside its report, and none of another one', () => {
     view: 'image',
     contentType: 'image/png',
   });
-  const [north, south] = [at('a', 'north/c.png'), at('a', 'south/c.png')];
-  const other = at('b', 'c.png');
+  const [north, south] = [
+    anArtifact('a', 'north/c.png'),
+    anArtifact('a', 'south/c.png'),
+  ];
+  const other = anArtifact('b', 'c.png');
   const files = [north, south, other];
-  const from = (report: Artifact, link: string) =>
+  const resolveFrom = (report: Artifact, link: string) =>
     resolveArtifact(link, files, report);
-  expect(from(at('a', 'south/report.md'), 'c.png')).toBe(south);
-  expect(from(at('a', 'south/report.md'), '../north/c.png')).toBe(north);
-  expect(from(at('b', 'report.md'), 'c.png#top')).toBe(other);
-  expect(from(at('a', 'report.md'), 'c.png')).toBeUndefined();
-  expect(from(at('d', 'report.md'), 'c.png')).toBeUndefined();
+  expect(resolveFrom(anArtifact('a', 'south/report.md'), 'c.png')).toBe(south);
+  expect(
+    resolveFrom(anArtifact('a', 'south/report.md'), '../north/c.png'),
+  ).toBe(north);
+  expect(resolveFrom(anArtifact('b', 'report.md'), 'c.png#top')).toBe(other);
+  expect(resolveFrom(anArtifact('a', 'report.md'), 'c.png')).toBeUndefined();
+  expect(resolveFrom(anArtifact('d', 'report.md'), 'c.png')).toBeUndefined();
 });
 
 it('names the step of files that have the same title', () => {
-  const at = (step: string, file: string): Artifact => ({
+  const anArtifact = (step: string, file: string): Artifact => ({
     ...RUN,
     nodeId: step,
     step,
@@ -98,11 +104,11 @@ it('names the step of files that have the same title', () => {
     contentType: 'text/markdown',
   });
   const files = [
-    at('north', 'report.md'),
-    at('south', 'report.md'),
-    at('south', 'list.md'),
+    anArtifact('north', 'report.md'),
+    anArtifact('south', 'report.md'),
+    anArtifact('south', 'list.md'),
   ];
-  expect(textsOf(files).evidence.map(artifactTitle)).toEqual([
+  expect(groupDocuments(files).evidence.map(getArtifactTitle)).toEqual([
     'report.md (north)',
     'report.md (south)',
     'list.md',
@@ -115,7 +121,7 @@ describe('isTooLarge', () => {
     ['more', 16 * 1024 * 1024 + 1, true],
     ['an unknown size', undefined, false],
   ])('says of %s: %s bytes are too large: %s', (_, bytes, tooLarge) => {
-    const [image] = imagesOf(STORED);
+    const [image] = listImages(STORED);
     expect(image && isTooLarge({ ...image, bytes })).toBe(tooLarge);
   });
 });
@@ -135,7 +141,7 @@ it('shows pictures with the same digest once, with the titles of all', () => {
     title,
     sha256,
   });
-  const images = imagesOf([
+  const images = listImages([
     picture('a', 'Tents', '1'),
     picture('b', 'Tents', '1'),
     picture('c', 'Boots', '1'),
@@ -143,7 +149,7 @@ it('shows pictures with the same digest once, with the titles of all', () => {
     picture('e', 'Lamps'),
     picture('f', 'Ropes'),
   ]);
-  expect(images.map(artifactTitle)).toEqual([
+  expect(images.map(getArtifactTitle)).toEqual([
     'Tents, Boots',
     'Maps',
     'Lamps',

@@ -5,7 +5,10 @@ import type {
   WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
-/** A stored file, and where it is. So it is also the ref with which the API reads it. */
+/**
+ * An artifact with its workload and attempt, so that it can be passed to the
+ * API as an `ArtifactRef`.
+ */
 export type Artifact = ArtifactView & Pick<ArtifactRef, 'workload' | 'attempt'>;
 
 /** The stored files of an attempt. */
@@ -21,39 +24,39 @@ export async function listArtifacts(
 }
 
 /** Identifies a file within an attempt, e.g. in a URL. */
-export function artifactKey(
+export function getArtifactKey(
   artifact: Pick<ArtifactView, 'nodeId' | 'artifact' | 'file'>,
 ): string {
   return [artifact.nodeId, artifact.artifact, artifact.file ?? ''].join('/');
 }
 
-/** Name of an artifact for people. */
-export function artifactTitle(artifact: Artifact): string {
+/** An artifact's display name. */
+export function getArtifactTitle(artifact: Artifact): string {
   return artifact.title ?? artifact.file ?? artifact.artifact;
 }
 
 /** A short name for small places: without the host, which many artifacts share. */
-export function artifactCaption(artifact: Artifact): string {
-  return artifactTitle(artifact).replace(
+export function getArtifactCaption(artifact: Artifact): string {
+  return getArtifactTitle(artifact).replace(
     /(^|, )https?:\/\/[^/ ]+(?=\/[^,])/g,
     '$1',
   );
 }
 
-/** The files, with the names of their steps in titles that several of them have. */
-export function withClearTitles(files: readonly Artifact[]): Artifact[] {
+/** Appends the step name to duplicate titles. */
+export function disambiguateTitles(files: readonly Artifact[]): Artifact[] {
   const counts = new Map<string, number>();
-  for (const title of files.map(artifactTitle))
+  for (const title of files.map(getArtifactTitle))
     counts.set(title, (counts.get(title) ?? 0) + 1);
   return files.map(file => {
-    const title = artifactTitle(file);
-    const isClear = counts.get(title) === 1;
-    return isClear ? file : { ...file, title: `${title} (${file.step})` };
+    const title = getArtifactTitle(file);
+    const isUnique = counts.get(title) === 1;
+    return isUnique ? file : { ...file, title: `${title} (${file.step})` };
   });
 }
 
 /** File name for downloads. */
-export function fileName(artifact: Artifact): string {
+export function getFileName(artifact: Artifact): string {
   const path = artifact.file ?? artifact.artifact;
   return path.slice(path.lastIndexOf('/') + 1);
 }
@@ -61,17 +64,20 @@ export function fileName(artifact: Artifact): string {
 /** More titles make a caption unreadable. */
 const MAX_TITLES = 3;
 
-/** The pictures. Those with the same digest appear once, with the titles of all: different pages can show the same error. */
-export function imagesOf(artifacts: readonly Artifact[]): Artifact[] {
-  const pictures = new Map<string, { first: Artifact; titles: Set<string> }>();
+/**
+ * Lists the images. Identical ones, such as screenshots of the same error page,
+ * are merged and their titles joined.
+ */
+export function listImages(artifacts: readonly Artifact[]): Artifact[] {
+  const images = new Map<string, { first: Artifact; titles: Set<string> }>();
   for (const file of artifacts.filter(({ view }) => view === 'image')) {
-    const key = (!file.problem && file.sha256) || artifactKey(file);
-    const picture = pictures.get(key) ?? { first: file, titles: new Set() };
-    picture.titles.add(artifactTitle(file));
-    pictures.set(key, picture);
+    const key = (!file.problem && file.sha256) || getArtifactKey(file);
+    const image = images.get(key) ?? { first: file, titles: new Set() };
+    image.titles.add(getArtifactTitle(file));
+    images.set(key, image);
   }
-  return withClearTitles(
-    [...pictures.values()].map(({ first, titles }) => {
+  return disambiguateTitles(
+    [...images.values()].map(({ first, titles }) => {
       const more =
         titles.size > MAX_TITLES ? [`+${titles.size - MAX_TITLES}`] : [];
       const title = [...[...titles].slice(0, MAX_TITLES), ...more].join(', ');
@@ -84,14 +90,14 @@ export function imagesOf(artifacts: readonly Artifact[]): Artifact[] {
 const SHOWN_ELSEWHERE = ['proposal', 'result'];
 
 /**
- * The files that agents write for approvers, also those that only other programs can show, and other artifacts to read:
- * facts, lists and reports.
+ * Splits the non-image artifacts into evidence files of any type, and other
+ * JSON or Markdown documents.
  */
-export function textsOf(artifacts: readonly Artifact[]): {
+export function groupDocuments(artifacts: readonly Artifact[]): {
   evidence: Artifact[];
   others: Artifact[];
 } {
-  const texts = withClearTitles(
+  const texts = disambiguateTitles(
     artifacts.filter(
       ({ artifact, view }) =>
         view !== 'image' && !SHOWN_ELSEWHERE.includes(artifact),
@@ -113,24 +119,26 @@ export function isDiff({ view, problem, file = '' }: Artifact): boolean {
 
 /** Whether the gate's page has files or screenshots to show as evidence. */
 export function hasEvidence(artifacts: readonly Artifact[]): boolean {
-  const { evidence, others } = textsOf(artifacts);
-  return evidence.length + others.length + imagesOf(artifacts).length > 0;
+  const { evidence, others } = groupDocuments(artifacts);
+  return evidence.length + others.length + listImages(artifacts).length > 0;
 }
 
 /** Browsers need several times the memory of an image to show it, and some stop at 24 MiB. */
-const MAX_PICTURE_BYTES = 16 * 1024 * 1024;
+const MAX_IMAGE_BYTES = 16 * 1024 * 1024;
 
 /** Whether an image is too large for a page. */
 export function isTooLarge({ bytes = 0 }: Artifact): boolean {
-  return bytes > MAX_PICTURE_BYTES;
+  return bytes > MAX_IMAGE_BYTES;
 }
 
 /** The report of a run: the artifact `report`, or else `report.md`, or else the last Markdown file. */
-export function reportOf(artifacts: readonly Artifact[]): Artifact | undefined {
+export function findReport(
+  artifacts: readonly Artifact[],
+): Artifact | undefined {
   const texts = artifacts.filter(artifact => artifact.view === 'markdown');
   return (
     texts.find(artifact => artifact.artifact === 'report') ??
-    texts.find(artifact => fileName(artifact) === 'report.md') ??
+    texts.find(artifact => getFileName(artifact) === 'report.md') ??
     texts[texts.length - 1]
   );
 }
@@ -150,30 +158,30 @@ export function resolveArtifact(
   report: Artifact,
 ): Artifact | undefined {
   if (!isRelative(link)) return undefined;
-  const path = decoded(link.replace(/[?#].*$/s, ''))
+  const path = safeDecodeUri(link.replace(/[?#].*$/s, ''))
     .split('/')
     .filter(part => part !== '' && part !== '.' && part !== '..');
-  const folder = pathOf(report).slice(0, -1).join('/');
+  const folder = getPathSegments(report).slice(0, -1).join('/');
   const scopes = [
     (each: Artifact) =>
       each.nodeId === report.nodeId &&
-      pathOf(each).join('/') === [folder, ...path].join('/'),
+      getPathSegments(each).join('/') === [folder, ...path].join('/'),
     (each: Artifact) => each.nodeId === report.nodeId,
     () => true,
   ];
   for (const isNear of scopes) {
     const near = artifacts.filter(isNear);
     const candidates = [
-      near.filter(each => endsWith(pathOf(each), path)),
-      near.filter(each => fileName(each) === path[path.length - 1]),
+      near.filter(each => endsWith(getPathSegments(each), path)),
+      near.filter(each => getFileName(each) === path[path.length - 1]),
     ].find(({ length }) => length > 0);
-    // A picture of something else would mislead more than none.
+    // Showing the wrong image would be worse than showing none.
     if (candidates) return candidates.length === 1 ? candidates[0] : undefined;
   }
   return undefined;
 }
 
-function pathOf(artifact: Artifact): string[] {
+function getPathSegments(artifact: Artifact): string[] {
   const { step, artifact: name, file } = artifact;
   return [step, name, ...(file ? file.split('/') : [])];
 }
@@ -187,8 +195,8 @@ function endsWith(path: string[], end: string[]): boolean {
   );
 }
 
-/** The text of a part of a URL. */
-export function decoded(link: string): string {
+/** Decodes a URI component, or returns it unchanged if it is malformed. */
+export function safeDecodeUri(link: string): string {
   try {
     return decodeURIComponent(link);
   } catch {

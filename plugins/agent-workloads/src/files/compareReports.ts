@@ -1,6 +1,6 @@
 import { isHeavyMarkdown } from './heavyMarkdown';
 
-/** A line that came or went, or a cell of a table with a new value. */
+/** An added or removed line, or a changed table cell. */
 export type ReportChange = {
   /** The cell's row and column. */
   cell?: string;
@@ -10,18 +10,24 @@ export type ReportChange = {
 
 type Line = { text: string; cells: string[]; head: string[] };
 
-/** Ids and digests, and the minute in the name of a scheduled run. They differ in each run, so they are no news. */
+/**
+ * UUIDs, digests and the timestamps in scheduled runs' names. They differ in
+ * every run, so they are ignored.
+ */
 const IDS =
   /\b[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}\b|\b[0-9a-f]{40,}\b|(?<=\w-)\d{8}\b/g;
 
-/** New values in tables, then lines that went, then new lines. Undefined if a text is too large to compare. */
+/**
+ * Lists changed table cells, then removed lines, then added lines. Undefined if
+ * a report is too large to compare.
+ */
 export function compareReports(
   before: string,
   after: string,
 ): ReportChange[] | undefined {
   if (isHeavyMarkdown(before) || isHeavyMarkdown(after)) return undefined;
-  const [old, current] = [linesOf(before), linesOf(after)];
-  const only = (lines: Map<string, Line>, others: Map<string, Line>) =>
+  const [old, current] = [indexLines(before), indexLines(after)];
+  const subtractLines = (lines: Map<string, Line>, others: Map<string, Line>) =>
     [...lines].flatMap(([key, { text }]) => (others.has(key) ? [] : [text]));
   const values = [...current].flatMap(([key, { cells, head }]) => {
     const last = old.get(key)?.cells ?? cells;
@@ -33,18 +39,21 @@ export function compareReports(
   });
   return [
     ...values,
-    ...only(old, current).map(text => ({ before: text })),
-    ...only(current, old).map(text => ({ after: text })),
+    ...subtractLines(old, current).map(text => ({ before: text })),
+    ...subtractLines(current, old).map(text => ({ after: text })),
   ];
 }
 
-/** The lines with words. The key of a table's row has only its first cell, so it stays when a value changes. */
-function linesOf(markdown: string): Map<string, Line> {
+/**
+ * Indexes the non-empty lines. A table row is keyed by its first cell, so that
+ * it still matches when a value changes.
+ */
+function indexLines(markdown: string): Map<string, Line> {
   const counts = new Map<string, number>();
   let head: string[] = [];
   const lines = markdown.split('\n').map((line): [string, Line] => {
     const row = /^\s*\|(.*)\|\s*$/.exec(line)?.[1];
-    const cells = (row?.split(/(?<!\\)\|/) ?? [line]).map(formats);
+    const cells = (row?.split(/(?<!\\)\|/) ?? [line]).map(stripMarkdown);
     const text = cells.filter(Boolean).join(' · ');
     const isHead = head.length === 0;
     if (!row) head = [];
@@ -59,8 +68,8 @@ function linesOf(markdown: string): Map<string, Line> {
   return new Map(lines.filter(([, { text }]) => /[^\s:·-]/.test(text)));
 }
 
-/** The text without the marks of Markdown and the addresses of links. */
-function formats(markdown: string): string {
+/** Removes Markdown syntax and link targets. */
+function stripMarkdown(markdown: string): string {
   return markdown
     .trim()
     .replace(/^(?:[#>*-]+\s+)+/, '')

@@ -3,7 +3,7 @@ import { parse } from 'papaparse';
 /** The rows of a file with separated values. */
 export type Csv = { head?: string[]; rows: string[][] };
 
-/** If two fit equally well, the first one counts: beside the others, commas are decimal signs. */
+/** The first one wins a tie. The comma is last, because it may be a decimal separator. */
 const SEPARATORS = [';', '\t', '|', ','];
 /** Excel writes the separator into a first line, e.g. `sep=;`. */
 const HINT = /^\s*"?sep=([^"\n])"?[^\n]*(\n|$)/i;
@@ -15,20 +15,17 @@ export function readCsv(text: string): Csv {
   // Files that several programs have written to have several kinds of line ends.
   const lines = text.replace(/\r\n?/g, '\n');
   const hint = HINT.exec(lines);
-  const only = hint?.[1] ?? (AMOUNTS.test(lines) ? ';' : undefined);
-  const rows = rowsOf(
+  const knownSeparator = hint?.[1] ?? (AMOUNTS.test(lines) ? ';' : undefined);
+  const rows = parseRows(
     hint ? lines.slice(hint[0].length) : lines,
-    only ? [only] : SEPARATORS,
+    knownSeparator ? [knownSeparator] : SEPARATORS,
   );
   const [first = [], ...others] = rows;
-  return isHead(first, others) ? { head: first, rows: others } : { rows };
+  return isHeaderRow(first, others) ? { head: first, rows: others } : { rows };
 }
 
-/**
- * A head is certain if it has no numbers, and one of its names stands above numbers only. All other rows stay rows, also
- * titles, units and heads of several lines.
- */
-function isHead(first: string[], below: string[][]): boolean {
+/** The first row is a header only if it has no numbers and labels at least one numeric column. */
+function isHeaderRow(first: string[], below: string[][]): boolean {
   const isNumeric = (column: number) => {
     const cells = below.map(row => row[column]).filter(Boolean);
     return cells.length > 0 && cells.every(isNumber);
@@ -44,7 +41,7 @@ function isNumber(cell = ''): boolean {
 }
 
 /** Reads with the separator that fits the quotes, and gives most rows the same number of cells. */
-function rowsOf(text: string, separators: string[]): string[][] {
+function parseRows(text: string, separators: string[]): string[][] {
   const readAll = (quotes: { quoteChar?: string; escapeChar?: string }) =>
     separators.map(delimiter =>
       parse<string[]>(text, {
@@ -54,26 +51,31 @@ function rowsOf(text: string, separators: string[]): string[][] {
         ...quotes,
       }),
     );
-  const fitting = (escapeChar: string) =>
-    bestOf(readAll({ escapeChar }).filter(({ errors }) => !errors.length));
-  const table = fitting('"');
-  if (table && countAlike(table) > 0) return table;
+  const parseWithEscape = (escapeChar: string) =>
+    pickBestParse(
+      readAll({ escapeChar }).filter(({ errors }) => !errors.length),
+    );
+  const table = parseWithEscape('"');
+  if (table && countConsistentRows(table) > 0) return table;
   // Some programs write `\"` for a quote.
-  const escaped = fitting('\\');
-  if (escaped && countAlike(escaped) > 0) return escaped;
+  const escaped = parseWithEscape('\\');
+  if (escaped && countConsistentRows(escaped) > 0) return escaped;
   // A wrong quote would take the rest of the file into one cell.
-  return table ?? bestOf(readAll({ quoteChar: '\0' })) ?? [];
+  return table ?? pickBestParse(readAll({ quoteChar: '\0' })) ?? [];
 }
 
-function bestOf(tables: Array<{ data: string[][] }>): string[][] | undefined {
+function pickBestParse(
+  tables: Array<{ data: string[][] }>,
+): string[][] | undefined {
   const [first, ...others] = tables.map(({ data }) => data);
   return others.reduce(
-    (best, each) => (countAlike(each) > countAlike(best) ? each : best),
+    (best, each) =>
+      countConsistentRows(each) > countConsistentRows(best) ? each : best,
     first,
   );
 }
 
-function countAlike(rows: string[][] = []): number {
+function countConsistentRows(rows: string[][] = []): number {
   const counts = new Map<number, number>();
   for (const { length } of rows)
     if (length > 1) counts.set(length, (counts.get(length) ?? 0) + 1);

@@ -27,7 +27,7 @@ export function formatJson(text: string): string | undefined {
     if (closes !== opened || before === ',') {
       parts.push('\n', '  '.repeat(Math.min(depth, MAX_INDENT)));
     }
-    parts.push(shown(token));
+    parts.push(formatToken(token));
     if (OPENS.has(token)) {
       depth += 1;
     }
@@ -37,7 +37,7 @@ export function formatJson(text: string): string | undefined {
 }
 
 /** Removes unnecessary escapes from strings: "\u00fc" becomes "ü". */
-function shown(token: string): string {
+function formatToken(token: string): string {
   if (token === ':') {
     return ': ';
   }

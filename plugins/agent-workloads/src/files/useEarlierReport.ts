@@ -1,8 +1,11 @@
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useServerQuery } from '../shared/hooks/useServerQuery';
-import { type Artifact, listArtifacts, reportOf } from './artifacts';
+import { type Artifact, listArtifacts, findReport } from './artifacts';
 
-/** A schedule names its runs after the minute, which is above 29 million. Smaller numbers can be dates. */
+/**
+ * Scheduled runs are suffixed with the minutes since the epoch, which exceed 29
+ * million. A smaller number may be a date.
+ */
 const SCHEDULED = /^(.+)-(?:29|[3-9]\d)\d{6}$/;
 
 /** The report of the schedule's completed run before this one. Without a schedule, that of the attempt before. */
@@ -14,9 +17,14 @@ export function useEarlierReport(
     ['report before', uid, attempt],
     async (api, options) => {
       const schedule = SCHEDULED.exec(name)?.[1];
-      const place = { cluster, namespace };
+      const environmentRef = { cluster, namespace };
       const ended = { archived: true, state: ['Completed' as const] };
-      const query = { ...place, ...ended, schedule, createdUntil: createdAt };
+      const query = {
+        ...environmentRef,
+        ...ended,
+        schedule,
+        createdUntil: createdAt,
+      };
       const runs = schedule
         ? (await api.listWorkloads({ ...query, limit: 2 }, options)).items
         : attempts.map(each => ({ ...each, name, uid }));
@@ -24,8 +32,8 @@ export function useEarlierReport(
         schedule ? run.name !== name : run.attempt < attempt,
       );
       if (!last) return null;
-      const workload = { ...place, name: last.name, uid: last.uid };
-      const report = reportOf(
+      const workload = { ...environmentRef, name: last.name, uid: last.uid };
+      const report = findReport(
         await listArtifacts(api, workload, last.attempt, options),
       );
       return report ? { report, at: last.finishedAt ?? createdAt } : null;

@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react';
 import { useLinks } from '../shared/hooks/useLinks';
-import { type Artifact, artifactKey, resolveArtifact } from './artifacts';
+import { type Artifact, getArtifactKey, resolveArtifact } from './artifacts';
 
 /** A report, and the stored files that its links and pictures can mean. */
 export type ReportFiles = {
@@ -19,6 +19,6 @@ export function useReportFile(
   const file = files && resolveArtifact(link, files.artifacts, files.report);
   if (!file) return undefined;
   const { workload, attempt } = file;
-  const query = { artifact: artifactKey(file), attempt };
+  const query = { artifact: getArtifactKey(file), attempt };
   return { file, page: links.workload(workload, 'artifacts', query) };
 }

@@ -5,9 +5,9 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLiveQuery, useServerQuery } from '../shared/hooks/useServerQuery';
 import { hasAllFiles } from '../shared/hooks/useWorkload';
-import { type Artifact, artifactKey, listArtifacts } from './artifacts';
+import { type Artifact, getArtifactKey, listArtifacts } from './artifacts';
 import { decodeBytes } from './diff/characters';
-import { readPicture } from './readPicture';
+import { readImage } from './readImage';
 
 /** Browsers are slow with larger texts. */
 const MAX_TEXT_BYTES = 2 * 1024 * 1024;
@@ -25,10 +25,10 @@ export function useArtifacts(workload: WorkloadDetail, attempt: number) {
 }
 
 /** Loads one stored image as a `data:` URL. */
-export function usePicture(artifact: Artifact) {
+export function useArtifactImage(artifact: Artifact) {
   return useServerQuery(
-    ['picture', artifact.workload, artifact.attempt, artifactKey(artifact)],
-    (api, options) => readPicture(api, artifact, options),
+    ['picture', artifact.workload, artifact.attempt, getArtifactKey(artifact)],
+    (api, options) => readImage(api, artifact, options),
     { isFile: true },
   );
 }
@@ -38,7 +38,7 @@ export function useArtifactText(artifact: Artifact) {
   const { workload, attempt, bytes = 0, sha256 } = artifact;
   const max = artifact.view === 'diff' ? MAX_BOUND_FILE_BYTES : MAX_TEXT_BYTES;
   return useServerQuery(
-    ['text', workload, attempt, artifactKey(artifact), sha256],
+    ['text', workload, attempt, getArtifactKey(artifact), sha256],
     async (api, options) => {
       if (bytes > max) return null;
       const file = await api.readArtifact(artifact, options);

@@ -1,11 +1,11 @@
-import { withFrontMatterAsCode, withoutWholeFence } from './wholeFence';
+import { withFrontMatterAsCode, unwrapMarkdownFence } from './wholeFence';
 
 it.each([
   ['```markdown\n# Report\n\n| a |\n```\n', '# Report\n\n| a |'],
   ['```md\r\n# Report\r\n```', '# Report'],
   ['```markdown\n# A\n```js\n1\n```\nEnd\n```', '# A\n```js\n1\n```\nEnd'],
 ])('shows what is in the fence of %j', (text, report) => {
-  expect(withoutWholeFence(text)).toBe(report);
+  expect(unwrapMarkdownFence(text)).toBe(report);
 });
 
 it.each([
@@ -15,7 +15,7 @@ it.each([
   '```markdown\n# No end',
   '',
 ])('leaves %j as it is', text => {
-  expect(withoutWholeFence(text)).toBe(text);
+  expect(unwrapMarkdownFence(text)).toBe(text);
 });
 
 it('shows the YAML at the start of a report as code', () => {

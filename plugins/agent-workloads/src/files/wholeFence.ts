@@ -12,7 +12,7 @@ const OPEN = /^(`{3,}|~{3,})\s*(\S*)\s*$/;
  * Models often put a whole report into one code fence with the word `markdown`. Returns what is in it. Any other text
  * stays as it is.
  */
-export function withoutWholeFence(text: string): string {
+export function unwrapMarkdownFence(text: string): string {
   const lines = text.trim().split(/\r?\n/);
   const [, fence = '', word = ''] = OPEN.exec(lines[0] ?? '') ?? [];
   if (!/^(markdown|md)$/i.test(word)) return text;

@@ -11,7 +11,7 @@ export const FormField = (props: {
   problem?: string;
   required?: boolean;
   multiline?: boolean;
-  /** Of a field with several lines. It grows. */
+  /** The initial height of a multiline field. */
   minRows?: number;
   placeholder?: string;
   className?: string;
@@ -25,7 +25,7 @@ export const FormField = (props: {
     props;
   const { minRows = 3, ...rest } = more;
   const id = useId();
-  const isWrong = problem !== undefined;
+  const isInvalid = problem !== undefined;
   const colorScheme = useTheme().palette.type;
   return (
     <TextField
@@ -37,14 +37,14 @@ export const FormField = (props: {
       select={options !== undefined}
       minRows={rest.multiline ? minRows : undefined}
       maxRows={rest.multiline ? 12 : undefined}
-      // The browser draws the clock and the calendar.
+      // Makes the native time and date pickers follow the theme.
       inputProps={{ inputMode, style: { colorScheme } }}
-      // A select does not say by itself that it is wrong.
+      // Material UI doesn't set `aria-invalid` on a select.
       SelectProps={{
         displayEmpty: Boolean(rest.placeholder),
-        SelectDisplayProps: { 'aria-invalid': isWrong },
+        SelectDisplayProps: { 'aria-invalid': isInvalid },
       }}
-      error={isWrong}
+      error={isInvalid}
       helperText={problem ?? help}
       InputLabelProps={
         rest.placeholder || rest.type ? { shrink: true } : undefined

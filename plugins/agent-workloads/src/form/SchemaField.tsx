@@ -5,17 +5,19 @@ import {
 import { FormField } from './FormField';
 import { useText } from '../shared/hooks/useText';
 
-const isNamed = (choice: string): choice is keyof typeof LAUNCH_CHOICES =>
+const hasTranslation = (
+  choice: string,
+): choice is keyof typeof LAUNCH_CHOICES =>
   Object.hasOwn(LAUNCH_CHOICES, choice);
 
-const KEYBOARDS: Partial<Record<string, 'numeric' | 'decimal'>> = {
+const INPUT_MODES: Partial<Record<string, 'numeric' | 'decimal'>> = {
   integer: 'numeric',
   number: 'decimal',
   point: 'decimal',
   threshold: 'decimal',
 };
 
-/** Draws a field for a text as its schema says. Numbers are texts, too. */
+/** Renders an input from its schema. All values are strings, including numbers. */
 export const SchemaField = (props: {
   schema: LaunchField;
   value: string;
@@ -29,29 +31,39 @@ export const SchemaField = (props: {
   onChange(value: string): void;
 }) => {
   const { schema, staysEmpty, help = schema.description, ...field } = props;
-  const { enum: choices, default: preset, 'ui:options': look } = schema;
+  const {
+    enum: choices,
+    default: defaultValue,
+    'ui:options': uiOptions,
+  } = schema;
   const t = useText();
-  const nameOf = (choice: string) =>
-    schema.enumNames && isNamed(choice) ? t(`launch.choice.${choice}`) : choice;
-  const byDefault = preset
-    ? t('launch.form.parameterDefault', { value: nameOf(preset) })
+  const getChoiceLabel = (choice: string) =>
+    schema.enumNames && hasTranslation(choice)
+      ? t(`launch.choice.${choice}`)
+      : choice;
+  const byDefault = defaultValue
+    ? t('launch.form.parameterDefault', { value: getChoiceLabel(defaultValue) })
     : t('launch.form.parameterUnset');
   const empty = staysEmpty ? t('launch.form.parameterEmpty') : byDefault;
   const { value } = field;
-  const named = choices?.map(choice => [choice, nameOf(choice)] as const);
+  const options = choices?.map(
+    choice => [choice, getChoiceLabel(choice)] as const,
+  );
   // A copy can have a value that the pipeline does not take any more.
-  if (value && named && !choices?.includes(value))
-    named.push([value, t('launch.form.notAChoice', { value })]);
+  if (value && options && !choices?.includes(value))
+    options.push([value, t('launch.form.notAChoice', { value })]);
   return (
     <FormField
       label={schema.title}
       {...field}
-      placeholder={preset ? empty : undefined}
-      help={[help, preset && value && empty].filter(Boolean).join(' ')}
-      options={named && (props.required ? named : [['', empty], ...named])}
+      placeholder={defaultValue ? empty : undefined}
+      help={[help, defaultValue && value && empty].filter(Boolean).join(' ')}
+      options={
+        options && (props.required ? options : [['', empty], ...options])
+      }
       multiline={schema['ui:widget'] === 'textarea'}
-      minRows={look?.rows}
-      inputMode={KEYBOARDS[look?.problem ?? schema.type]}
+      minRows={uiOptions?.rows}
+      inputMode={INPUT_MODES[uiOptions?.problem ?? schema.type]}
     />
   );
 };

@@ -5,13 +5,16 @@ export function keepLineEndings(
   ending: string,
 ): string {
   const old = before.match(/\r\n|[^]/g) ?? [];
-  const same = (was?: string, is?: string) =>
+  const isSame = (was?: string, is?: string) =>
     was?.replace(/\r\n?/, '\n') === is;
-  const most = Math.min(old.length, typed.length);
+  const minLength = Math.min(old.length, typed.length);
   let head = 0;
-  while (head < most && same(old[head], typed[head])) head++;
+  while (head < minLength && isSame(old[head], typed[head])) head++;
   let tail = 0;
-  while (head + tail < most && same(old.at(-1 - tail), typed.at(-1 - tail)))
+  while (
+    head + tail < minLength &&
+    isSame(old.at(-1 - tail), typed.at(-1 - tail))
+  )
     tail++;
   return [
     ...old.slice(0, head),

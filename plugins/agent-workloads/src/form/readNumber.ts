@@ -1,11 +1,11 @@
-/** The number that somebody typed, or the two that it can mean, or nothing. */
-export type NumberReading =
+/** The result of parsing a number that a user typed. */
+export type ParsedNumber =
   | { number: number }
   | { ambiguous: [string, string] }
   | { tooLong: true }
   | { unclear: true };
 
-const UNCLEAR: NumberReading = { unclear: true };
+const UNCLEAR: ParsedNumber = { unclear: true };
 /** Arabic and Persian digits and signs. */
 const EASTERN = /[\u0660-\u0669\u06f0-\u06f9\u066b\u066c]/g;
 
@@ -13,22 +13,22 @@ const EASTERN = /[\u0660-\u0669\u06f0-\u06f9\u066b\u066c]/g;
  * Reads a number as people write it in different languages: `12,50`, `1.250,00`, `1,250.00 €`, `1’250.5`. A single
  * point or comma before three digits can mean two numbers, so the caller must ask.
  */
-export function readNumber(typed: string): NumberReading {
+export function readNumber(typed: string): ParsedNumber {
   const text = typed
     .normalize('NFKC')
-    .replace(EASTERN, western)
+    .replace(EASTERN, toWesternDigit)
     .replace(/[\u2212\u2013]/g, '-')
     .replace(/^\s*(\p{Sc}|[A-Z]{3}\s)\s*|\s*(\p{Sc}|\s[A-Z]{3})\s*$/gu, '')
     .trim();
-  if (/^[-+]?\d+(\.\d+)?e[-+]?\d+$/i.test(text)) return numberOf(text);
+  if (/^[-+]?\d+(\.\d+)?e[-+]?\d+$/i.test(text)) return toExactNumber(text);
   const [, sign = '', digits = ''] = /^([-+]?)\s*(.*)$/s.exec(text) ?? [];
-  const plain = withoutGaps(digits);
+  const plain = stripGroupSeparators(digits);
   if (plain === undefined) return UNCLEAR;
-  const marks = plain.replace(/\d/g, '');
-  if (marks === '') return numberOf(sign + plain);
-  const last = marks.slice(-1);
+  const separators = plain.replace(/\d/g, '');
+  if (separators === '') return toExactNumber(sign + plain);
+  const last = separators.slice(-1);
   const [whole = '', fraction = ''] = splitAtLast(plain, last);
-  if (marks.length === 1) {
+  if (separators.length === 1) {
     if (/^[1-9]\d{0,2}$/.test(whole) && fraction.length === 3)
       return {
         ambiguous: [
@@ -36,21 +36,23 @@ export function readNumber(typed: string): NumberReading {
           `${sign}${whole}.${fraction}0`,
         ],
       };
-    return numberOf(`${sign}${whole || '0'}.${fraction || '0'}`);
+    return toExactNumber(`${sign}${whole || '0'}.${fraction || '0'}`);
   }
   // The same sign several times groups digits. If there are two signs, the last one begins the fraction.
-  const grouping = marks.charAt(0);
-  if (marks === grouping.repeat(marks.length))
+  const grouping = separators.charAt(0);
+  if (separators === grouping.repeat(separators.length))
     return isGrouped(plain, grouping)
-      ? numberOf(sign + plain.split(grouping).join(''))
+      ? toExactNumber(sign + plain.split(grouping).join(''))
       : UNCLEAR;
-  return marks === grouping.repeat(marks.length - 1) + last &&
+  return separators === grouping.repeat(separators.length - 1) + last &&
     isGrouped(whole, grouping)
-    ? numberOf(`${sign}${whole.split(grouping).join('')}.${fraction || '0'}`)
+    ? toExactNumber(
+        `${sign}${whole.split(grouping).join('')}.${fraction || '0'}`,
+      )
     : UNCLEAR;
 }
 
-function western(character: string): string {
+function toWesternDigit(character: string): string {
   if (character === '\u066b') return '.';
   return character === '\u066c'
     ? "'"
@@ -58,7 +60,7 @@ function western(character: string): string {
 }
 
 /** Removes spaces and apostrophes between groups of digits. Undefined if they are elsewhere, or if there is a letter. */
-function withoutGaps(text: string): string | undefined {
+function stripGroupSeparators(text: string): string | undefined {
   if (!/^[\d.,]*\d[\d.,]*$/.test(text.replace(/[\s'’]/g, ''))) return undefined;
   const [whole = '', ...rest] = text.split(/(?=[.,])/);
   const gap = /[\s'’]/;
@@ -84,8 +86,8 @@ function isGrouped(text: string, mark: string): boolean {
   );
 }
 
-/** Refuses numbers that JavaScript would change. */
-function numberOf(text: string): NumberReading {
+/** Rejects numbers that would lose precision. */
+function toExactNumber(text: string): ParsedNumber {
   const number = Number(text);
   const digits = text.replace(/e.*$/i, '').replace(/[^\d]/g, '');
   const significant = digits.replace(/^0+/, '').replace(/0+$/, '');

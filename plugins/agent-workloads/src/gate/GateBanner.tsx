@@ -8,7 +8,7 @@ import { toneColor, toneTint } from '../shared/theme/toneColors';
 import { ToneIcon } from '../shared/components/ToneIcon';
 import { RefText } from '../shared/components/RefText';
 import { useLinks } from '../shared/hooks/useLinks';
-import { needsOthers, RemindButton } from './decision/RemindButton';
+import { isWaitingForOthers, RemindButton } from './decision/RemindButton';
 import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles<Theme>(theme => ({
@@ -45,7 +45,7 @@ export const GateBanner = (props: {
         <ToneIcon tone="waiting" />
       </span>
       <span className={classes.text}>
-        {view && !gate.waitingForMe && needsOthers(view) ? (
+        {view && !gate.waitingForMe && isWaitingForOthers(view) ? (
           <RefText
             text={t('gate.waitingFor', {
               missing: view.missing.join(t('gate.and')),

@@ -13,7 +13,7 @@ import { LeftOverPolicyNotice } from './rules/LeftOverPolicyNotice';
 import { getStepTitle } from '../shared/format/stepTitle';
 
 const MAX_NAMED = 5;
-const NO_ANSWER = 'engine-unavailable';
+const ENGINE_UNAVAILABLE = 'engine-unavailable';
 const LEFT_OVER = 'policy-left-over';
 
 /** What people must know before they decide, and can't see in the evidence. */
@@ -69,7 +69,7 @@ export const GateNotices = (props: {
           </bdi>
         </Notice>
       )}
-      {gate.policy?.reasons.some(({ code }) => code === NO_ANSWER) && (
+      {gate.policy?.reasons.some(({ code }) => code === ENGINE_UNAVAILABLE) && (
         <Notice severity="warning" gutterBottom>
           {t('gate.notice.noAnswer')}
         </Notice>

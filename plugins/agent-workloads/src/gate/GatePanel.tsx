@@ -5,10 +5,10 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  artifactKey,
-  artifactTitle,
-  imagesOf,
-  textsOf,
+  getArtifactKey,
+  getArtifactTitle,
+  listImages,
+  groupDocuments,
 } from '../files/artifacts';
 import { useArtifacts } from '../files/useStoredFile';
 import { Await } from '../shared/components/Await';
@@ -23,7 +23,7 @@ import { jumpTo } from './decision/jumpTo';
 import { SelectionDetails } from './decision/SelectionDetails';
 import { matchRequestedChanges } from './decision/sendBack';
 import { useDecision } from './decision/useDecision';
-import { useMissing } from './decision/useMissing';
+import { useMissingImages } from './decision/useMissingImages';
 import { Notice } from '../shared/components/Notice';
 import { listFailedChecks, listWarnings } from './evidence/boundEvidence';
 import { LineCommentProvider } from './evidence/LineCommentProvider';
@@ -34,13 +34,13 @@ import { PolicyErrorNotice } from './PolicyErrorNotice';
 import { GateSummary } from './GateSummary';
 import { OutcomeSection } from './outcome/OutcomeSection';
 import { EarlyActions } from './proposal/EarlyActions';
-import { compareProposals, judgedActions } from './proposal/proposal';
+import { compareProposals, getEvaluatedActions } from './proposal/proposal';
 import { ProposalSection } from './proposal/ProposalSection';
 import { formatPercent } from './proposal/sharedFacts';
 import { isRequest } from './request';
 import { GateDetails } from './rules/GateDetails';
 import { OfferedRule } from './rules/OfferedRule';
-import { useOffer } from './rules/useOffer';
+import { useRuleOffer } from './rules/useRuleOffer';
 import { useDossier, usePreviousProposal } from './useDossier';
 import { ArgoDeadlineNotice } from './context/ArgoDeadlineNotice';
 import { ContextSection } from './context/ContextSection';
@@ -88,9 +88,12 @@ export const GatePanel = (props: {
   const artifacts = useArtifacts(workload, gate.attempt);
   const dossier = useDossier(workload, gate);
   const facts = dossier.data;
-  const actions = useMemo(() => (facts ? judgedActions(facts) : []), [facts]);
+  const actions = useMemo(
+    () => (facts ? getEvaluatedActions(facts) : []),
+    [facts],
+  );
   const decision = useDecision(workload, gate, actions);
-  const offer = useOffer(workload, gate);
+  const offer = useRuleOffer(workload, gate);
   const earlier = usePreviousProposal(workload, gate);
   const changes = useMemo(
     () => earlier && facts && compareProposals(earlier.actions, actions),
@@ -116,15 +119,15 @@ export const GatePanel = (props: {
     (isConnected ? [dossier] : [attempt, artifacts, dossier]).some(
       ({ data, error }) => data === undefined && !error,
     );
-  const { missing, onMissing } = useMissing();
+  const { missing, onMissing } = useMissingImages();
   const unseen = new Set([
     ...(attempt.data ? [] : [t('gate.evidence.facts')]),
     ...(isPlain && !facts?.context ? [t('gate.context.name')] : []),
     ...(isPlain || facts ? [] : [t('gate.actions.title')]),
     ...(artifacts.data ? [] : [t('gate.evidence.files')]),
     ...(artifacts.data ?? [])
-      .filter(artifact => missing.has(artifactKey(artifact)))
-      .map(artifactTitle),
+      .filter(artifact => missing.has(getArtifactKey(artifact)))
+      .map(getArtifactTitle),
   ]);
   const toConfirm = [
     ...(isConnected ? [] : unseen),
@@ -215,15 +218,15 @@ export const GatePanel = (props: {
               next={isOpen ? suspend?.next : undefined}
               questions={questions}
               evidence={[
-                ...textsOf(stored ?? []).evidence,
-                ...imagesOf(stored ?? []),
+                ...groupDocuments(stored ?? []).evidence,
+                ...listImages(stored ?? []),
               ]}
             />
           )}
           {!gate.problem && gate.proposalDigest && (
             <Await
               query={dossier}
-              failed={t('gate.proposal.failed')}
+              errorTitle={t('gate.proposal.failed')}
               skeleton={120}
             >
               {loaded => (
@@ -250,7 +253,7 @@ export const GatePanel = (props: {
           {!isConnected && (
             <Await
               query={artifacts}
-              failed={t('gate.evidence.failed')}
+              errorTitle={t('gate.evidence.failed')}
               skeleton={80}
             >
               {files => (

@@ -12,7 +12,7 @@ import { RelativeTime } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
 import { explainGate, isSpotCheck } from './explainGate';
 import { formatGateEnd } from './gates';
-import type { JudgedAction } from './proposal/proposal';
+import type { EvaluatedAction } from './proposal/proposal';
 import { GateStateLabel } from '../shared/components/PhaseLabel';
 import { AnswerList } from './decision/AnswerList';
 import { getSuppliedAnswers } from './decision/suppliedAnswers';
@@ -36,7 +36,7 @@ const useStyles = makeStyles(theme => ({
 export const GateSummary = (props: {
   gate: GateView;
   /** Undefined while they load, because the reason depends on them. */
-  actions?: readonly JudgedAction[];
+  actions?: readonly EvaluatedAction[];
   usage?: WorkloadDetail['usage'];
   questions: readonly AgentQuestion[];
   isConnected: boolean;
@@ -48,7 +48,7 @@ export const GateSummary = (props: {
   const t = useText();
   const classes = useStyles();
   const isOpen = gate.state === 'Waiting';
-  const why =
+  const explanation =
     isOpen && actions ? explainGate(t, gate, actions, props.usage) : undefined;
   const answers = getSuppliedAnswers(gate, gate.outcome);
   // Every gate in a connected namespace is manual, so that needs no explanation.
@@ -70,17 +70,17 @@ export const GateSummary = (props: {
         </p>
       )}
       {answers && <AnswerList answers={answers} questions={props.questions} />}
-      {why && !isObvious && (
+      {explanation && !isObvious && (
         <p>
           {' '}
           {isSpotCheck(gate.policy) || gate.policy?.verdict === 'deny' ? (
-            <strong>{why.sentence}</strong>
+            <strong>{explanation.sentence}</strong>
           ) : (
-            <Muted>{why.sentence}</Muted>
+            <Muted>{explanation.sentence}</Muted>
           )}
         </p>
       )}
-      {why && <BulletList items={why.objections} />}
+      {explanation && <BulletList items={explanation.objections} />}
       {feedback && (
         <>
           <Muted as="p">{t('gate.feedback')}</Muted>

@@ -2,13 +2,13 @@ import type { GateView } from '@agent-workloads/backstage-plugin-agent-workloads
 import { aGate } from '../../dev/examples';
 import type { Text } from '../shared/hooks/useText';
 import { explainGate, getActionReason } from './explainGate';
-import type { JudgedAction } from './proposal/proposal';
+import type { EvaluatedAction } from './proposal/proposal';
 
 /** Returns the last part of the key, so that a test names the case and not its wording. */
 const t = ((key: string) => key.split('.').at(-1)) as unknown as Text;
 
 const reason = (code: string) => ({ code, message: `Because of ${code}` });
-const action = (verdict: JudgedAction['verdict'], code?: string) => ({
+const action = (verdict: EvaluatedAction['verdict'], code?: string) => ({
   id: `${verdict} ${code}`,
   title: 'Refund',
   verdict,
@@ -22,7 +22,7 @@ function explain(
   mode: Mode,
   verdict: Verdict,
   codes: string[],
-  actions: JudgedAction[],
+  actions: EvaluatedAction[],
 ) {
   const { terms, policy } = aGate(0);
   const reasons = codes.map(reason);
@@ -38,7 +38,7 @@ function explain(
 
 const ALLOWED = action('allow');
 
-it.each<[string, string[], JudgedAction[]]>([
+it.each<[string, string[], EvaluatedAction[]]>([
   ['unavailable', ['engine-unavailable'], [action(undefined)]],
   ['permissions', ['needs-person'], [ALLOWED]],
   ['question', ['question'], [ALLOWED]],

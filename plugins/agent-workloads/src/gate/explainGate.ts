@@ -5,19 +5,22 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Text } from '../shared/hooks/useText';
 import { isPolicyError, POLICY_ERROR } from './policyErrors';
-import { type JudgedAction, isEarly } from './proposal/proposal';
+import { type EvaluatedAction, isEarly } from './proposal/proposal';
 
-type Reason = NonNullable<JudgedAction['reason']>;
+type Reason = NonNullable<EvaluatedAction['reason']>;
 
 /** These only say why something was not auto-approved. At a manual gate, nothing ever is. */
-const ABOUT_AUTO_APPROVAL =
+const AUTO_APPROVAL_CODES =
   /^(team-.*|(action-)?confidence-.*|threshold-unknown|destructive-action|needs-person|question|sent-back|policy-updated|objected|not-isolated)$/;
 
-/** Reasons that the page has a sentence for, if they are all that is behind the flagged actions. */
-const FLAGGED_FOR = { objected: 'objected', 'team-limit': 'limit' } as const;
+/** Translation keys for reason codes, used if all flagged actions have the same code. */
+const ACTION_REASON_KEYS = {
+  objected: 'objected',
+  'team-limit': 'limit',
+} as const;
 
-/** Reasons about the whole gate that the page has a sentence for. */
-const WAITS_FOR = {
+/** Translation keys for reason codes that apply to the whole gate. */
+const GATE_REASON_KEYS = {
   'engine-unavailable': 'unavailable',
   'needs-person': 'permissions',
   question: 'question',
@@ -31,7 +34,7 @@ export const isSpotCheck = (policy: GateView['policy']): boolean =>
 export function getActionReason(
   t: Text,
   gate: Pick<GateView, 'state'> & Pick<GateView['terms'], 'mode'>,
-  { verdict, reason }: JudgedAction,
+  { verdict, reason }: EvaluatedAction,
 ): Reason | undefined {
   if (verdict === 'deny') return reason;
   if (!reason || verdict === 'allow' || gate.state !== 'Waiting')
@@ -41,19 +44,19 @@ export function getActionReason(
   // Its message goes on about a threshold that does not apply here.
   if (reason.code === 'destructive-unknown')
     return { code: reason.code, message: t('gate.actions.maybeDestructive') };
-  return ABOUT_AUTO_APPROVAL.test(reason.code) ? undefined : reason;
+  return AUTO_APPROVAL_CODES.test(reason.code) ? undefined : reason;
 }
 
 /** One sentence on why a gate waits, and the policy's other objections that no action shows. */
 export function explainGate(
   t: Text,
   { terms, policy }: Pick<GateView, 'terms' | 'policy'>,
-  actions: readonly JudgedAction[],
+  actions: readonly EvaluatedAction[],
   usage?: WorkloadDetail['usage'],
 ): { sentence: string; objections: string[] } {
-  const ofActions = new Set(actions.map(({ reason }) => reason?.message));
+  const actionMessages = new Set(actions.map(({ reason }) => reason?.message));
   const reasons = (policy?.verdict === 'allow' ? [] : policy?.reasons ?? [])
-    .filter(({ message }) => !ofActions.has(message))
+    .filter(({ message }) => !actionMessages.has(message))
     // Two rules can have the same words.
     .filter(
       ({ message }, index, all) =>
@@ -82,7 +85,7 @@ export function explainGate(
       t('gate.reason.manual'),
       reasons.filter(
         ({ code }) =>
-          !ABOUT_AUTO_APPROVAL.test(code) &&
+          !AUTO_APPROVAL_CODES.test(code) &&
           !(hasNoModelRun && code === 'model-reads-internet'),
       ),
     );
@@ -94,12 +97,14 @@ export function explainGate(
   const count = flagged.length;
   const allowed = actions.filter(({ verdict }) => verdict === 'allow').length;
   // The page shows a question, feedback and permissions where they belong.
-  const rest = reasons.filter(({ code }) => !Object.hasOwn(WAITS_FOR, code));
+  const rest = reasons.filter(
+    ({ code }) => !Object.hasOwn(GATE_REASON_KEYS, code),
+  );
   if (reasons.some(({ code }) => code === 'engine-unavailable'))
     return explain(t('gate.reason.unavailable'), rest);
   if (policy.reasons.some(({ code }) => code === POLICY_ERROR))
     return explain(t('gate.reason.policyError'), rest);
-  for (const [code, text] of Object.entries(FLAGGED_FOR)) {
+  for (const [code, text] of Object.entries(ACTION_REASON_KEYS)) {
     if (count > 0 && flagged.every(({ reason }) => reason?.code === code))
       return explain(t(`gate.reason.${text}`, { count }), rest);
   }
@@ -112,7 +117,7 @@ export function explainGate(
       }),
       rest,
     );
-  for (const [code, text] of Object.entries(WAITS_FOR)) {
+  for (const [code, text] of Object.entries(GATE_REASON_KEYS)) {
     if (reasons.some(reason => reason.code === code))
       return explain(t(`gate.reason.${text}`), rest);
   }

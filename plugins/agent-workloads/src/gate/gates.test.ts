@@ -4,12 +4,12 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { aGate, aWorkload, anAttempt } from '../../dev/examples';
 import {
-  afterDecision,
-  bytesOf,
+  getDecisionEffect,
+  getByteLength,
   chooseGate,
-  commentProblem,
-  factsFrom,
-  nextGate,
+  getCommentProblem,
+  readPageCounts,
+  findNextGate,
 } from './gates';
 
 const NOW = Date.now();
@@ -39,7 +39,7 @@ describe('chooseGate', () => {
   });
 });
 
-describe('commentProblem', () => {
+describe('getCommentProblem', () => {
   it.each([
     { decision: 'approve', comment: '', want: undefined },
     { decision: 'reject', comment: ' ', want: 'required' },
@@ -47,27 +47,27 @@ describe('commentProblem', () => {
     { decision: 'approve', comment: 'é'.repeat(512), want: undefined },
     { decision: 'approve', comment: 'é'.repeat(513), want: 'tooLong' },
   ] as const)('$decision with "$comment" is $want', row => {
-    expect(commentProblem(row.decision, row.comment)).toBe(row.want);
+    expect(getCommentProblem(row.decision, row.comment)).toBe(row.want);
   });
 
   it('counts bytes as the server does', () => {
-    expect(bytesOf('é')).toBe(2);
+    expect(getByteLength('é')).toBe(2);
   });
 });
 
-describe('factsFrom', () => {
+describe('readPageCounts', () => {
   it('reads what the steps report', () => {
-    expect(factsFrom(anAttempt(NOW).nodes)).toEqual({
+    expect(readPageCounts(anAttempt(NOW).nodes)).toEqual({
       pagesTotal: '8',
       pagesFailed: '0',
     });
   });
   it('invents nothing', () => {
-    expect(factsFrom([])).toEqual({});
+    expect(readPageCounts([])).toEqual({});
   });
 });
 
-describe('afterDecision', () => {
+describe('getDecisionEffect', () => {
   const waiting = { ...aGate(NOW), viewer: no };
   const closed = aGate(NOW, { state: 'Approved', viewer: no });
 
@@ -101,11 +101,11 @@ describe('afterDecision', () => {
     ['complete', 'approve', closed, 'Completed', 'all is done'],
     ['ended', 'reject', closed, 'Failed', 'the run was stopped'],
   ])('says %s after a decision to %s', (said, decision, gate, phase) => {
-    expect(afterDecision(decision, gate, phase)).toBe(said);
+    expect(getDecisionEffect(decision, gate, phase)).toBe(said);
   });
 });
 
-describe('nextGate', () => {
+describe('findNextGate', () => {
   const gate = (nodeId: string, left: number, waitingForMe = true) => ({
     nodeId,
     name: nodeId,
@@ -121,12 +121,12 @@ describe('nextGate', () => {
   ];
 
   it('is the one with the least time left that waits for this person', () => {
-    const next = nextGate(workloads, { uid: 'a', nodeId: 'decided' });
+    const next = findNextGate(workloads, { uid: 'a', nodeId: 'decided' });
     expect([next?.workload.uid, next?.gate.nodeId]).toEqual(['b', 'decided']);
   });
 
   it('is none when no other gate waits', () => {
     const only = [aWorkload(NOW, { uid: 'a', gates: [gate('decided', 1)] })];
-    expect(nextGate(only, { uid: 'a', nodeId: 'decided' })).toBeUndefined();
+    expect(findNextGate(only, { uid: 'a', nodeId: 'decided' })).toBeUndefined();
   });
 });

@@ -21,7 +21,7 @@ export function chooseGate(
 }
 
 /** The gate with the least time left, of all that wait for this user. */
-export function nextGate(
+export function findNextGate(
   workloads: readonly WorkloadSummary[],
   decided: { uid: string; nodeId: string },
 ): { workload: WorkloadSummary; gate: WaitingGate } | undefined {
@@ -41,7 +41,7 @@ export function nextGate(
 export type Vote = 'approve' | 'reject' | 'sendBack';
 
 /** What a run does after a decision of a person. */
-export function afterDecision(
+export function getDecisionEffect(
   decision: Vote,
   gate: Pick<GateView, 'state' | 'missing' | 'viewer'>,
   phase: Phase,
@@ -78,7 +78,7 @@ export function afterDecision(
 }
 
 /** Numbers that steps report as outputs. */
-export type Facts = {
+export type PageCounts = {
   pagesTotal?: string;
   pagesFailed?: string;
 };
@@ -89,7 +89,7 @@ const OUTPUTS = {
 } as const;
 
 /** Reads the facts from the outputs of the steps. The last step with an output wins. */
-export function factsFrom(nodes: readonly NodeView[]): Facts {
+export function readPageCounts(nodes: readonly NodeView[]): PageCounts {
   const outputs = new Map(
     nodes
       .flatMap(node => node.outputs ?? [])
@@ -102,18 +102,18 @@ export function factsFrom(nodes: readonly NodeView[]): Facts {
 }
 
 /** Size of a comment. Its limit is in bytes. */
-export function bytesOf(text: string): number {
+export function getByteLength(text: string): number {
   return new TextEncoder().encode(text).length;
 }
 
 const MAX_COMMENT_BYTES = 1024;
 
 /** Why the comment is not valid for this decision. */
-export function commentProblem(
+export function getCommentProblem(
   decision: Vote,
   comment: string,
 ): 'required' | 'tooLong' | undefined {
-  if (bytesOf(comment) > MAX_COMMENT_BYTES) {
+  if (getByteLength(comment) > MAX_COMMENT_BYTES) {
     return 'tooLong';
   }
   return decision !== 'approve' && comment.trim() === ''

@@ -5,9 +5,9 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLiveQuery, useServerQuery } from '../shared/hooks/useServerQuery';
-import { isOnItsWay } from './proposal/early';
+import { isRunningEarly } from './proposal/early';
 
-/** Everything about a gate, live. */
+/** Loads a gate's details, and keeps them up to date. */
 export function useDossier(
   workload: WorkloadDetail,
   { attempt, nodeId, workflowUid }: GateView,
@@ -18,7 +18,7 @@ export function useDossier(
     {
       isAffectedBy: changed => changed === workload.uid,
       isWaiting: ({ gate, actions }) =>
-        gate.state === 'Waiting' || actions.some(isOnItsWay),
+        gate.state === 'Waiting' || actions.some(isRunningEarly),
     },
   );
 }

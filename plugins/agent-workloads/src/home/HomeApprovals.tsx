@@ -1,7 +1,7 @@
 import { Link } from '@backstage/core-components';
 import Skeleton from '@material-ui/lab/Skeleton';
 import { Await } from '../shared/components/Await';
-import { Readable } from '../shared/components/Readable';
+import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { RunList } from '../list/RunList';
 import { useText } from '../shared/hooks/useText';
 import { useLinks } from '../shared/hooks/useLinks';
@@ -21,10 +21,10 @@ export const Content = () => {
     limit: SHOWN,
   });
   return (
-    <Readable>
+    <AccessibleTheme>
       <Await
         query={query}
-        failed={t('approvals.failed')}
+        errorTitle={t('approvals.failed')}
         skeleton={<Skeleton height={44} />}
       >
         {({ items, total }) =>
@@ -42,6 +42,6 @@ export const Content = () => {
           )
         }
       </Await>
-    </Readable>
+    </AccessibleTheme>
   );
 };

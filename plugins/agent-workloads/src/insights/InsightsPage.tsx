@@ -47,7 +47,7 @@ export const InsightsPage = () => {
           {data && `${formatDay(data.from)} – ${formatDay(data.to)}`}
         </Typography>
       </Box>
-      <Await query={query} failed={t('insights.failed')} skeleton={320}>
+      <Await query={query} errorTitle={t('insights.failed')} skeleton={320}>
         {insights => <Week {...insights} />}
       </Await>
     </>

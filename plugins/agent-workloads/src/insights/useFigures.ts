@@ -1,6 +1,6 @@
 import type { InsightFigures } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { formatCost } from '../shared/format/formatCost';
-import { localeFor } from '../shared/format/time';
+import { resolveLocale } from '../shared/format/time';
 import { useText } from '../shared/hooks/useText';
 import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 import { insightMessages } from './texts';
@@ -12,7 +12,7 @@ export const FIGURES = Object.keys(insightMessages.figure) as Figure[];
 export function useFigures() {
   const t = useText();
   const { duration } = useTimeFormat();
-  const locale = localeFor(t('common.locale'), navigator.languages);
+  const locale = resolveLocale(t('common.locale'), navigator.languages);
   // The median is an estimate, so a second unit would claim too much. The longest wait is rounded alike, so that it is never the shorter one.
   const formatWait = (seconds: number): string => {
     const unit = [3600, 60].find(size => seconds >= 3 * size) ?? 1;

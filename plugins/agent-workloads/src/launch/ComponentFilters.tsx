@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import Box from '@material-ui/core/Box';
 import Button from '@material-ui/core/Button';
-import { Failure } from '../shared/components/Failure';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { Notice } from '../shared/components/Notice';
 import { ValuePicker } from '../shared/components/ValuePicker';
 import { useText } from '../shared/hooks/useText';
@@ -45,7 +45,7 @@ export const ComponentFilters = (props: {
         ))}
       </Box>
       {failed?.error && (
-        <Failure error={failed.error} onRetry={failed.refetch} />
+        <ErrorAlert error={failed.error} onRetry={failed.refetch} />
       )}
       {matches.data && (
         <Notice

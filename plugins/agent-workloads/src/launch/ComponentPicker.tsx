@@ -30,7 +30,7 @@ export const ComponentPicker = (props: {
         problem={problem}
         filter={[COMPONENTS]}
         value={[]}
-        without={value}
+        excludedRefs={value}
         onChange={add}
       />
       {!isSingle && <ComponentFilters selected={value} onAdd={add} />}

@@ -6,17 +6,17 @@ import {
   type PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { TermsList } from '../gate/decision/TermsList';
-import { FoldedPart } from '../form/FoldedPart';
+import { FieldAccordion } from '../form/FieldAccordion';
 import { FormField } from '../form/FormField';
 import { LazyDetails } from '../shared/components/LazyDetails';
 import { PeoplePicker } from '../shared/components/PeoplePicker';
 import { YamlSnippet } from '../shared/components/YamlSnippet';
 import { useText } from '../shared/hooks/useText';
 import {
-  fieldsOf,
+  listVisibleFields,
   type LaunchForm,
-  secondsOf,
-  type ShownField,
+  minutesToSeconds,
+  type VisibleField,
 } from './launchForm';
 import { ParameterList } from './ParameterList';
 import { SchemaField } from '../form/SchemaField';
@@ -33,13 +33,15 @@ type Props = {
   onChange(change: Partial<LaunchForm>): void;
 };
 
-const isAdvanced = ({ name }: ShownField): boolean =>
+const isAdvanced = ({ name }: VisibleField): boolean =>
   name === 'name' || name === 'owner';
 
 /** What the agent should do, and where. */
 export const TaskFields = (props: Props) => {
   const { task } = launchForm(props.pipeline);
-  const fields = fieldsOf(task, props.form).filter(f => !isAdvanced(f));
+  const fields = listVisibleFields(task, props.form).filter(
+    f => !isAdvanced(f),
+  );
   return <Fields {...props} fields={fields} />;
 };
 
@@ -75,18 +77,18 @@ export const LaunchFields = (
   const { fixedParameters: fixed = [] } = pipeline;
   const { task, storage, approval } = launchForm(pipeline);
   const { targetParameter, connected } = pipeline;
-  const own = ownParameters(pipeline).filter(
+  const editable = ownParameters(pipeline).filter(
     each => each.name !== targetParameter,
   );
   // With a target or in a connected namespace, the parameters say what the run does, so none is folded.
-  const asked = own.filter(
+  const visible = editable.filter(
     each =>
       targetParameter ||
       connected ||
       each.required ||
       each.default === undefined,
   );
-  const preset = own.filter(each => !asked.includes(each));
+  const collapsed = editable.filter(each => !visible.includes(each));
   const defaults: Record<string, string | number | undefined> = {
     mode: terms.mode,
     opaPolicy: terms.opaPolicy,
@@ -97,7 +99,7 @@ export const LaunchFields = (
     runMinutes: Math.ceil((pipeline.runSeconds ?? 1800) / 60),
   };
   // The terms come from a dry run, so they are defaults only for fields that are empty.
-  const rules = fieldsOf(approval, form).map(field =>
+  const rules = listVisibleFields(approval, form).map(field =>
     form[field.name]
       ? field
       : {
@@ -109,15 +111,15 @@ export const LaunchFields = (
         },
   );
   const advanced = [
-    ...fieldsOf(task, form).filter(isAdvanced),
-    ...fieldsOf(storage, form),
+    ...listVisibleFields(task, form).filter(isAdvanced),
+    ...listVisibleFields(storage, form),
     ...(targetParameter ? rules : []),
   ].filter(({ name }) =>
     targetParameter
       ? TARGET_OPTIONS.includes(name)
       : hasName || name !== 'name',
   );
-  const getState = (fields: ShownField[]) => ({
+  const getState = (fields: VisibleField[]) => ({
     isFilled: fields.some(({ name }) =>
       name === 'owner' ? form.owner !== owners[0] : form[name].length > 0,
     ),
@@ -126,11 +128,11 @@ export const LaunchFields = (
   return (
     <>
       <TaskFields {...props} />
-      <ParameterFields {...props} names={asked.map(({ name }) => name)} />
+      <ParameterFields {...props} names={visible.map(({ name }) => name)} />
       <div>
-        {preset.length + fixed.length > 0 && (
+        {collapsed.length + fixed.length > 0 && (
           <Fold
-            key={JSON.stringify(preset)}
+            key={JSON.stringify(collapsed)}
             title={t('launch.field.parameters.title')}
             help={
               fixed.length > 0 &&
@@ -138,15 +140,15 @@ export const LaunchFields = (
             }
             isFilled={
               props.isChanged ||
-              preset.some(({ name }) => Object.hasOwn(form.parameters, name))
+              collapsed.some(({ name }) => Object.hasOwn(form.parameters, name))
             }
-            hasProblem={preset.some(({ name }) =>
+            hasProblem={collapsed.some(({ name }) =>
               getProblem(`parameters.${name}`),
             )}
           >
             <ParameterFields
               {...props}
-              names={preset.map(({ name }) => name)}
+              names={collapsed.map(({ name }) => name)}
             />
           </Fold>
         )}
@@ -159,7 +161,7 @@ export const LaunchFields = (
                 {gates.length > 0 && (
                   <TermsList
                     terms={terms}
-                    seconds={secondsOf(form.gateMinutes) || gateSeconds}
+                    seconds={minutesToSeconds(form.gateMinutes) || gateSeconds}
                   />
                 )}
               </>
@@ -196,20 +198,20 @@ function Fold(props: {
   const [open, setOpen] = useState(isFilled);
   // It stays open while the user corrects the problem.
   if (hasProblem && !open) setOpen(true);
-  return <FoldedPart {...part} open={open} onToggle={setOpen} />;
+  return <FieldAccordion {...part} open={open} onToggle={setOpen} />;
 }
 
 function Fields({
   fields,
   ...props
-}: Props & { fields: readonly ShownField[] }) {
+}: Props & { fields: readonly VisibleField[] }) {
   return fields.map(field => (
     <Field key={field.name} {...props} field={field} />
   ));
 }
 
 /** A field with the texts of this page. */
-function Field(props: Props & { field: ShownField }) {
+function Field(props: Props & { field: VisibleField }) {
   const { form, owners = [], getProblem, onChange } = props;
   const { name, schema, required } = props.field;
   const t = useText();

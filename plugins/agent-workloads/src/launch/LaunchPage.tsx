@@ -7,9 +7,9 @@ import { Notice } from '../shared/components/Notice';
 import { PageHeader } from '../shared/components/PageHeader';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-import { formParams, parseSourceRef } from './launchStart';
+import { getFormParams, parseSourceRef } from './initialForm';
 import { LaunchPanel } from './LaunchPanel';
-import { useLaunchStart } from './useLaunchStart';
+import { useLaunchData } from './useLaunchData';
 import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 
 /** Launches a workload. Loads the pipelines, the user and the earlier run in the URL first. */
@@ -18,18 +18,21 @@ export const LaunchPage = () => {
   const links = useLinks();
   const [params] = useSearchParams();
   const source = parseSourceRef(params);
-  const changed = parseSourceRef(params, 'schedule');
+  const scheduleRef = parseSourceRef(params, 'schedule');
   return (
     <div style={{ maxWidth: 860 }}>
       <PageHeader
         title={
-          changed
-            ? t('schedule.change.title', { name: changed.name })
+          scheduleRef
+            ? t('schedule.change.title', { name: scheduleRef.name })
             : t('launch.title')
         }
         back={
-          changed
-            ? { to: links.schedule(changed), label: t('schedule.change.back') }
+          scheduleRef
+            ? {
+                to: links.schedule(scheduleRef),
+                label: t('schedule.change.back'),
+              }
             : { to: links.workloads(), label: t('launch.back') }
         }
       />
@@ -43,12 +46,12 @@ export const LaunchPage = () => {
         </Notice>
       )}
       <Await
-        query={useLaunchStart(
+        query={useLaunchData(
           source,
-          changed,
+          scheduleRef,
           params.get('batch') ?? undefined,
         )}
-        failed={t('launch.pipeline.failed')}
+        errorTitle={t('launch.pipeline.failed')}
         skeleton={<Skeleton variant="rect" height={360} />}
       >
         {({
@@ -70,7 +73,7 @@ export const LaunchPage = () => {
             )}
             {items.some(each => !each.forPrograms || params.has('pipeline')) ? (
               <LaunchPanel
-                key={formParams(params).toString()}
+                key={getFormParams(params).toString()}
                 pipelines={items}
                 user={user}
                 earlier={earlier instanceof Error ? undefined : earlier}

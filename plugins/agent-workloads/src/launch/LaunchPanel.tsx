@@ -13,15 +13,15 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { formatProblem } from '../form/formatProblem';
-import { useTries } from '../form/useTries';
+import { useSubmitAttempts } from '../form/useSubmitAttempts';
 import { TimingFields } from '../schedules/TimingFields';
-import { repeatProblems, startTiming } from '../schedules/timingForm';
+import { getRepeatProblems, getDefaultTiming } from '../schedules/timingForm';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { ChangeLink } from '../shared/components/ChangeLink';
-import { Failure } from '../shared/components/Failure';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
-import { pipelineKey } from '../shared/hooks/useLinks';
+import { toPipelineKey } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { ComponentPicker } from './ComponentPicker';
 import { formatApproval } from './formatApproval';
@@ -29,19 +29,19 @@ import { LaunchFields, TaskFields } from './LaunchFields';
 import { toLaunchRequest } from './launchForm';
 import { LaunchNotices } from './LaunchNotices';
 import {
-  launchProblems,
+  getLaunchProblems,
   type LaunchProblems,
-  placeDryRunProblems,
-} from './launchProblems';
+  groupDryRunProblems,
+} from './getLaunchProblems';
 import {
-  formParams,
-  hiddenTerms,
-  startOf,
-  startOfBatch,
-  startOfSchedule,
+  getFormParams,
+  getHiddenTerms,
+  getInitialForm,
+  batchToForm,
+  scheduleToForm,
   withPreselected,
-  withHidden,
-} from './launchStart';
+  withHiddenFields,
+} from './initialForm';
 import { PipelineSelect } from './PipelineSelect';
 import { getTargets, MAX_TARGETS, toTargetForm, withTargets } from './targets';
 import { useLaunch } from './useLaunch';
@@ -74,29 +74,32 @@ export const LaunchPanel = (props: {
   const { user, earlier, schedule, batch } = props;
   const t = useText();
   const classes = useStyles();
-  const tries = useTries<HTMLDivElement>();
+  const attempts = useSubmitAttempts<HTMLDivElement>();
   const [params, setParams] = useSearchParams();
   const { pipelines, chosen } = usePipelineChoices(props.pipelines, schedule);
   const [changed, setChanged] = useState<PipelineView>();
-  const isChanged = changed !== undefined && pipelineKey(changed) === chosen;
+  const isChanged = changed !== undefined && toPipelineKey(changed) === chosen;
   const pipeline = isChanged
     ? changed
-    : pipelines.find(each => pipelineKey(each) === chosen);
+    : pipelines.find(each => toPipelineKey(each) === chosen);
   const { userEntityRef: me, ownershipEntityRefs: refs } = user;
   const owners = [...refs.filter(ref => ref !== me), me];
-  const getStart = () => {
-    if (schedule) return startOfSchedule(schedule, pipeline);
-    if (batch) return startOfBatch(batch, params, pipeline);
-    return startOf(params, earlier && { ...pipeline, spec: earlier.spec });
+  const getInitialValues = () => {
+    if (schedule) return scheduleToForm(schedule, pipeline);
+    if (batch) return batchToForm(batch, params, pipeline);
+    return getInitialForm(
+      params,
+      earlier && { ...pipeline, spec: earlier.spec },
+    );
   };
-  const start = {
-    typed: getStart(),
-    repeat: params.get('repeat') === 'true' ? startTiming() : undefined,
+  const initial = {
+    typed: getInitialValues(),
+    repeat: params.get('repeat') === 'true' ? getDefaultTiming() : undefined,
   };
   // If somebody else edits the schedule, the form starts again from their version.
   const draft = useLaunchDraft(
     schedule ? `${me} ${schedule.generation}` : me,
-    start,
+    initial,
   );
   const { typed } = draft;
   const hasTarget = Boolean(pipeline?.targetParameter);
@@ -120,15 +123,16 @@ export const LaunchPanel = (props: {
   const hasTooMany = targets.length > maxTargets;
   const lacksTarget = hasTarget && targets.length === 0;
   const problems: LaunchProblems = {
-    ...(pipeline && launchProblems(pipeline, form, start.typed.parameters)),
-    ...repeatProblems(repeat, form.name),
+    ...(pipeline &&
+      getLaunchProblems(pipeline, form, initial.typed.parameters)),
+    ...getRepeatProblems(repeat, form.name),
   };
   const request =
     pipeline &&
     !hasTooMany &&
     !lacksTarget &&
     Object.keys(problems).length === 0
-      ? withHidden(toLaunchRequest(pipeline, form), source)
+      ? withHiddenFields(toLaunchRequest(pipeline, form), source)
       : undefined;
   const { dryRun, launch } = useLaunch({
     ...draft,
@@ -138,10 +142,10 @@ export const LaunchPanel = (props: {
     copiedFrom: batch?.canControl ? batch.id : undefined,
     pipeline,
     onPipelineChanged: setChanged,
-    onHeld: tries.refuse,
-    onLaunched: draft.forget,
+    onHeld: attempts.showErrors,
+    onLaunched: draft.clear,
   });
-  const placed = placeDryRunProblems(dryRun?.problems ?? [], {
+  const dryRunProblems = groupDryRunProblems(dryRun?.problems ?? [], {
     pipeline,
     hasName: !schedule,
   });
@@ -149,8 +153,8 @@ export const LaunchPanel = (props: {
     form,
     owners,
     getProblem: (field: string) =>
-      placed.byField.get(field) ??
-      (tries.isTried ? formatProblem(t, problems[field]) : undefined),
+      dryRunProblems.byField.get(field) ??
+      (attempts.wasSubmitted ? formatProblem(t, problems[field]) : undefined),
     onChange: (change: Partial<typeof form>) =>
       draft.change({
         typed: withTargets(pipeline, { ...typed, ...change }, targets),
@@ -159,23 +163,28 @@ export const LaunchPanel = (props: {
   const getTargetProblem = () => {
     if (hasTooMany)
       return t('launch.problem.tooMany', { max: String(maxTargets) });
-    return lacksTarget && tries.isTried
+    return lacksTarget && attempts.wasSubmitted
       ? t('launch.targets.choose')
       : undefined;
   };
   const submit = (tryFirst: boolean) =>
-    request ? launch.mutate({ request, targets, tryFirst }) : tries.refuse();
+    request
+      ? launch.mutate({ request, targets, tryFirst })
+      : attempts.showErrors();
   // Only a successful dry run of a single component knows the approver.
   const isOwnerUnknown =
     hasTarget && (isBatch || dryRun?.problems.length !== 0);
-  const terms = dryRun?.terms ?? { ...pipeline?.terms, ...hiddenTerms(source) };
+  const terms = dryRun?.terms ?? {
+    ...pipeline?.terms,
+    ...getHiddenTerms(source),
+  };
   const formatAction = (key: 'button' | 'pending' | 'failed') => {
     if (schedule) return t(`schedule.change.${key}`);
     if (isBatch && key === 'button') return t('launch.targets.tryFirst');
     return t(repeat ? `schedule.repeat.${key}` : `launch.submit.${key}`);
   };
   return (
-    <Paper variant="outlined" className={classes.form} ref={tries.form}>
+    <Paper variant="outlined" className={classes.form} ref={attempts.form}>
       {chosen && !pipeline && (
         <Notice severity="warning">
           {t('launch.pipeline.gone', {
@@ -199,21 +208,23 @@ export const LaunchPanel = (props: {
         pipelines={pipelines}
         value={pipeline}
         problem={
-          tries.isTried && !pipeline ? t('launch.pipeline.choose') : undefined
+          attempts.wasSubmitted && !pipeline
+            ? t('launch.pipeline.choose')
+            : undefined
         }
         onChange={next => {
           // Another pipeline is another launch. It repeats only if a link asks for that.
           // Its parameters mean something else, even with the same names. The components stay.
           const switched = {
-            repeat: start.repeat && repeat,
+            repeat: initial.repeat && repeat,
             typed: withTargets(next, { ...typed, parameters: {} }, targets),
           };
           draft.change(
-            pipeline && pipelineKey(next) !== chosen ? switched : {},
+            pipeline && toPipelineKey(next) !== chosen ? switched : {},
           );
-          tries.reset();
-          const query = formParams(params);
-          query.set('pipeline', pipelineKey(next));
+          attempts.reset();
+          const query = getFormParams(params);
+          query.set('pipeline', toPipelineKey(next));
           setParams(query, { replace: true });
         }}
       />
@@ -248,7 +259,7 @@ export const LaunchPanel = (props: {
               color="primary"
               checked={repeat !== undefined}
               onChange={(_, on) =>
-                draft.change({ repeat: on ? startTiming() : undefined })
+                draft.change({ repeat: on ? getDefaultTiming() : undefined })
               }
             />
           }
@@ -264,11 +275,11 @@ export const LaunchPanel = (props: {
         <Notice severity="warning">{t('launch.pipeline.changed')}</Notice>
       )}
       <LaunchNotices
-        problems={dryRun ? placed.others : pipeline?.problems ?? []}
+        problems={dryRun ? dryRunProblems.others : pipeline?.problems ?? []}
         warnings={dryRun?.warnings ?? []}
       />
       {launch.error && (
-        <Failure title={formatAction('failed')} error={launch.error} />
+        <ErrorAlert title={formatAction('failed')} error={launch.error} />
       )}
       {pipeline && (
         <div>
@@ -310,12 +321,12 @@ export const LaunchPanel = (props: {
         {pipeline?.kind === 'WorkflowTemplate' &&
           !pipeline.connected &&
           !schedule && <ChangeLink {...pipeline} pipeline={pipeline.name} />}
-        {JSON.stringify({ typed, repeat }) !== JSON.stringify(start) && (
+        {JSON.stringify({ typed, repeat }) !== JSON.stringify(initial) && (
           <Button
             onClick={() => {
-              draft.change(start);
-              tries.reset();
-              tries.form.current?.querySelector('textarea')?.focus();
+              draft.change(initial);
+              attempts.reset();
+              attempts.form.current?.querySelector('textarea')?.focus();
             }}
           >
             {t('launch.form.reset')}

@@ -5,7 +5,7 @@ import {
   type PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { SchemaField } from '../form/SchemaField';
-import { parameterValue } from '../form/parameterValue';
+import { getParameterValue } from '../form/getParameterValue';
 
 const useStyles = makeStyles(theme => ({
   fields: {
@@ -45,7 +45,7 @@ export const ParameterList = (props: {
           // A default text is filled in, so that people can clear it. An empty number or choice means the default.
           const unset = (field['ui:widget'] && field.default) || '';
           const value = Object.hasOwn(values, name)
-            ? parameterValue(values, name)
+            ? getParameterValue(values, name)
             : unset;
           const isPreselected = preselected !== undefined;
           const hidesDefault =

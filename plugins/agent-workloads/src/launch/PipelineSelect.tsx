@@ -7,7 +7,7 @@ import { findPipelines } from '../list/findPipelines';
 import { Muted } from '../shared/components/Muted';
 import { useEnvironments } from '../shared/hooks/useEnvironments';
 import { useText } from '../shared/hooks/useText';
-import { placesOf } from './placesOf';
+import { createLocationFormatter } from './createLocationFormatter';
 
 const useStyles = makeStyles({
   // A launch needs a pipeline, so it can only be replaced.
@@ -27,13 +27,13 @@ export const PipelineSelect = (props: {
   const classes = useStyles();
   const id = useId();
   const environments = useEnvironments().data?.items;
-  const formatPlace = useMemo(
-    () => placesOf(t, pipelines, environments),
+  const formatLocation = useMemo(
+    () => createLocationFormatter(t, pipelines, environments),
     [t, pipelines, environments],
   );
   // All environments come from one template, so their pipelines often differ only in their place.
   const formatLabel = (pipeline: PipelineView) =>
-    `${pipeline.title} · ${formatPlace(pipeline)}`;
+    `${pipeline.title} · ${formatLocation(pipeline)}`;
   return (
     <Autocomplete
       // The input keeps its first label, although the environment's title can load later.
@@ -46,13 +46,13 @@ export const PipelineSelect = (props: {
       options={pipelines}
       getOptionLabel={formatLabel}
       filterOptions={(all, { inputValue }) =>
-        findPipelines(all, inputValue, formatPlace)
+        findPipelines(all, inputValue, formatLocation)
       }
       noOptionsText={t('launch.pipeline.noMatch')}
       onChange={(_, pipeline) => pipeline && onChange(pipeline)}
       renderOption={pipeline => (
         <div className={classes.option}>
-          <strong>{pipeline.title}</strong> · {formatPlace(pipeline)}
+          <strong>{pipeline.title}</strong> · {formatLocation(pipeline)}
           <Muted as="div">
             {pipeline.problems.length > 0
               ? t('launch.pipeline.problems')

@@ -8,7 +8,7 @@ import AddIcon from '@material-ui/icons/Add';
 import DeleteOutlineIcon from '@material-ui/icons/DeleteOutline';
 import { MAX_TARGET_URLS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useText } from '../shared/hooks/useText';
-import { addressOf, splitSites } from './siteUrls';
+import { normalizeUrl, splitSites } from './siteUrls';
 
 const useStyles = makeStyles(theme => ({
   group: { border: 0, margin: 0, padding: 0, minWidth: 0 },
@@ -33,20 +33,23 @@ export const UrlListField = (props: {
 }) => {
   const { urls, getProblem, onChange } = props;
   const problem = getProblem('targetUrls');
-  const [leftOut, setLeftOut] = useState<readonly string[]>([]);
+  const [ignoredWords, setIgnoredWords] = useState<readonly string[]>([]);
   const t = useText();
   const classes = useStyles();
   const replace = (index: number, rows: string[], others: string[] = []) => {
-    setLeftOut(others);
+    setIgnoredWords(others);
     onChange([...urls.slice(0, index), ...rows, ...urls.slice(index + 1)]);
   };
-  /** Gives each address its own row. While people type, the next letter would go into the wrong row. */
-  const takeApart = (index: number, text: string) => {
+  /**
+   * Puts each URL in its own row. Called only on paste and blur, because
+   * splitting while the user types would send input to the wrong row.
+   */
+  const splitIntoRows = (index: number, text: string) => {
     const { sites, others } = splitSites(text);
     if (sites.length + others.length > 1) replace(index, sites, others);
   };
-  const meaningOf = (typed: string) => {
-    const address = addressOf(typed);
+  const getUrlHint = (typed: string) => {
+    const address = normalizeUrl(typed);
     return address === typed.trim()
       ? undefined
       : t('launch.form.visits', { address });
@@ -61,7 +64,7 @@ export const UrlListField = (props: {
         {t('launch.field.targetUrls.title')}
       </legend>
       {urls.map((url, i) => {
-        const wrong = getProblem(`targetUrls.${i}`);
+        const urlProblem = getProblem(`targetUrls.${i}`);
         return (
           // Rows have no id, so their index is the key.
           // eslint-disable-next-line react/no-array-index-key
@@ -72,8 +75,10 @@ export const UrlListField = (props: {
               variant="outlined"
               value={url}
               placeholder="https://"
-              error={wrong !== undefined || (i === 0 && problem !== undefined)}
-              helperText={wrong ?? meaningOf(url)}
+              error={
+                urlProblem !== undefined || (i === 0 && problem !== undefined)
+              }
+              helperText={urlProblem ?? getUrlHint(url)}
               inputProps={{
                 'aria-label': t('launch.form.url', { n: String(i + 1) }),
                 inputMode: 'url',
@@ -81,9 +86,9 @@ export const UrlListField = (props: {
               }}
               onChange={({ target, nativeEvent }) => {
                 replace(i, [target.value]);
-                if (isPasted(nativeEvent)) takeApart(i, target.value);
+                if (isPasted(nativeEvent)) splitIntoRows(i, target.value);
               }}
-              onBlur={() => takeApart(i, url)}
+              onBlur={() => splitIntoRows(i, url)}
             />
             <IconButton
               size="small"
@@ -105,9 +110,9 @@ export const UrlListField = (props: {
       >
         {t('launch.form.addUrl')}
       </Button>
-      {leftOut.length > 0 && (
+      {ignoredWords.length > 0 && (
         <FormHelperText role="status">
-          {t('launch.form.leftOut', { words: leftOut.join(' ') })}
+          {t('launch.form.leftOut', { words: ignoredWords.join(' ') })}
         </FormHelperText>
       )}
       <FormHelperText error={problem !== undefined}>

@@ -1,6 +1,6 @@
 import { aPipeline } from '../../dev/examples';
 import { EMPTY_FORM, type LaunchForm, toLaunchRequest } from './launchForm';
-import { launchProblems } from './launchProblems';
+import { getLaunchProblems } from './getLaunchProblems';
 
 const pipeline = aPipeline();
 const good = {
@@ -74,7 +74,7 @@ describe('toLaunchRequest', () => {
     });
     const form = { ...good, parameters: { rate: typed } };
     // Nobody typed what the form started with, so it has only one meaning.
-    expect(launchProblems(counted, form, { rate: '1.125' })).toEqual({});
+    expect(getLaunchProblems(counted, form, { rate: '1.125' })).toEqual({});
     expect(toLaunchRequest(counted, form).parameters).toEqual({ rate });
   });
 
@@ -91,17 +91,17 @@ it('takes a pipeline without pages, with a parameter that has the name of a buil
     parameters: [{ name: 'constructor', required: false }],
   });
   const form = { ...good, targetUrls: [''] };
-  expect(launchProblems(named, form)).toEqual({});
+  expect(getLaunchProblems(named, form)).toEqual({});
   expect(toLaunchRequest(named, form)).not.toHaveProperty('parameters');
   expect(toLaunchRequest(named, form)).not.toHaveProperty('targetUrls');
 });
 
-describe('launchProblems', () => {
+describe('getLaunchProblems', () => {
   it.each(['0', '1', '0.9', '0,95', '.5', '1.00'])(
     'takes the confidence %s',
     autoApproveThreshold => {
       const form = { ...good, autoApproveThreshold };
-      expect(launchProblems(pipeline, form)).toEqual({});
+      expect(getLaunchProblems(pipeline, form)).toEqual({});
     },
   );
 
@@ -147,7 +147,7 @@ describe('launchProblems', () => {
         { name: 'rate', required: false, type: 'number' },
       ],
     });
-    const problems = launchProblems(strict, { ...good, ...change });
+    const problems = getLaunchProblems(strict, { ...good, ...change });
     expect(problems[field]?.key).toBe(key);
   });
 });

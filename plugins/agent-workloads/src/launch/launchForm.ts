@@ -7,9 +7,9 @@ import {
   type PipelineView,
   takesField,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { parameterValue } from '../form/parameterValue';
-import { plainNumber, sentText } from '../form/sentText';
-import { addressOf } from './siteUrls';
+import { getParameterValue } from '../form/getParameterValue';
+import { normalizeNumber, toSubmittedValue } from '../form/toSubmittedValue';
+import { normalizeUrl } from './siteUrls';
 
 const NO_VALUES: Record<string, string> = {};
 const NO_REFS: string[] = [];
@@ -37,20 +37,20 @@ export const EMPTY_FORM = {
 export type LaunchForm = typeof EMPTY_FORM;
 
 /** A field that a page shows. */
-export type ShownField = {
+export type VisibleField = {
   name: Exclude<keyof LaunchForm, 'parameters'>;
   schema: LaunchField;
   required: boolean;
 };
 
-const isName = (name: string): name is ShownField['name'] =>
+const isName = (name: string): name is VisibleField['name'] =>
   name in EMPTY_FORM && name !== 'parameters';
 
 /** The fields that a page shows for this input. */
-export function fieldsOf(
+export function listVisibleFields(
   page: LaunchFormPage | undefined,
   form: Readonly<Record<string, unknown>>,
-): ShownField[] {
+): VisibleField[] {
   const conditions = Object.entries(page?.if?.properties ?? {});
   const isMet = conditions.every(([name, rule]) => form[name] === rule.const);
   const parts = [page, isMet ? page?.then : undefined];
@@ -63,14 +63,14 @@ export function fieldsOf(
   );
 }
 
-/** The addresses that the typed sites mean, without empty rows. */
-export function typedUrls(urls: readonly string[]): string[] {
-  return urls.map(addressOf).filter(Boolean);
+/** Normalizes the entered URLs, and drops empty rows. */
+export function normalizeUrls(urls: readonly string[]): string[] {
+  return urls.map(normalizeUrl).filter(Boolean);
 }
 
 /** Minutes as people type them, in seconds. */
-export function secondsOf(minutes: string): number {
-  return Math.round(Number(plainNumber(minutes)) * 60);
+export function minutesToSeconds(minutes: string): number {
+  return Math.round(Number(normalizeNumber(minutes)) * 60);
 }
 
 /** Makes the launch request. Leaves out empty fields, so that the server's defaults apply. */
@@ -84,8 +84,8 @@ export function toLaunchRequest(
   const parameters = ownParameters(pipeline)
     .filter(each => Object.hasOwn(form.parameters, each.name))
     .map(each => {
-      const value = parameterValue(form.parameters, each.name);
-      return [each.name, sentText(parameterField(each), value)];
+      const value = getParameterValue(form.parameters, each.name);
+      return [each.name, toSubmittedValue(parameterField(each), value)];
     });
   // A draft or a link can have values for fields that this form doesn't show.
   if (pipeline.connected)
@@ -110,15 +110,15 @@ export function toLaunchRequest(
       approval: {
         mode: form.mode,
         requiredApprovals:
-          requiredApprovals && Number(plainNumber(requiredApprovals)),
+          requiredApprovals && Number(normalizeNumber(requiredApprovals)),
         mustInclude: form.mustInclude,
         onTimeout,
         escalateTo: onTimeout === 'Escalate' ? form.escalateTo : [],
       },
       timeouts: {
-        execution: runMinutes && secondsOf(runMinutes),
+        execution: runMinutes && minutesToSeconds(runMinutes),
         suspendGate: gateMinutes
-          ? secondsOf(gateMinutes)
+          ? minutesToSeconds(gateMinutes)
           : pipeline.gateSeconds,
       },
     }),
@@ -130,7 +130,7 @@ export function toLaunchRequest(
       parameters: Object.fromEntries(parameters),
     }),
     ...(takesField(pipeline, 'targetUrls') && {
-      targetUrls: typedUrls(form.targetUrls),
+      targetUrls: normalizeUrls(form.targetUrls),
     }),
   };
 }

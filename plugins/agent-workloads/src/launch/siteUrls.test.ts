@@ -1,4 +1,4 @@
-import { addressOf, splitSites } from './siteUrls';
+import { normalizeUrl, splitSites } from './siteUrls';
 
 it.each([
   [
@@ -57,5 +57,5 @@ it.each([
   ['not an address', 'not an address'],
   ['', ''],
 ])('means by %j the address %j', (typed, address) => {
-  expect(addressOf(typed)).toBe(address);
+  expect(normalizeUrl(typed)).toBe(address);
 });

@@ -6,16 +6,19 @@ const HOST_ONLY = new RegExp(
   'u',
 );
 
-const isAddress = (text: string) =>
-  WITH_SCHEME.test(text) || HOST_ONLY.test(text);
+const isUrl = (text: string) => WITH_SCHEME.test(text) || HOST_ONLY.test(text);
 
-/** A word without the signs around it. A closing bracket stays if the word opens it. */
-const bare = (word: string) =>
+/**
+ * Strips surrounding punctuation, but keeps a closing parenthesis that has a
+ * matching opening one.
+ */
+const stripPunctuation = (word: string) =>
   word.replace(/^[<("']+/, '').replace(/([>"',;]|(?<!\([^()]*)\))+$/, '');
 
 /**
- * Takes a pasted text apart, e.g. a column of a table or a list with commas. `others` are words between the addresses. A
- * line without an address stays as it is, so that the field can say what is wrong with it.
+ * Extracts URLs from pasted text, such as a table column or a comma-separated
+ * list. `others` are the remaining words. A line without a URL is kept, so that
+ * validation can flag it.
  */
 export function splitSites(pasted: string): {
   sites: string[];
@@ -30,12 +33,12 @@ export function splitSites(pasted: string): {
       // A comma may belong to an address, unless another address follows. It never belongs to a host.
       .split(/\s+|[,;](?=https?:\/\/)/i)
       .flatMap(word => word.split(/(?<=^(?:https?:\/\/)?[^/?#]*)[,;]/i))
-      .map(bare)
+      .map(stripPunctuation)
       .filter(Boolean);
-    return words.some(isAddress)
+    return words.some(isUrl)
       ? {
-          sites: words.filter(isAddress),
-          others: words.filter(word => !isAddress(word)),
+          sites: words.filter(isUrl),
+          others: words.filter(word => !isUrl(word)),
         }
       : { sites: [line], others: [] };
   });
@@ -46,15 +49,15 @@ export function splitSites(pasted: string): {
 }
 
 /**
- * The address that a typed site means: `Shop.example/ä` is `https://shop.example/%C3%A4`. Returns unclear texts as they
- * are.
+ * Normalizes a URL: `Shop.example/ä` becomes `https://shop.example/%C3%A4`.
+ * Other input is only trimmed.
  */
-export function addressOf(typed: string): string {
-  const text = bare(typed.trim());
-  if (!isAddress(text)) return typed.trim();
+export function normalizeUrl(typed: string): string {
+  const text = stripPunctuation(typed.trim());
+  if (!isUrl(text)) return typed.trim();
   const [, scheme = 'https://', authority = '', rest = ''] =
     /^(https?:\/\/)?([^/?#]*)(.*)$/is.exec(text) ?? [];
-  const host = asciiHost(authority);
+  const host = toAsciiHost(authority);
   const path = rest.startsWith('/') || rest === '' ? rest : `/${rest}`;
   return host === undefined
     ? text
@@ -64,8 +67,11 @@ export function addressOf(typed: string): string {
       )}`;
 }
 
-/** Browsers write names like `müller.example` in plain letters. Undefined if the host is none, or hides something. */
-function asciiHost(authority: string): string | undefined {
+/**
+ * Converts a host such as `müller.example` to Punycode. Undefined if it is
+ * invalid or includes user info.
+ */
+function toAsciiHost(authority: string): string | undefined {
   const [, name = '', port = ''] = /^(.*?)(:\d+)?$/.exec(authority) ?? [];
   if (!/^[-.\p{L}\p{N}]+$/u.test(name)) return undefined;
   if (/^[-.a-z0-9]+$/i.test(name)) return `${name.toLowerCase()}${port}`;

@@ -3,7 +3,7 @@ import {
   parameterField,
   type PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { parameterValue } from '../form/parameterValue';
+import { getParameterValue } from '../form/getParameterValue';
 import { EMPTY_FORM, type LaunchForm } from './launchForm';
 
 /** The API's limit for a batch. */
@@ -32,7 +32,9 @@ export function getTargets(
   { parameters }: LaunchForm,
 ): string[] {
   if (!pipeline?.targetParameter) return [];
-  const refs = parameterValue(parameters, pipeline.targetParameter).split(',');
+  const refs = getParameterValue(parameters, pipeline.targetParameter).split(
+    ',',
+  );
   return [...new Set(refs.flatMap(toFullRef))];
 }
 

@@ -7,14 +7,14 @@ import type {
   PipelineView,
   ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { type TimingForm, timingOf } from '../schedules/timingForm';
-import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
+import { type TimingForm, toScheduleTiming } from '../schedules/timingForm';
+import { toPipelineKey, useLinks } from '../shared/hooks/useLinks';
 import {
   type ServerMutation,
   useServerMutation,
   useServerQuery,
 } from '../shared/hooks/useServerQuery';
-import { useSettled } from '../shared/hooks/useSettled';
+import { useDebouncedValue } from '../shared/hooks/useDebouncedValue';
 import { useText } from '../shared/hooks/useText';
 import { isEqual } from '../shared/isEqual';
 import { formatOverruled } from './formatOverruled';
@@ -23,7 +23,7 @@ import { formatOverruled } from './formatOverruled';
 type Launch = { request: LaunchRequest; targets: string[]; tryFirst: boolean };
 
 const getPipelineKey = (request: LaunchRequest): string =>
-  pipelineKey({ ...request, kind: 'WorkflowTemplate', ...request.pipeline });
+  toPipelineKey({ ...request, kind: 'WorkflowTemplate', ...request.pipeline });
 
 /**
  * Dry-runs a valid form whenever typing pauses. `launch` runs it once more, and holds the launch if that finds a problem,
@@ -58,7 +58,7 @@ export function useLaunch(options: {
   const [last, setLast] = useState<{ key: string; result: LaunchPreview }>();
   const dryRun =
     request && last?.key === getPipelineKey(request) ? last.result : undefined;
-  const check = async (
+  const runPreview = async (
     api: AgentWorkloadsApi,
     checked: LaunchRequest,
     signal?: AbortSignal,
@@ -78,16 +78,16 @@ export function useLaunch(options: {
     if (!signal?.aborted) setLast({ key: getPipelineKey(checked), result });
     return result;
   };
-  const isSettled = useSettled(idempotencyKey) === idempotencyKey;
+  const isSettled = useDebouncedValue(idempotencyKey) === idempotencyKey;
   // A failure needs no message here: the launch repeats the dry run, and reports it.
   useServerQuery(
     ['preview', request, pipeline?.parameters, idempotencyKey],
-    async (api, { signal }) => request && check(api, request, signal),
+    async (api, { signal }) => request && runPreview(api, request, signal),
     { enabled: request !== undefined && isSettled },
   );
   const create = async (api: AgentWorkloadsApi, input: Launch) => {
     const { request: launch, targets, tryFirst } = input;
-    const once = { idempotencyKey };
+    const requestOptions = { idempotencyKey };
     const { copiedFrom } = options;
     if (targets.length > 1 || (copiedFrom && targets.length > 0 && !repeat)) {
       const { [pipeline?.targetParameter ?? '']: _, ...parameters } =
@@ -98,22 +98,25 @@ export function useLaunch(options: {
         tryFirst,
         copiedFrom,
       };
-      return links.batch((await api.createBatch(batch, once)).id);
+      return links.batch((await api.createBatch(batch, requestOptions)).id);
     }
     if (schedule) {
       const { generation, timing } = schedule;
       const change = { generation, timing, launch };
       return links.schedule(await api.changeSchedule(schedule, change));
     }
-    if (!repeat) return links.workload(await api.launch(launch, once));
-    const timing = timingOf(repeat);
-    return links.schedule(await api.createSchedule({ launch, timing }, once));
+    if (!repeat)
+      return links.workload(await api.launch(launch, requestOptions));
+    const timing = toScheduleTiming(repeat);
+    return links.schedule(
+      await api.createSchedule({ launch, timing }, requestOptions),
+    );
   };
   const launch = useServerMutation(async (api, input: Launch) => {
     const { items } = await api.listPipelines();
     // If the pipeline is gone, the dry run says so.
     const latest = items.find(
-      each => pipelineKey(each) === getPipelineKey(input.request),
+      each => toPipelineKey(each) === getPipelineKey(input.request),
     );
     if (latest && !isEqual(latest.parameters, pipeline?.parameters)) {
       options.onPipelineChanged(latest);
@@ -121,7 +124,7 @@ export function useLaunch(options: {
       return 'changed' as const;
     }
     const seen = dryRun?.warnings ?? [];
-    const { problems, warnings } = await check(api, input.request);
+    const { problems, warnings } = await runPreview(api, input.request);
     if (problems.length > 0 || warnings.some(text => !seen.includes(text))) {
       options.onHeld();
       return 'held' as const;

@@ -4,55 +4,55 @@ import {
   useNavigationType,
   useSearchParams,
 } from 'react-router-dom';
-import { startTiming, type TimingForm } from '../schedules/timingForm';
+import { getDefaultTiming, type TimingForm } from '../schedules/timingForm';
 import { newIdempotencyKey } from '../shared/idempotencyKey';
 import { EMPTY_FORM, type LaunchForm } from './launchForm';
-import { formParams } from './launchStart';
+import { getFormParams } from './initialForm';
 
 type Input = {
   typed: LaunchForm;
   /** Undefined if the workload is launched once. */
   repeat?: TimingForm;
 };
-type Stored = Input & { idempotencyKey: string };
+type StoredDraft = Input & { idempotencyKey: string };
 
 /** Part of the key in the browser's store, because another version of the page may have other fields. */
-const FIELDS = Object.keys({ ...EMPTY_FORM, ...startTiming() }).join();
+const FIELDS = Object.keys({ ...EMPTY_FORM, ...getDefaultTiming() }).join();
 
 /** The user's input in the launch form. It survives a reload. A link with values starts a new form. */
 export function useLaunchDraft(
   user: string,
   start: Input,
-): Stored & { change(input: Partial<Input>): void; forget(): void } {
-  const given = formParams(useSearchParams()[0]).toString();
-  const isAnew = useNavigationType() === NavigationType.Push && given !== '';
-  const place = `agent-workloads.launch ${user}?${given}#${FIELDS}`;
-  const [draft, setDraft] = useState<Stored>(
+): StoredDraft & { change(input: Partial<Input>): void; clear(): void } {
+  const query = getFormParams(useSearchParams()[0]).toString();
+  const isNewForm = useNavigationType() === NavigationType.Push && query !== '';
+  const storageKey = `agent-workloads.launch ${user}?${query}#${FIELDS}`;
+  const [draft, setDraft] = useState<StoredDraft>(
     () =>
-      (isAnew ? undefined : read(place)) ?? {
+      (isNewForm ? undefined : read(storageKey)) ?? {
         ...start,
         idempotencyKey: newIdempotencyKey(),
       },
   );
-  useEffect(() => write(place, draft), [place, draft]);
-  // Other input is another launch, so it gets a new key.
+  useEffect(() => write(storageKey, draft), [storageKey, draft]);
+  // Changed input is a different launch, so it needs a new idempotency key.
   const change = (input: Partial<Input>) =>
     setDraft({ ...draft, ...input, idempotencyKey: newIdempotencyKey() });
-  return { ...draft, change, forget: () => write(place, undefined) };
+  return { ...draft, change, clear: () => write(storageKey, undefined) };
 }
 
 /** Browsers may refuse to store, e.g. in private windows. Then a reload loses the input. */
-function read(place: string): Stored | undefined {
+function read(storageKey: string): StoredDraft | undefined {
   try {
-    return JSON.parse(sessionStorage.getItem(place) ?? '') ?? undefined;
+    return JSON.parse(sessionStorage.getItem(storageKey) ?? '') ?? undefined;
   } catch {
     return undefined;
   }
 }
 
-function write(place: string, draft: Stored | undefined): void {
+function write(storageKey: string, draft: StoredDraft | undefined): void {
   try {
-    sessionStorage.setItem(place, JSON.stringify(draft ?? null));
+    sessionStorage.setItem(storageKey, JSON.stringify(draft ?? null));
   } catch {
     // Everything else works without it.
   }

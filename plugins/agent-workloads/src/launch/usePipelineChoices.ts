@@ -3,7 +3,7 @@ import type {
   EnvironmentRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useEnvironments } from '../shared/hooks/useEnvironments';
-import { pipelineKey } from '../shared/hooks/useLinks';
+import { toPipelineKey } from '../shared/hooks/useLinks';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { isSameEnvironment } from '../shared/isSameEnvironment';
 
@@ -19,9 +19,9 @@ export function usePipelineChoices(
     !refused?.some(each => isSameEnvironment(each, pipeline));
   const pipelines = all.filter(
     each =>
-      (isOffered(each) || pipelineKey(each) === inUrl) &&
+      (isOffered(each) || toPipelineKey(each) === inUrl) &&
       (!schedule || isSameEnvironment(schedule, each)),
   );
-  const [first, second] = pipelines.map(pipelineKey);
+  const [first, second] = pipelines.map(toPipelineKey);
   return { pipelines, chosen: inUrl ?? (second ? undefined : first) };
 }

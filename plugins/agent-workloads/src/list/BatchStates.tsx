@@ -6,7 +6,7 @@ import {
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { useText } from '../shared/hooks/useText';
-import { getStateText, toneOfState } from '../shared/theme/tone';
+import { getStateText, getRunTone } from '../shared/theme/tone';
 
 export type BatchCounts = NonNullable<WorkloadPage['batches']>;
 
@@ -34,7 +34,7 @@ export const BatchStates = (props: {
         ({ state, count }, at) => {
           const run = { ...props.run, standing: state };
           return (
-            <StatusLabel key={at} tone={toneOfState(run)}>
+            <StatusLabel key={at} tone={getRunTone(run)}>
               {t(getStateText(run))} {count}
             </StatusLabel>
           );

@@ -6,7 +6,7 @@ import { useText } from '../shared/hooks/useText';
 const CHOICES = ['any', '24h', '7d', '30d', 'days'] as const;
 type Choice = (typeof CHOICES)[number];
 
-const choiceOf = ({ since, until }: ListFilters): Choice => {
+const getPeriod = ({ since, until }: ListFilters): Choice => {
   if (isAge(since) && !until) {
     return since;
   }
@@ -21,11 +21,11 @@ export const LaunchedFields = (props: {
 }) => {
   const { filters, className, onChange } = props;
   const t = useText();
-  const [asksDays, setAsksDays] = useState(false);
-  const known = choiceOf(filters);
-  const choice = known === 'any' && asksDays ? 'days' : known;
+  const [isCustomRange, setCustomRange] = useState(false);
+  const known = getPeriod(filters);
+  const choice = known === 'any' && isCustomRange ? 'days' : known;
   const choose = (next: string) => {
-    setAsksDays(next === 'days');
+    setCustomRange(next === 'days');
     onChange({ since: isAge(next) ? next : undefined, until: undefined });
   };
   return (

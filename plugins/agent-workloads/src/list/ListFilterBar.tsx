@@ -11,14 +11,14 @@ import { ButtonRow } from '../shared/components/ButtonRow';
 import { ControlBar } from '../shared/components/ControlBar';
 import { useIsNarrow } from '../shared/hooks/useIsNarrow';
 import {
-  changed,
-  cleared,
+  updateFilters,
+  clearFilters,
   countFilters,
-  isNarrowed,
+  hasActiveFilters,
   type ListFilters,
-  PICKED,
+  FACETS,
   SORTS,
-  statesIn,
+  listAvailableStates,
   withHistory,
 } from './listFilters';
 import { FormField } from '../form/FormField';
@@ -27,8 +27,8 @@ import { SearchField } from '../shared/components/SearchField';
 import { useText } from '../shared/hooks/useText';
 
 // Its autocomplete is a fifth of the list's code.
-const PickedFields = lazy(() =>
-  import('./PickedFields').then(m => ({ default: m.PickedFields })),
+const FacetFilters = lazy(() =>
+  import('./FacetFilters').then(m => ({ default: m.FacetFilters })),
 );
 
 const ANY = 'any';
@@ -66,12 +66,13 @@ export const ListFilterBar = (props: Props) => {
   const { filters, onChange, onlyWaiting } = props;
   const t = useText();
   const classes = useStyles();
-  const phone = useMediaQuery<Theme>(theme => theme.breakpoints.down('xs'));
+  const isPhone = useMediaQuery<Theme>(theme => theme.breakpoints.down('xs'));
 
   const count = countFilters(filters);
-  const [open, setOpen] = useState(count > 0 && !phone);
+  const [open, setOpen] = useState(count > 0 && !isPhone);
   const setText = useCallback(
-    (text: string) => onChange(changed(filters, { text }), { replace: true }),
+    (text: string) =>
+      onChange(updateFilters(filters, { text }), { replace: true }),
     [filters, onChange],
   );
   return (
@@ -93,7 +94,7 @@ export const ListFilterBar = (props: Props) => {
           ? t('list.filter.openSome', { number: String(count) })
           : t('list.filter.open')}
       </Button>
-      {!onlyWaiting && (!phone || open || filters.archived) && (
+      {!onlyWaiting && (!isPhone || open || filters.archived) && (
         <div className={classes.end}>
           <HistoryToggle filters={filters} onChange={onChange} />
         </div>
@@ -106,9 +107,9 @@ export const ListFilterBar = (props: Props) => {
 function Fields({ filters, onChange, onlyWaiting }: Props) {
   const t = useText();
   const classes = useStyles();
-  const narrow = useIsNarrow();
-  const change = (what: Partial<ListFilters>) =>
-    onChange(changed(filters, what));
+  const isNarrow = useIsNarrow();
+  const change = (changes: Partial<ListFilters>) =>
+    onChange(updateFilters(filters, changes));
   return (
     <ButtonRow gap={12} style={{ flexBasis: '100%', rowGap: 12 }}>
       {!onlyWaiting && (
@@ -117,7 +118,7 @@ function Fields({ filters, onChange, onlyWaiting }: Props) {
           value={filters.state}
           options={[
             ['', t('list.filter.anyState')],
-            ...statesIn(filters).map(
+            ...listAvailableStates(filters).map(
               state => [state, t(`common.state.${state}`)] as const,
             ),
           ]}
@@ -125,8 +126,8 @@ function Fields({ filters, onChange, onlyWaiting }: Props) {
         />
       )}
       <Suspense fallback={null}>
-        <PickedFields
-          names={PICKED}
+        <FacetFilters
+          names={FACETS}
           className={classes.field}
           filters={filters}
           onChange={change}
@@ -150,7 +151,7 @@ function Fields({ filters, onChange, onlyWaiting }: Props) {
           onChange={ended => change({ ended })}
         />
       )}
-      {narrow && !onlyWaiting && (
+      {isNarrow && !onlyWaiting && (
         <Select
           label={t('list.filter.sort')}
           value={filters.sort ?? '-created'}
@@ -172,8 +173,8 @@ function Fields({ filters, onChange, onlyWaiting }: Props) {
           />
         }
       />
-      {isNarrowed(filters) && (
-        <Button size="small" onClick={() => onChange(cleared(filters))}>
+      {hasActiveFilters(filters) && (
+        <Button size="small" onClick={() => onChange(clearFilters(filters))}>
           {t('list.filter.clear')}
         </Button>
       )}

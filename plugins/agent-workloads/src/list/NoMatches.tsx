@@ -1,7 +1,7 @@
 import Button from '@material-ui/core/Button';
 import { EmptyState } from '../shared/components/EmptyState';
 import { useText } from '../shared/hooks/useText';
-import { cleared, type ListFilters } from './listFilters';
+import { clearFilters, type ListFilters } from './listFilters';
 
 /** The empty state of a filtered list. */
 export const NoMatches = (props: {
@@ -9,7 +9,7 @@ export const NoMatches = (props: {
   onChange(filters: ListFilters): void;
 }) => {
   const t = useText();
-  const clear = () => props.onChange(cleared(props.filters));
+  const clear = () => props.onChange(clearFilters(props.filters));
   return (
     <EmptyState
       title={t('list.noMatch.title')}

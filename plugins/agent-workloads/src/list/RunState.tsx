@@ -4,10 +4,10 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Links } from '../shared/hooks/useLinks';
 import { GateChip } from './GateChip';
-import { Clipped } from '../shared/components/Clipped';
+import { TruncatedText } from '../shared/components/TruncatedText';
 import { StateLabel } from '../shared/components/PhaseLabel';
 import { splitBudgetLink } from '../shared/format/splitBudgetLink';
-import { shownState } from '../shared/theme/tone';
+import { getShownState } from '../shared/theme/tone';
 
 /** Who a run is waiting for at each gate, or else its state. */
 export const RunState = ({
@@ -18,7 +18,7 @@ export const RunState = ({
   links: Links;
 }) => (
   <div style={{ display: 'grid', justifyItems: 'start', gap: 2 }}>
-    {run.gates.length === 0 && <StateLabel of={run} />}
+    {run.gates.length === 0 && <StateLabel run={run} />}
     {run.gates.map(gate => (
       <GateChip
         key={gate.nodeId}
@@ -32,11 +32,11 @@ export const RunState = ({
 
 /** Why a run failed or can't start. */
 export const RunProblem = ({ run }: { run: WorkloadSummary }) => {
-  const failure = shownState(run) === 'Failed' ? run.message : undefined;
+  const failure = getShownState(run) === 'Failed' ? run.message : undefined;
   const waiting =
     run.phase === 'Pending' && run.message && splitBudgetLink(run.message).text;
   const problem = failure
     ? errorCause(failure) ?? failure
     : run.blocked ?? waiting;
-  return problem ? <Clipped text={problem} lines={2} /> : null;
+  return problem ? <TruncatedText text={problem} lines={2} /> : null;
 };

@@ -1,7 +1,7 @@
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 import TableSortLabel from '@material-ui/core/TableSortLabel';
-import { Clipped } from '../shared/components/Clipped';
+import { TruncatedText } from '../shared/components/TruncatedText';
 import { type Column, DataTable } from '../shared/components/DataTable';
 import { EntityLink } from '../shared/components/EntityLink';
 import { Muted } from '../shared/components/Muted';
@@ -11,7 +11,7 @@ import { TitleLink } from '../shared/components/TitleLink';
 import { useIsNarrow } from '../shared/hooks/useIsNarrow';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-import { type ListSort, sortedBy } from './listFilters';
+import { type ListSort, toggleSort } from './listFilters';
 import { RowCheckbox, type Selection } from '../shared/components/RowCheckbox';
 import { type BatchCounts, BatchStates, findBatch } from './BatchStates';
 import { RowFacts } from './RowFacts';
@@ -33,7 +33,7 @@ export const WorkloadTable = (props: {
   workloads: readonly WorkloadSummary[];
   /** Without it, people can't choose workloads. */
   selection?: Selection;
-  /** With them, a workload of a batch stands for all of it. */
+  /** If set, each batch is shown as a single row. */
   batches?: BatchCounts;
   sort?: ListSort;
   /** Without it, people can't change the order. */
@@ -60,7 +60,7 @@ export const WorkloadTable = (props: {
           active={active}
           direction={direction}
           title={key === 'name' ? t('list.sortById') : undefined}
-          onClick={() => onSort(sortedBy(key, sort))}
+          onClick={() => onSort(toggleSort(key, sort))}
         >
           {title}
         </TableSortLabel>
@@ -104,7 +104,7 @@ export const WorkloadTable = (props: {
             <RunState run={run} links={links} />
             <RunProblem run={run} />
             {run.progress && run.state === 'Running' && !run.blocked && (
-              <ProgressBar progress={run.progress} of={run} />
+              <ProgressBar progress={run.progress} run={run} />
             )}
           </div>
         ),
@@ -113,7 +113,7 @@ export const WorkloadTable = (props: {
       ...heading('pipeline'),
       width: '15%',
       render: ({ pipeline }) => (
-        <Clipped text={pipeline.title ?? pipeline.name} />
+        <TruncatedText text={pipeline.title ?? pipeline.name} />
       ),
     },
     {

@@ -7,7 +7,7 @@ import {
 export function findPipelines(
   pipelines: readonly PipelineView[],
   text: string,
-  placeOf: (pipeline: PipelineView) => string,
+  formatLocation: (pipeline: PipelineView) => string,
 ): PipelineView[] {
   const words = toSearchText(text).split(/\s+/);
   return pipelines.filter(pipeline => {
@@ -19,7 +19,7 @@ export function findPipelines(
       owner,
       namespace,
       cluster,
-      placeOf(pipeline),
+      formatLocation(pipeline),
     ];
     const all = toSearchText(texts.join('\n'));
     return words.every(word => all.includes(word));

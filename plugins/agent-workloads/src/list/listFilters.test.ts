@@ -1,14 +1,14 @@
 import {
-  changed,
-  cleared,
-  filtersFrom,
-  isNarrowed,
+  updateFilters,
+  clearFilters,
+  parseFilters,
+  hasActiveFilters,
   NO_FILTERS,
-  paramsFrom,
-  PICKED,
-  queryFrom,
-  sortedBy,
-  tileOf,
+  toSearchParams,
+  FACETS,
+  toListQuery,
+  toggleSort,
+  findActiveTile,
   TILES,
   withHistory,
   withTile,
@@ -40,9 +40,9 @@ describe('filters in the address', () => {
     ['cursor=abc', { ...NO_FILTERS, cursor: 'abc' }],
     ['view=others', { ...NO_FILTERS, view: 'others' }],
   ])('reads and writes "%s"', (search, filters) => {
-    expect(filtersFrom(new URLSearchParams(search))).toEqual(filters);
+    expect(parseFilters(new URLSearchParams(search))).toEqual(filters);
     expect(
-      paramsFrom(filtersFrom(new URLSearchParams(search))).toString(),
+      toSearchParams(parseFilters(new URLSearchParams(search))).toString(),
     ).toBe(search);
   });
 
@@ -55,22 +55,22 @@ describe('filters in the address', () => {
     'since=constructor',
     'sort=mood',
   ])('ignores %s', search => {
-    expect(filtersFrom(new URLSearchParams(search))).toEqual(NO_FILTERS);
+    expect(parseFilters(new URLSearchParams(search))).toEqual(NO_FILTERS);
   });
 });
 
 const NOW = Date.parse('2026-12-17T12:00:00Z');
 
-describe('queryFrom', () => {
+describe('toListQuery', () => {
   it('counts an age back from now', () => {
-    expect(queryFrom({ ...NO_FILTERS, since: '24h' }, NOW)).toMatchObject({
+    expect(toListQuery({ ...NO_FILTERS, since: '24h' }, NOW)).toMatchObject({
       createdSince: '2026-12-16T12:00:00.000Z',
     });
   });
 
   it('includes the whole last day', () => {
     const day = { since: '2026-12-01', until: '2026-12-01' };
-    const query = queryFrom({ ...NO_FILTERS, ...day }, NOW);
+    const query = toListQuery({ ...NO_FILTERS, ...day }, NOW);
     const { createdSince = '', createdUntil = '' } = query;
     expect(Date.parse(createdUntil) - Date.parse(createdSince)).toBe(
       (24 * 3600 - 1) * 1000,
@@ -78,16 +78,16 @@ describe('queryFrom', () => {
   });
 
   it('asks for nothing that is not filtered', () => {
-    expect(JSON.parse(JSON.stringify(queryFrom(NO_FILTERS, NOW)))).toEqual({
+    expect(JSON.parse(JSON.stringify(toListQuery(NO_FILTERS, NOW)))).toEqual({
       limit: 25,
     });
   });
 });
 
-describe('changed', () => {
+describe('updateFilters', () => {
   it('starts at the first page again', () => {
     const deep = { ...NO_FILTERS, cursor: 'page-3' };
-    expect(changed(deep, { mine: true }).cursor).toBeUndefined();
+    expect(updateFilters(deep, { mine: true }).cursor).toBeUndefined();
   });
 });
 
@@ -103,14 +103,14 @@ describe('withHistory', () => {
   });
 });
 
-describe('cleared', () => {
+describe('clearFilters', () => {
   it('stays in the archive', () => {
     const narrowed = { ...NO_FILTERS, text: 'x', archived: true };
-    expect(cleared(narrowed)).toEqual({ ...NO_FILTERS, archived: true });
+    expect(clearFilters(narrowed)).toEqual({ ...NO_FILTERS, archived: true });
   });
 });
 
-describe('sortedBy', () => {
+describe('toggleSort', () => {
   it.each([
     ['name', undefined, 'name'],
     ['name', 'name', '-name'],
@@ -118,20 +118,20 @@ describe('sortedBy', () => {
     ['created', 'name', '-created'],
     ['created', undefined, 'created'],
   ] as const)('a click on %s after %s gives %s', (column, before, want) => {
-    expect(sortedBy(column, before)).toBe(want);
+    expect(toggleSort(column, before)).toBe(want);
   });
 });
 
 describe('tiles', () => {
   it.each(TILES)('%s shows what it counts, and all when chosen again', tile => {
     const chosen = withTile(NO_FILTERS, tile);
-    expect(tileOf(chosen)).toBe(tile);
+    expect(findActiveTile(chosen)).toBe(tile);
     expect(withTile(chosen, tile)).toEqual(NO_FILTERS);
   });
 
   it('failures are found by when they ended, as they are counted', () => {
     const chosen = withTile(NO_FILTERS, 'failures24h');
-    const { createdSince, ...query } = queryFrom(chosen, NOW);
+    const { createdSince, ...query } = toListQuery(chosen, NOW);
     expect(createdSince).toBeUndefined();
     expect(query).toMatchObject({
       shown: ['Failed'],
@@ -140,24 +140,24 @@ describe('tiles', () => {
   });
 
   it('running includes what is tried again, as it is counted', () => {
-    const query = queryFrom(withTile(NO_FILTERS, 'running'), NOW);
+    const query = toListQuery(withTile(NO_FILTERS, 'running'), NOW);
     expect(query.state).toEqual(['Running']);
     expect(query.shown).toBeUndefined();
   });
 
   it('none is chosen in the archive, whose rows they do not count', () => {
     const archive = { ...NO_FILTERS, state: 'Failed' as const, archived: true };
-    expect(tileOf(archive)).toBeUndefined();
+    expect(findActiveTile(archive)).toBeUndefined();
   });
 });
 
-describe('isNarrowed', () => {
+describe('hasActiveFilters', () => {
   it('does not count the choice between live and archived', () => {
-    expect(isNarrowed({ ...NO_FILTERS, archived: true })).toBe(false);
-    expect(isNarrowed({ ...NO_FILTERS, text: 'x' })).toBe(true);
+    expect(hasActiveFilters({ ...NO_FILTERS, archived: true })).toBe(false);
+    expect(hasActiveFilters({ ...NO_FILTERS, text: 'x' })).toBe(true);
   });
 
-  it.each(PICKED)('counts the %s', place => {
-    expect(isNarrowed({ ...NO_FILTERS, [place]: 'x' })).toBe(true);
+  it.each(FACETS)('counts the %s', place => {
+    expect(hasActiveFilters({ ...NO_FILTERS, [place]: 'x' })).toBe(true);
   });
 });

@@ -5,8 +5,8 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /** Filters with a list of values from the server. */
-export const PICKED = ['owner', 'pipeline', 'namespace', 'cluster'] as const;
-export type Picked = (typeof PICKED)[number];
+export const FACETS = ['owner', 'pipeline', 'namespace', 'cluster'] as const;
+export type Facet = (typeof FACETS)[number];
 
 /** Choices for "launched" and "ended" in the last hours. */
 const AGES = { '24h': 24, '7d': 7 * 24, '30d': 30 * 24 } as const;
@@ -34,11 +34,11 @@ export const VIEWS = ['mine', 'others', 'decided'] as const;
 export type View = (typeof VIEWS)[number];
 
 /** Filters of the list, as in its URL. */
-export type ListFilters = { [P in Picked]?: string } & {
+export type ListFilters = { [P in Facet]?: string } & {
   /** Only the approvals page has it. */
   view?: View;
   text: string;
-  /** The word that people see. */
+  /** The state as the UI displays it. */
   state?: ShownState;
   /** An age, or the first day as YYYY-MM-DD. */
   since?: string;
@@ -79,22 +79,22 @@ export const isAge = (value: string | undefined): value is Age =>
 const isDay = (value: string): boolean =>
   DAY.test(value) && !Number.isNaN(Date.parse(value));
 
-export function filtersFrom(params: URLSearchParams): ListFilters {
-  const valid = (name: string, isValid: (value: string) => boolean) => {
+export function parseFilters(params: URLSearchParams): ListFilters {
+  const readParam = (name: string, isValid: (value: string) => boolean) => {
     const value = params.get(name);
     return value && isValid(value) ? { [name]: value } : {};
   };
   return {
     ...Object.fromEntries(
-      PICKED.flatMap(name => Object.entries(valid(name, () => true))),
+      FACETS.flatMap(name => Object.entries(readParam(name, () => true))),
     ),
-    ...valid('since', value => isAge(value) || isDay(value)),
-    ...valid('until', isDay),
-    ...valid('ended', isAge),
-    ...valid('sort', value => SORTS.some(sort => sort === value)),
-    ...valid('cursor', () => true),
-    ...valid('view', value => VIEWS.some(view => view === value)),
-    ...valid('state', value => SHOWN_STATES.some(each => each === value)),
+    ...readParam('since', value => isAge(value) || isDay(value)),
+    ...readParam('until', isDay),
+    ...readParam('ended', isAge),
+    ...readParam('sort', value => SORTS.some(sort => sort === value)),
+    ...readParam('cursor', () => true),
+    ...readParam('view', value => VIEWS.some(view => view === value)),
+    ...readParam('state', value => SHOWN_STATES.some(each => each === value)),
     text: params.get('q') ?? '',
     mine: params.get('mine') === 'true',
     waitingForMe: params.get('waitingForMe') === 'true',
@@ -102,7 +102,10 @@ export function filtersFrom(params: URLSearchParams): ListFilters {
   };
 }
 
-export function paramsFrom({ text, ...rest }: ListFilters): URLSearchParams {
+export function toSearchParams({
+  text,
+  ...rest
+}: ListFilters): URLSearchParams {
   const values = Object.entries({ q: text, ...rest });
   return new URLSearchParams(
     values.flatMap(([name, value]) => (value ? [[name, String(value)]] : [])),
@@ -110,20 +113,20 @@ export function paramsFrom({ text, ...rest }: ListFilters): URLSearchParams {
 }
 
 /** The query for the backend. */
-export function queryFrom(
+export function toListQuery(
   filters: ListFilters,
   now: number,
 ): ListWorkloadsQuery {
   const { text, state, since, until, ended, view, ...rest } = filters;
-  const { mine, waitingForMe, archived, ...same } = rest;
+  const { mine, waitingForMe, archived, ...unchanged } = rest;
   return {
-    ...same,
+    ...unchanged,
     q: text || undefined,
-    // What runs also has a word of its own while a step can't start or is tried again.
+    // Running also includes the runs that are displayed as Blocked or Retrying.
     ...(state === 'Running' ? { state: [state] } : state && { shown: [state] }),
-    createdSince: since && startOf(since, now),
+    createdSince: since && getStartTime(since, now),
     createdUntil: until && new Date(`${until}T23:59:59`).toISOString(),
-    finishedSince: ended && startOf(ended, now),
+    finishedSince: ended && getStartTime(ended, now),
     mine: mine || undefined,
     waitingForMe: waitingForMe || undefined,
     archived: archived || undefined,
@@ -132,7 +135,7 @@ export function queryFrom(
 }
 
 /** Days start at midnight in the user's time zone. */
-function startOf(since: string, now: number): string {
+function getStartTime(since: string, now: number): string {
   const start = isAge(since)
     ? now - AGES[since] * HOUR
     : Date.parse(`${since}T00:00:00`);
@@ -140,7 +143,7 @@ function startOf(since: string, now: number): string {
 }
 
 /** Possible states of runs in the current list or in the history. */
-export function statesIn({
+export function listAvailableStates({
   archived,
 }: Pick<ListFilters, 'archived'>): readonly ShownState[] {
   return archived
@@ -153,12 +156,14 @@ export function withHistory(
   filters: ListFilters,
   archived: boolean,
 ): ListFilters {
-  const state = statesIn({ archived }).find(each => each === filters.state);
-  return changed(filters, { archived, state, waitingForMe: false });
+  const state = listAvailableStates({ archived }).find(
+    each => each === filters.state,
+  );
+  return updateFilters(filters, { archived, state, waitingForMe: false });
 }
 
 /** Changes filters and returns to the first page. */
-export function changed(
+export function updateFilters(
   filters: ListFilters,
   change: Partial<ListFilters>,
 ): ListFilters {
@@ -166,7 +171,11 @@ export function changed(
 }
 
 /** Removes all filters, but keeps the order and the view. */
-export function cleared({ archived, sort, view }: ListFilters): ListFilters {
+export function clearFilters({
+  archived,
+  sort,
+  view,
+}: ListFilters): ListFilters {
   return {
     ...NO_FILTERS,
     archived,
@@ -175,7 +184,7 @@ export function cleared({ archived, sort, view }: ListFilters): ListFilters {
   };
 }
 
-const OF_TILE: Record<Tile, Partial<ListFilters>> = {
+const TILE_FILTERS: Record<Tile, Partial<ListFilters>> = {
   waitingForMe: { waitingForMe: true },
   waiting: { state: 'Suspended' },
   running: { state: 'Running' },
@@ -189,18 +198,20 @@ export function withTile(filters: ListFilters, tile: Tile): ListFilters {
     ...NO_FILTERS,
     archived: filters.archived && tile === 'failures24h',
   };
-  return tileOf(filters) === tile ? all : { ...all, ...OF_TILE[tile] };
+  return findActiveTile(filters) === tile
+    ? all
+    : { ...all, ...TILE_FILTERS[tile] };
 }
 
 /** The tile with the same filters, if there is one. */
-export function tileOf(filters: ListFilters): Tile | undefined {
+export function findActiveTile(filters: ListFilters): Tile | undefined {
   return TILES.find(tile => {
     if (filters.archived && tile !== 'failures24h') return false;
-    const want = { ...NO_FILTERS, ...OF_TILE[tile] };
+    const expected = { ...NO_FILTERS, ...TILE_FILTERS[tile] };
     return (
-      want.waitingForMe === filters.waitingForMe &&
-      want.state === filters.state &&
-      want.ended === filters.ended
+      expected.waitingForMe === filters.waitingForMe &&
+      expected.state === filters.state &&
+      expected.ended === filters.ended
     );
   });
 }
@@ -214,17 +225,17 @@ export function countFilters(filters: ListFilters): number {
     ended,
     mine,
     waitingForMe,
-    ...PICKED.map(name => filters[name]),
+    ...FACETS.map(name => filters[name]),
   ].filter(Boolean).length;
 }
 
 /** Whether a filter or a search text is active. */
-export function isNarrowed(filters: ListFilters): boolean {
+export function hasActiveFilters(filters: ListFilters): boolean {
   return filters.text !== '' || countFilters(filters) > 0;
 }
 
 /** The order after a click on a column. A second click reverses it. */
-export function sortedBy(
+export function toggleSort(
   column: Exclude<ListSort, `-${string}`>,
   sort: ListSort = '-created',
 ): ListSort {

@@ -1,8 +1,8 @@
 import type { WorkloadFilters } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useLastValue } from '../shared/hooks/useKept';
+import { useLastValue } from '../shared/hooks/useStableValue';
 import { useServerQuery } from '../shared/hooks/useServerQuery';
 
-const NOTHING: WorkloadFilters = {
+const EMPTY_FILTER_VALUES: WorkloadFilters = {
   clusters: [],
   namespaces: [],
   owners: [],
@@ -17,5 +17,5 @@ export function useFilterValues(
     ['filters', archived],
     async (api, options) => api.listWorkloadFilters({ archived }, options),
   );
-  return [useLastValue(data) ?? NOTHING, refetch];
+  return [useLastValue(data) ?? EMPTY_FILTER_VALUES, refetch];
 }

@@ -1,17 +1,17 @@
 import { useCallback, useMemo } from 'react';
 import { useSearchParams } from 'react-router-dom';
-import { filtersFrom, type ListFilters, paramsFrom } from './listFilters';
+import { parseFilters, type ListFilters, toSearchParams } from './listFilters';
 
 /** The filters of the list. The URL stores them. */
 export function useListFilters(): [
   ListFilters,
-  (filters: ListFilters, how?: { replace: boolean }) => void,
+  (filters: ListFilters, options?: { replace: boolean }) => void,
 ] {
   const [params, setParams] = useSearchParams();
-  const filters = useMemo(() => filtersFrom(params), [params]);
+  const filters = useMemo(() => parseFilters(params), [params]);
   const setFilters = useCallback(
-    (next: ListFilters, how?: { replace: boolean }) =>
-      setParams(paramsFrom(next), how),
+    (next: ListFilters, options?: { replace: boolean }) =>
+      setParams(toSearchParams(next), options),
     [setParams],
   );
   return [filters, setFilters];

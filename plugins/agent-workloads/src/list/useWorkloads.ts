@@ -4,11 +4,11 @@ import {
   useQueryClient,
   useInvalidate,
 } from '../shared/hooks/useServerQuery';
-import { type ListFilters, queryFrom } from './listFilters';
+import { type ListFilters, toListQuery } from './listFilters';
 
 /** Number of workloads that wait for the user. */
 const WAITING = ['workloads', 'waiting for me'];
-/** People with many open tabs must not keep the portal busy. */
+/** Limits the load on the backend from users with many open tabs. */
 const COUNT_EVERY_MS = 15_000;
 
 /** One page of workloads, live. Each request computes "the last 24 hours" again. */
@@ -18,14 +18,17 @@ export function useWorkloads(
 ) {
   const client = useQueryClient();
   return useLiveQuery(['workloads', filters, more], async (api, options) => {
-    const query = { ...queryFrom(filters, Date.now()), ...more };
+    const query = { ...toListQuery(filters, Date.now()), ...more };
     const page = await api.listWorkloads(query, options);
     client.setQueryData(WAITING, page.counts.waitingForMe);
     return page;
   });
 }
 
-/** How many workloads wait for the user. Undefined while nobody knows. Takes the number of a list, if there is one. */
+/**
+ * The number of workloads waiting for the user, or undefined until it has
+ * loaded. List requests also update it.
+ */
 export function useWaitingCount(): number | undefined {
   return useLiveQuery(
     WAITING,
@@ -37,6 +40,6 @@ export function useWaitingCount(): number | undefined {
   ).data;
 }
 
-/** Returns a function to call after the user has changed a workload, so that all that shows it is right at once. */
+/** Returns a function that refetches the workload queries after a mutation. */
 export const useInvalidateWorkloads = (): (() => void) =>
   useInvalidate('workload', 'workloads', 'stopped runs');

@@ -34,7 +34,7 @@ export function EnvironmentHealthDetails({ environment }: Props) {
     <>
       <Await
         query={useEnvironment(environment)}
-        failed={t('entity.unread')}
+        errorTitle={t('entity.unread')}
         skeleton={48}
       >
         {detail => (

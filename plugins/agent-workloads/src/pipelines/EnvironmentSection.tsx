@@ -17,7 +17,7 @@ import {
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { EntityLink } from '../shared/components/EntityLink';
-import { Failure } from '../shared/components/Failure';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { Muted } from '../shared/components/Muted';
 import { Section } from '../shared/components/Section';
 import { useIsInCatalog } from '../shared/hooks/useMissingEntities';
@@ -111,12 +111,12 @@ export function EnvironmentSection(props: {
             where
           )}
         </Muted>
-        <LaunchHint place={environment} />
+        <LaunchHint environmentRef={environment} />
       </ButtonRow>
       {isOpen && (
         <Box p={2} borderTop={1} borderColor="divider">
           {trial.error && (
-            <Failure
+            <ErrorAlert
               title={t('entity.trial.notStarted')}
               error={trial.error}
               gutterBottom

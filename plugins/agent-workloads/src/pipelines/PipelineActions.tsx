@@ -2,10 +2,10 @@ import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workl
 import Button from '@material-ui/core/Button';
 import { useState } from 'react';
 import { useEnvironmentLinks } from '../entity/useEnvironmentLinks';
-import { canLaunch } from '../entity/useOffersLaunch';
+import { canLaunch } from '../entity/useCanLaunchFromEntity';
 import { RemovePipelineDialog } from './RemovePipelineDialog';
 import { ButtonLink } from '../shared/components/ButtonLink';
-import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
+import { toPipelineKey, useLinks } from '../shared/hooks/useLinks';
 import { useMayChange } from '../shared/hooks/useMayChange';
 import { useText } from '../shared/hooks/useText';
 
@@ -32,7 +32,7 @@ export function PipelineActions({
       )}
       {canLaunch(pipeline) && (
         <ButtonLink
-          to={links.launch({ pipeline: pipelineKey(pipeline) })}
+          to={links.launch({ pipeline: toPipelineKey(pipeline) })}
           variant="contained"
           color="primary"
         >
@@ -57,9 +57,9 @@ export function PipelineActions({
 function ChangePipelineButton({
   pipeline: { cluster, namespace, name },
 }: Props) {
-  const place = { cluster, namespace, pipeline: name };
+  const ref = { cluster, namespace, pipeline: name };
   const links = useLinks();
-  return useMayChange(place) && <ChangeButton to={links.change(place)} />;
+  return useMayChange(ref) && <ChangeButton to={links.change(ref)} />;
 }
 
 function ChangeButton({ to }: { to: string }) {

@@ -8,12 +8,12 @@ import { Muted } from '../shared/components/Muted';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { RelativeTime } from '../shared/components/Times';
 import { ToneIcon } from '../shared/components/ToneIcon';
-import { gapsIn } from '../shared/format/gaps';
+import { filterGaps } from '../shared/format/gaps';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 import { isSameEnvironment } from '../shared/isSameEnvironment';
-import { getStateText, toneOfState } from '../shared/theme/tone';
+import { getStateText, getRunTone } from '../shared/theme/tone';
 import { toneColor, toneTint } from '../shared/theme/toneColors';
 
 type Props = { pipeline: PipelineRef; activity: ActivityQuery };
@@ -34,7 +34,7 @@ const findActivity = ({ pipeline, activity }: Props) =>
 
 const isUnreadable = ({ pipeline, activity }: Props): boolean =>
   activity.error !== null ||
-  gapsIn(activity.data?.incomplete ?? [], pipeline).length > 0;
+  filterGaps(activity.data?.incomplete ?? [], pipeline).length > 0;
 
 /** A link to each of the last finished runs, newest first. */
 export function LastResults(props: Props) {
@@ -66,7 +66,7 @@ export function LastResults(props: Props) {
     <>
       <ButtonRow gap={4}>
         {runs.map(run => {
-          const tone = toneOfState(run);
+          const tone = getRunTone(run);
           const label = `${t(getStateText(run))} · ${timeFormat.exact(
             run.createdAt,
           )}`;
@@ -114,9 +114,7 @@ export function ActiveRuns(props: Props) {
           })}`}
           style={{ display: 'flex' }}
         >
-          <StatusLabel
-            tone={toneOfState({ state: 'Running', standing: state })}
-          >
+          <StatusLabel tone={getRunTone({ state: 'Running', standing: state })}>
             {count.toLocaleString(locale)}{' '}
             {t(`common.state.${state}`).toLocaleLowerCase(locale)}
           </StatusLabel>

@@ -5,12 +5,12 @@ import type { PipelineGroup } from './groupPipelines';
 import { paginateGroups } from './paginateGroups';
 import { PipelineTable } from './PipelineTable';
 import { type ActivityQuery, usePipelineActivity } from './usePipelineActivity';
-import { Failure } from '../shared/components/Failure';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { GapNotice } from '../shared/components/GapNotice';
 import { Muted } from '../shared/components/Muted';
 import { Pager } from '../shared/components/Pager';
 import { Section } from '../shared/components/Section';
-import { gapsIn } from '../shared/format/gaps';
+import { filterGaps } from '../shared/format/gaps';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useText } from '../shared/hooks/useText';
 import { isEqual } from '../shared/isEqual';
@@ -42,7 +42,7 @@ export function PipelineList(props: {
     <div ref={top}>
       <GapNotice title={t('fields.gaps')} gaps={gaps} />
       {activity.error && (
-        <Failure
+        <ErrorAlert
           title={t('pipelines.activity.failed')}
           error={activity.error}
           severity="warning"
@@ -55,7 +55,7 @@ export function PipelineList(props: {
           key={`${group.cluster}/${group.namespace}`}
           group={group}
           activity={activity}
-          isComplete={gapsIn(props.gaps, group).length === 0}
+          isComplete={filterGaps(props.gaps, group).length === 0}
         />
       ))}
       {pages.length > 1 && (
@@ -67,7 +67,7 @@ export function PipelineList(props: {
               pages: String(pages.length),
             }),
           ].join(' · ')}
-          trail={{
+          pagination={{
             first: goTo(1),
             previous: goTo(page - 1),
             next: () => goTo(page + 1),

@@ -1,7 +1,7 @@
 import type { PipelineRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useState } from 'react';
 import { useParams } from 'react-router-dom';
-import { canLaunch } from '../entity/useOffersLaunch';
+import { canLaunch } from '../entity/useCanLaunchFromEntity';
 import { PolicyTab } from '../policies/PolicyTab';
 import { ScheduleList } from '../schedules/ScheduleList';
 import { StopBanner } from '../stop/StopBanner';
@@ -15,8 +15,8 @@ import { GapNotice } from '../shared/components/GapNotice';
 import { LinkTabs } from '../shared/components/LinkTabs';
 import { Notice } from '../shared/components/Notice';
 import { PageHeader } from '../shared/components/PageHeader';
-import { gapsIn } from '../shared/format/gaps';
-import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
+import { filterGaps } from '../shared/format/gaps';
+import { toPipelineKey, useLinks } from '../shared/hooks/useLinks';
 import { usePipeline, usePipelines } from '../shared/hooks/usePipelines';
 import { useText } from '../shared/hooks/useText';
 
@@ -68,7 +68,7 @@ export const PipelinePage = () => {
         ) : (
           <Await
             query={query}
-            failed={t('launch.pipeline.failed')}
+            errorTitle={t('launch.pipeline.failed')}
             skeleton={80}
           >
             {found =>
@@ -97,7 +97,7 @@ export const PipelinePage = () => {
 
 function MissingNotice(ref: PipelineRef) {
   const t = useText();
-  const gaps = gapsIn(usePipelines().data?.incomplete ?? [], ref);
+  const gaps = filterGaps(usePipelines().data?.incomplete ?? [], ref);
   return gaps.length > 0 ? (
     <GapNotice title={t('launch.pipeline.failed')} gaps={gaps} />
   ) : (
@@ -122,7 +122,7 @@ function TabContent({ tab, ...ref }: PipelineRef & { tab: Tab }) {
           canLaunch(pipeline) && (
             <ButtonLink
               to={links.launch({
-                pipeline: pipelineKey(pipeline),
+                pipeline: toPipelineKey(pipeline),
                 repeat: 'true',
               })}
               variant="outlined"

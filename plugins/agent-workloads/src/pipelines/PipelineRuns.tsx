@@ -2,7 +2,7 @@ import type { PipelineRef } from '@agent-workloads/backstage-plugin-agent-worklo
 import { Link } from '@backstage/core-components';
 import Paper from '@material-ui/core/Paper';
 import { useState } from 'react';
-import { latestRuns } from '../list/latestRuns';
+import { selectLatestRuns } from '../list/selectLatestRuns';
 import { ListSkeleton } from '../list/ListRow';
 import { WorkloadTable } from '../list/WorkloadTable';
 import { usePagedRuns } from '../schedules/useSchedules';
@@ -12,8 +12,8 @@ import { ControlBar } from '../shared/components/ControlBar';
 import { EmptyState } from '../shared/components/EmptyState';
 import { GapNotice } from '../shared/components/GapNotice';
 import { Pager } from '../shared/components/Pager';
-import { gapsIn } from '../shared/format/gaps';
-import { useCursorTrail } from '../shared/hooks/useCursorTrail';
+import { filterGaps } from '../shared/format/gaps';
+import { useCursorPagination } from '../shared/hooks/useCursorPagination';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 
@@ -24,10 +24,11 @@ export function PipelineRuns({ pipeline }: { pipeline: PipelineRef }) {
   const t = useText();
   const links = useLinks();
   const [page, setPage] = useState<{ cursor?: string }>({});
-  const trail = useCursorTrail(page, setPage);
+  const pagination = useCursorPagination(page, setPage);
   const query = usePagedRuns(scope, page.cursor);
-  // A list of workloads doesn't say what it lacks.
-  const gaps = gapsIn(
+  // The workload list doesn't report unreadable namespaces, but the activity
+  // does.
+  const gaps = filterGaps(
     usePipelineActivity([pipeline]).data?.incomplete ?? [],
     pipeline,
   );
@@ -37,7 +38,7 @@ export function PipelineRuns({ pipeline }: { pipeline: PipelineRef }) {
       <Paper variant="outlined">
         <Await
           query={query}
-          failed={t('list.failed')}
+          errorTitle={t('list.failed')}
           skeleton={<ListSkeleton />}
         >
           {({ items, total, unlisted, nextCursor }) =>
@@ -52,10 +53,12 @@ export function PipelineRuns({ pipeline }: { pipeline: PipelineRef }) {
                     </Link>
                   </ControlBar>
                 )}
-                <WorkloadTable workloads={latestRuns(items, items.length)} />
+                <WorkloadTable
+                  workloads={selectLatestRuns(items, items.length)}
+                />
                 <Pager
                   total={t('schedule.one.total', { count: total })}
-                  trail={trail}
+                  pagination={pagination}
                   next={nextCursor}
                 />
               </>

@@ -3,7 +3,7 @@ import { Link } from '@backstage/core-components';
 import { LaunchHint } from '../entity/LaunchHint';
 import { useListedEnvironment } from '../entity/useListedEnvironment';
 import { formatBudget } from './formatBudget';
-import { Clipped } from '../shared/components/Clipped';
+import { TruncatedText } from '../shared/components/TruncatedText';
 import { Definitions } from '../shared/components/Definitions';
 import { EntityLink } from '../shared/components/EntityLink';
 import { Muted } from '../shared/components/Muted';
@@ -22,7 +22,7 @@ export function PipelineSummary({ pipeline }: { pipeline: PipelineView }) {
     <div style={{ display: 'grid', gap: 12, margin: '8px 0 20px' }}>
       {description && (
         <Muted>
-          <Clipped text={description} lines={3} />
+          <TruncatedText text={description} lines={3} />
         </Muted>
       )}
       <Definitions
@@ -52,7 +52,7 @@ export function PipelineSummary({ pipeline }: { pipeline: PipelineView }) {
       {pipeline.forPrograms ? (
         <Muted>{t('pipelines.forPrograms')}</Muted>
       ) : (
-        <LaunchHint place={pipeline} />
+        <LaunchHint environmentRef={pipeline} />
       )}
       {environment?.mayLaunch !== false && problems.length > 0 && (
         <Notice severity="warning" items={problems} />

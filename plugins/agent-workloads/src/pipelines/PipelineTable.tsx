@@ -1,16 +1,16 @@
 import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { canLaunch } from '../entity/useOffersLaunch';
+import { canLaunch } from '../entity/useCanLaunchFromEntity';
 import { type Column, DataTable } from '../shared/components/DataTable';
 import type { PipelineGroup } from './groupPipelines';
 import { ActiveRuns, LastResults } from './PipelineActivity';
 import type { ActivityQuery } from './usePipelineActivity';
 import { ButtonLink } from '../shared/components/ButtonLink';
-import { Clipped } from '../shared/components/Clipped';
+import { TruncatedText } from '../shared/components/TruncatedText';
 import { EntityLink } from '../shared/components/EntityLink';
 import { Muted } from '../shared/components/Muted';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { TitleLink } from '../shared/components/TitleLink';
-import { pipelineKey, useLinks } from '../shared/hooks/useLinks';
+import { toPipelineKey, useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { DividedList } from '../shared/components/DividedList';
@@ -38,7 +38,7 @@ export function PipelineTable(props: {
             to={links.pipeline(pipeline, 'runs')}
           />
           <Muted>
-            <Clipped text={description} />
+            <TruncatedText text={description} />
           </Muted>
           {mayLaunch && problem && (
             <StatusLabel tone="blocked" plain sentence>
@@ -78,7 +78,7 @@ export function PipelineTable(props: {
         mayLaunch &&
         canLaunch(pipeline) && (
           <ButtonLink
-            to={links.launch({ pipeline: pipelineKey(pipeline) })}
+            to={links.launch({ pipeline: toPipelineKey(pipeline) })}
             size="small"
             variant="outlined"
             color="primary"
@@ -97,7 +97,7 @@ export function PipelineTable(props: {
             .filter(({ isWideOnly }) => !isWideOnly)
             .map(({ render }) => render(pipeline));
           return (
-            <li key={pipelineKey(pipeline)}>
+            <li key={toPipelineKey(pipeline)}>
               <ButtonRow>
                 <div style={{ flex: 1, minWidth: 0 }}>{title}</div>
                 {action}
@@ -122,7 +122,7 @@ export function PipelineTable(props: {
       label={group.title}
       columns={columns}
       rows={group.pipelines}
-      getKey={pipelineKey}
+      getKey={toPipelineKey}
       rowHeight={64}
     />
   );

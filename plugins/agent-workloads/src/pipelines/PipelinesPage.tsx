@@ -25,7 +25,7 @@ export const PipelinesPage = () => {
     search,
   );
   const mayCreate = environments.data?.mayCreate;
-  const loading = { failed: t('launch.pipeline.failed'), skeleton: 240 };
+  const loading = { errorTitle: t('launch.pipeline.failed'), skeleton: 240 };
   return (
     <>
       <ButtonRow style={{ justifyContent: 'space-between', marginBottom: 16 }}>

@@ -19,7 +19,7 @@ const PIPELINE: PipelineView = {
   problems: [],
 };
 
-async function show(plan: Partial<PipelineRemoval> = {}) {
+async function renderDialog(plan: Partial<PipelineRemoval> = {}) {
   const onRemoved = jest.fn();
   const deletePipeline = jest
     .spyOn(AgentWorkloadsClient.prototype, 'deletePipeline')
@@ -54,7 +54,7 @@ async function show(plan: Partial<PipelineRemoval> = {}) {
 afterEach(() => jest.restoreAllMocks());
 
 it('removes the pipeline that it has shown', async () => {
-  const { onRemoved, deletePipeline, button } = await show();
+  const { onRemoved, deletePipeline, button } = await renderDialog();
   await userEvent.click(button);
   await waitFor(() => expect(onRemoved).toHaveBeenCalled());
   expect(deletePipeline.mock.calls).toMatchObject([
@@ -64,7 +64,7 @@ it('removes the pipeline that it has shown', async () => {
 });
 
 it('links to the runs that prevent the removal', async () => {
-  const { button } = await show({
+  const { button } = await renderDialog({
     problems: ['It has unfinished runs.'],
     runs: {
       items: [{ name: 'busy', objective: 'Pay refunds' }],

@@ -7,7 +7,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Await } from '../shared/components/Await';
 import { BulletList } from '../shared/components/BulletList';
-import { Clipped } from '../shared/components/Clipped';
+import { TruncatedText } from '../shared/components/TruncatedText';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
@@ -33,7 +33,7 @@ export function RemovePipelineDialog(props: {
     >
       <Await
         query={query}
-        failed={t('pipelines.removal.failed')}
+        errorTitle={t('pipelines.removal.failed')}
         skeleton={120}
       >
         {plan => <RemovalPlan pipeline={pipeline} plan={plan} />}
@@ -74,11 +74,11 @@ function RemovalPlan({
           </Typography>
           <BulletList
             items={plan[kind].items.map(({ name, objective }) => (
-              <Clipped key={name} text={objective || name} lines={2}>
+              <TruncatedText key={name} text={objective || name} lines={2}>
                 <Link to={linkTo[kind]({ cluster, namespace, name })}>
                   {objective || name}
                 </Link>
-              </Clipped>
+              </TruncatedText>
             ))}
           />
           {plan[kind].hasMore && t('pipelines.removal.more')}

@@ -4,7 +4,10 @@ import { useText } from '../shared/hooks/useText';
 import { StillWaiting } from './StillWaiting';
 import { useForecast } from './usePolicy';
 
-/** Says without a click which gates would still wait. It is quiet about errors, because people are still typing. */
+/**
+ * Shows, as the user types, which past gates would still need approval. Errors
+ * are muted, because the draft may be unfinished.
+ */
 export const DraftForecast = (props: {
   pipeline: PipelineRef;
   text: string;
@@ -12,14 +15,16 @@ export const DraftForecast = (props: {
   const { pipeline, text } = props;
   const t = useText();
   const { data, error } = useForecast(pipeline, text);
-  const quiet = (line: string) => (
+  const renderHint = (line: string) => (
     <Muted as="div" style={{ marginTop: 16, overflowWrap: 'anywhere' }}>
       {line}
     </Muted>
   );
-  if (error) return quiet(t('policy.waiting.failed', { why: error.message }));
-  if (!data) return quiet(t('policy.waiting.trying'));
-  if (data.problem !== undefined) return quiet(t('policy.waiting.unreadable'));
-  if (data.past?.gates === 0) return quiet(t('policy.trial.noGates'));
+  if (error)
+    return renderHint(t('policy.waiting.failed', { why: error.message }));
+  if (!data) return renderHint(t('policy.waiting.trying'));
+  if (data.problem !== undefined)
+    return renderHint(t('policy.waiting.unreadable'));
+  if (data.past?.gates === 0) return renderHint(t('policy.trial.noGates'));
   return <StillWaiting environment={pipeline} past={data.past} />;
 };

@@ -3,12 +3,15 @@ import type {
   PipelinePolicy,
   PipelineRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Failure } from '../shared/components/Failure';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
 import { useLeftOverAnswer } from './usePolicy';
 
-/** Policies whose pipeline is gone. If one may be for this pipeline, people say whether it is. */
+/**
+ * Lists the policies of removed pipelines. If one may belong to this pipeline,
+ * the user can adopt or decline it.
+ */
 export const LeftOverPolicies = (props: {
   pipeline: PipelineRef;
   policy: PipelinePolicy;
@@ -23,7 +26,7 @@ export const LeftOverPolicies = (props: {
   return (
     <>
       {answer.error && (
-        <Failure title={t('policy.leftOver.failed')} error={answer.error} />
+        <ErrorAlert title={t('policy.leftOver.failed')} error={answer.error} />
       )}
       {leftOvers
         .filter(({ isAsked }) => isAsked)

@@ -21,10 +21,10 @@ import { PolicyWarnings } from './PolicyWarnings';
 import { Section } from '../shared/components/Section';
 import { useText } from '../shared/hooks/useText';
 import { POLICY_EXAMPLES } from './policyExamples.generated';
-import type { TextPlace } from './policyProblem';
+import type { SourcePosition } from './policyProblem';
 import { RulesSection } from './RulesSection';
 import { UpgradeReview } from './UpgradeReview';
-import { useKeptDraft } from './useKeptDraft';
+import { useStoredDraft } from './useStoredDraft';
 import { useRules } from './useRules';
 
 // The editor is large, and few people need it.
@@ -47,14 +47,14 @@ const useStyles = makeStyles(theme => ({
   note: { marginBottom: theme.spacing(2) },
 }));
 
-const draftOf = ({ text, tests }: PolicyDraft): PolicyDraft => ({
+const toDraft = ({ text, tests }: PolicyDraft): PolicyDraft => ({
   text,
   tests,
 });
 const isSame = (one: PolicyDraft, other: PolicyDraft) =>
   one.text === other.text && one.tests === other.tests;
 
-/** Shows the policy of a pipeline. Permitted people try and change it. */
+/** Shows a pipeline's policy. Users with permission can edit and test it. */
 export const PolicyEditor = (props: {
   pipeline: PipelineRef;
   policy: PipelinePolicy;
@@ -64,12 +64,12 @@ export const PolicyEditor = (props: {
   const t = useText();
   const classes = useStyles();
   const [saved, setSaved] = useState(props.policy);
-  const [draft, setDraft] = useState(() => draftOf(saved));
+  const [draft, setDraft] = useState(() => toDraft(saved));
   const rules = useRules(pipeline);
   const isChanged = !isSame(draft, saved);
   // The editor stays open while somebody replaces a whole text.
   const [isOpen, setOpen] = useState(Boolean(saved.text || saved.tests));
-  const [cursor, setCursor] = useState<TextPlace>();
+  const [cursor, setCursor] = useState<SourcePosition>();
   // Most visitors only read the rules. Once the Rego is needed, it stays unfolded.
   const [isUnfolded, setUnfolded] = useState(false);
   if (
@@ -80,16 +80,16 @@ export const PolicyEditor = (props: {
   const { mayEdit } = saved;
   const change = (changed: Partial<PolicyDraft>) =>
     setDraft(before => ({ ...before, ...changed }));
-  const start = (changed: Partial<PolicyDraft>) => {
+  const startEditing = (changed: Partial<PolicyDraft>) => {
     change(changed);
     setOpen(true);
   };
-  const kept = useKeptDraft(pipeline, {
+  const storedDraft = useStoredDraft(pipeline, {
     saved,
     unsaved: isChanged ? draft : undefined,
-    onRestore: start,
+    onRestore: startEditing,
   });
-  const isOutdated = kept.version !== saved.version;
+  const isOutdated = storedDraft.version !== saved.version;
   const onSaved = (next: PipelinePolicy) => {
     setSaved(next);
     // After a conflict, the draft is still there, also if the other person removed the policy.
@@ -98,16 +98,16 @@ export const PolicyEditor = (props: {
     );
     rules.refetch();
   };
-  const show = (next: PipelinePolicy) => {
+  const resetTo = (next: PipelinePolicy) => {
     onSaved(next);
     setOpen(Boolean(next.text || next.tests));
-    setDraft(draftOf(next));
+    setDraft(toDraft(next));
   };
   const onRuleSaved = (next: PipelinePolicy) => {
     setSaved(next);
     if (next.text) setOpen(true);
     // Somebody can have typed since the click.
-    setDraft(now => (isSame(now, saved) ? draftOf(next) : now));
+    setDraft(now => (isSame(now, saved) ? toDraft(next) : now));
   };
   const hint = mayEdit ? 'text' : 'readOnly';
   const empty = (
@@ -123,7 +123,7 @@ export const PolicyEditor = (props: {
                   key={name}
                   variant="outlined"
                   color="primary"
-                  onClick={() => start(example)}
+                  onClick={() => startEditing(example)}
                 >
                   {t(`policy.example.${name}`)}
                 </Button>
@@ -134,7 +134,7 @@ export const PolicyEditor = (props: {
       />
     </Section>
   );
-  const editor = (part: TextPlace['part']) => (
+  const renderEditor = (part: SourcePosition['part']) => (
     <Suspense fallback={<Skeleton variant="rect" height={120} />}>
       <RegoEditor
         label={t(`policy.${part}`)}
@@ -159,22 +159,26 @@ export const PolicyEditor = (props: {
           onConfirmed={setSaved}
         />
         <PolicyWarnings warnings={saved.warnings} onShow={setCursor} />
-        {kept.isRestored && (
+        {storedDraft.isRestored && (
           <Notice severity={isOutdated ? 'warning' : 'info'} gutterBottom>
             {t(`policy.kept.${isOutdated ? 'outdated' : 'restored'}`)}{' '}
-            <Button size="small" color="inherit" onClick={() => show(saved)}>
+            <Button size="small" color="inherit" onClick={() => resetTo(saved)}>
               {t('policy.kept.discard')}
             </Button>
           </Notice>
         )}
-        <LeftOverPolicies pipeline={pipeline} policy={saved} onSaved={show} />
+        <LeftOverPolicies
+          pipeline={pipeline}
+          policy={saved}
+          onSaved={resetTo}
+        />
         <RulesSection
           pipeline={pipeline}
           rules={rules}
           context={props.context}
           version={saved.version}
           hasDraft={isChanged}
-          onDiscard={() => setDraft(draftOf(saved))}
+          onDiscard={() => setDraft(toDraft(saved))}
           onSaved={onRuleSaved}
         />
         {!isOpen ? (
@@ -185,10 +189,10 @@ export const PolicyEditor = (props: {
               <Muted as="div" className={classes.note}>
                 {t('policy.platform')} {!mayEdit && t('policy.readOnly')}
               </Muted>
-              {editor('text')}
+              {renderEditor('text')}
             </FoldedSection>
             <FoldedSection title={t('policy.tests')} isOpen={isUnfolded}>
-              {editor('tests')}
+              {renderEditor('tests')}
             </FoldedSection>
           </>
         )}
@@ -200,7 +204,7 @@ export const PolicyEditor = (props: {
               pipeline={pipeline}
               saved={saved}
               draft={draft}
-              startVersion={kept.version}
+              startVersion={storedDraft.version}
               isChanged={isChanged}
               needsAuthor={(rules.data?.teamRules ?? []).some(
                 ({ state }) => state === 'unknownAuthor',
@@ -213,7 +217,7 @@ export const PolicyEditor = (props: {
           {(isOpen || saved.changes.length > 0) && (
             <PolicyChanges
               policy={saved}
-              onLoad={mayEdit ? text => start({ text }) : undefined}
+              onLoad={mayEdit ? text => startEditing({ text }) : undefined}
             />
           )}
         </div>

@@ -13,7 +13,7 @@ import { Notice } from '../shared/components/Notice';
 import { Section } from '../shared/components/Section';
 import { useText } from '../shared/hooks/useText';
 import { DraftForecast } from './DraftForecast';
-import type { TextPlace } from './policyProblem';
+import type { SourcePosition } from './policyProblem';
 import { PolicyProblem, PolicyTrialView } from './PolicyTrialView';
 import { StillWaiting } from './StillWaiting';
 import { useSavePolicy, useTrial } from './usePolicy';
@@ -23,32 +23,34 @@ export const PolicyEffect = (props: {
   pipeline: PipelineRef;
   saved: PipelinePolicy;
   draft: PolicyDraft;
-  /** Of the policy that the draft began with. */
+  /** The version of the policy that the draft is based on. */
   startVersion: string;
   isChanged: boolean;
   /** True if a team rule counts only after somebody saves the policy here. */
   needsAuthor: boolean;
   onSaved(policy: PipelinePolicy): void;
   onDraft(draft: PolicyDraft): void;
-  onShow(place: TextPlace): void;
+  onShow(position: SourcePosition): void;
 }) => {
   const { pipeline, saved, draft, onSaved, onDraft, onShow } = props;
   const { isChanged, needsAuthor } = props;
   const t = useText();
   const [proposal, setProposal] = useState('');
   const trial = useTrial(pipeline);
-  // Only who has seen what the portal has now may replace it.
-  const [seen, setSeen] = useState<string>();
-  const version = seen === saved.version ? seen : props.startVersion;
+  // After a conflict, the user may overwrite the latest version only once they
+  // have been told about it.
+  const [seenVersion, setSeenVersion] = useState<string>();
+  const version =
+    seenVersion === saved.version ? seenVersion : props.startVersion;
   const saving = useSavePolicy(pipeline, version, latest => {
-    setSeen(latest.version);
+    setSeenVersion(latest.version);
     onSaved(latest);
   });
-  // The portal can't try an empty text.
+  // Saving an empty policy removes it, and there is nothing to test.
   const isRemoval = !draft.text.trim();
   const isBusy = trial.isPending || saving.isPending;
   const theirs = saving.data?.theirs;
-  const tried = trial.data;
+  const lastTrial = trial.data;
   return (
     <Section title={t('policy.effect')}>
       <TextField
@@ -82,7 +84,7 @@ export const PolicyEffect = (props: {
         </Button>
       </ButtonRow>
       <Muted as="div" role="status">
-        {t(effectOfSaving())}
+        {t(getSaveHintKey())}
       </Muted>
       {theirs && isChanged && (
         <Notice severity="warning" style={{ marginTop: 16 }}>
@@ -104,8 +106,8 @@ export const PolicyEffect = (props: {
       {saving.error && (
         <PolicyProblem message={saving.error.message} onShow={onShow} />
       )}
-      {tried?.of === draft ? (
-        <StillWaiting environment={pipeline} past={tried.result.past} />
+      {lastTrial?.of === draft ? (
+        <StillWaiting environment={pipeline} past={lastTrial.result.past} />
       ) : (
         isChanged &&
         !isRemoval && <DraftForecast pipeline={pipeline} text={draft.text} />
@@ -116,15 +118,15 @@ export const PolicyEffect = (props: {
       {trial.error && (
         <PolicyProblem message={trial.error.message} onShow={onShow} />
       )}
-      {tried && (
+      {lastTrial && (
         <>
-          {tried.of !== draft && (
+          {lastTrial.of !== draft && (
             <Notice severity="info" style={{ marginTop: 16 }}>
               {t('policy.trial.old')}
             </Notice>
           )}
           <PolicyTrialView
-            trial={tried.result}
+            trial={lastTrial.result}
             environment={pipeline}
             onShow={onShow}
           />
@@ -133,7 +135,7 @@ export const PolicyEffect = (props: {
     </Section>
   );
 
-  function effectOfSaving() {
+  function getSaveHintKey() {
     if (isChanged) {
       return isRemoval ? 'policy.effects.remove' : 'policy.effects.save';
     }

@@ -17,7 +17,7 @@ export function PolicyTab({ pipeline }: { pipeline: PipelineRef }) {
   return (
     <Await
       query={usePolicy(pipeline)}
-      failed={t('policy.failed')}
+      errorTitle={t('policy.failed')}
       skeleton={320}
     >
       {policy => (

@@ -9,7 +9,7 @@ import { DividedList } from '../shared/components/DividedList';
 import { Muted } from '../shared/components/Muted';
 import { Notice } from '../shared/components/Notice';
 import { PastGateLink } from './GateLinks';
-import { placeOfProblem, type TextPlace } from './policyProblem';
+import { parseErrorPosition, type SourcePosition } from './policyProblem';
 import { PolicyWarnings } from './PolicyWarnings';
 import { VERDICT_TONES } from '../shared/theme/tone';
 import { StatusLabel } from '../shared/components/StatusLabel';
@@ -19,23 +19,26 @@ import { useText } from '../shared/hooks/useText';
 type Replay = NonNullable<PolicyTrial['past']>;
 type Verdict = keyof Replay['verdicts'];
 
-const sumOf = ({ Approved, Rejected, TimedOut }: Replay['verdicts'][Verdict]) =>
-  Approved + Rejected + TimedOut;
+const countGates = ({
+  Approved,
+  Rejected,
+  TimedOut,
+}: Replay['verdicts'][Verdict]) => Approved + Rejected + TimedOut;
 
 /** An error in the policy or its tests. */
 export const PolicyProblem = (props: {
   message: string;
-  onShow(place: TextPlace): void;
+  onShow(position: SourcePosition): void;
 }) => {
   const { message, onShow } = props;
   const t = useText();
-  const place = placeOfProblem(message);
+  const position = parseErrorPosition(message);
   return (
     <Notice severity="error" style={{ marginTop: 16 }}>
       <div>{message}</div>
-      {place && (
-        <Button color="inherit" size="small" onClick={() => onShow(place)}>
-          {t('policy.trial.show', { line: String(place.line) })}
+      {position && (
+        <Button color="inherit" size="small" onClick={() => onShow(position)}>
+          {t('policy.trial.show', { line: String(position.line) })}
         </Button>
       )}
     </Notice>
@@ -46,7 +49,7 @@ export const PolicyProblem = (props: {
 export const PolicyTrialView = (props: {
   trial: PolicyTrial;
   environment: EnvironmentRef;
-  onShow(place: TextPlace): void;
+  onShow(position: SourcePosition): void;
 }) => {
   const { trial, environment, onShow } = props;
   const { problem, warnings, tests, past, proposed } = trial;
@@ -58,8 +61,8 @@ export const PolicyTrialView = (props: {
         <PolicyWarnings warnings={warnings} onShow={onShow} />
       </div>
       <Tests tests={tests} />
-      {past && <Past past={past} environment={environment} />}
-      {proposed && <Proposed proposed={proposed} />}
+      {past && <PastGates past={past} environment={environment} />}
+      {proposed && <ProposalVerdict proposed={proposed} />}
     </>
   );
 };
@@ -97,7 +100,7 @@ function Tests({ tests }: Pick<PolicyTrial, 'tests'>) {
   );
 }
 
-function Past(props: { past: Replay; environment: EnvironmentRef }) {
+function PastGates(props: { past: Replay; environment: EnvironmentRef }) {
   const { past, environment } = props;
   const { gates, automatic, verdicts, changed } = past;
   const t = useText();
@@ -108,11 +111,11 @@ function Past(props: { past: Replay; environment: EnvironmentRef }) {
     );
   }
   const { allow, deny } = verdicts;
-  const denied = sumOf(deny);
+  const denied = countGates(deny);
   const sentences = [
     t('policy.trial.allowed', {
       count: gates,
-      allowed: String(sumOf(allow)),
+      allowed: String(countGates(allow)),
     }),
     allow.Rejected > 0 &&
       t('policy.trial.hadRejected', { number: String(allow.Rejected) }),
@@ -152,7 +155,9 @@ function Past(props: { past: Replay; environment: EnvironmentRef }) {
   );
 }
 
-function Proposed(props: { proposed: NonNullable<PolicyTrial['proposed']> }) {
+function ProposalVerdict(props: {
+  proposed: NonNullable<PolicyTrial['proposed']>;
+}) {
   const { verdict, actionVerdicts, reasons, notes = [] } = props.proposed;
   const t = useText();
   const count = (letter: string) =>

@@ -1,23 +1,23 @@
 import Button from '@material-ui/core/Button';
 import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
-import { placeOfProblem, type TextPlace } from './policyProblem';
+import { parseErrorPosition, type SourcePosition } from './policyProblem';
 
 /** What fails or has no effect in a policy, with a way to each line that is named. */
 export const PolicyWarnings = (props: {
   warnings?: readonly string[];
-  onShow(place: TextPlace): void;
+  onShow(position: SourcePosition): void;
 }) => {
   const { warnings = [], onShow } = props;
   const t = useText();
   if (warnings.length === 0) return null;
   const items = warnings.map(warning => {
-    const place = placeOfProblem(warning);
-    return place ? (
+    const position = parseErrorPosition(warning);
+    return position ? (
       <>
         {warning}{' '}
-        <Button color="inherit" size="small" onClick={() => onShow(place)}>
-          {t('policy.trial.show', { line: String(place.line) })}
+        <Button color="inherit" size="small" onClick={() => onShow(position)}>
+          {t('policy.trial.show', { line: String(position.line) })}
         </Button>
       </>
     ) : (

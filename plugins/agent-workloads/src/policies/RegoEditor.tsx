@@ -68,7 +68,7 @@ export const RegoEditor = (props: {
       minHeight="80px"
       maxHeight="60vh"
       extensions={extensions}
-      // With the key Tab, people leave the editor.
+      // Tab must move the focus out of the editor, for keyboard users.
       indentWithTab={false}
       onCreateEditor={setView}
       onChange={onChange}

@@ -44,7 +44,8 @@ async function open(change: Partial<RuleOffer> = {}) {
     waitFor(() => expect(save).toBeEnabled(), { timeout: 5_000 });
   return { api, save, untilReady, dialog: screen.getByRole('dialog') };
 }
-const box = (name: string | RegExp) => screen.getByRole('checkbox', { name });
+const getCheckbox = (name: string | RegExp) =>
+  screen.getByRole('checkbox', { name });
 
 it('replays the past, and names the rejections and the terms', async () => {
   const gate = {
@@ -110,7 +111,7 @@ it('sends the chosen values, and forgets them when other parameters must match',
     ...(await preview(...call)),
     combinations: reordered,
   }));
-  await userEvent.click(box(/^ls ?<U\+202E> ?9 approved, 1 rejected/));
+  await userEvent.click(getCheckbox(/^ls ?<U\+202E> ?9 approved, 1 rejected/));
   expect(save).toBeDisabled();
   await untilReady();
   expect(api.sent('/previews').at(-1)).toEqual({
@@ -118,8 +119,8 @@ it('sends the chosen values, and forgets them when other parameters must match',
     choices: { combinations: ['a'] },
   });
   expect(dialog).toHaveTextContent(/npm test.*ls/);
-  await userEvent.click(box('folder'));
-  expect(box(/^npm test/)).toBeDisabled();
+  await userEvent.click(getCheckbox('folder'));
+  expect(getCheckbox(/^npm test/)).toBeDisabled();
   await untilReady();
   await userEvent.click(save);
   await screen.findByText('Saved');

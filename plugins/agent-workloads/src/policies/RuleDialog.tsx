@@ -11,7 +11,7 @@ import type {
 import { VisibleText } from '../files/diff/VisibleText';
 import { FormField } from '../form/FormField';
 import { formatProblem } from '../form/formatProblem';
-import { numberProblem, typedNumber } from '../form/typedNumber';
+import { getNumberProblem, parseNumberInput } from '../form/parseNumberInput';
 import { Await } from '../shared/components/Await';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { useText } from '../shared/hooks/useText';
@@ -50,29 +50,35 @@ export const RuleDialog = (props: {
   const t = useText();
   const classes = useStyles();
   const [choices, setChoices] = useState(action.choices ?? {});
-  const [typed, setTyped] = useState<Record<string, string>>({});
+  const [inputs, setInputs] = useState<Record<string, string>>({});
   const request = { ...action, choices };
-  const { data, take, ...preview } = useRuleDraft(pipeline, request);
+  const { data, saveRule, ...preview } = useRuleDraft(pipeline, request);
   // The form keeps the last preview while the next one loads.
-  const [{ offer, free }, setLast] = useState({ ...choices, offer: data });
-  if (data && data !== offer) setLast({ ...choices, offer: data });
+  const [{ offer, free: previewedFreeParameters }, setLastPreview] = useState({
+    ...choices,
+    offer: data,
+  });
+  if (data && data !== offer) setLastPreview({ ...choices, offer: data });
   const { parameters = [], combinations = [], limit } = offer ?? {};
   const query = { ...preview, data: offer };
   const findProblem = (text?: string) =>
-    text === undefined ? undefined : numberProblem(text, { whole: !limit });
-  const isCurrent = data && !Object.values(typed).some(findProblem);
-  const field = (name: 'limit' | 'dailyLimit', suggested: string | number) => (
+    text === undefined ? undefined : getNumberProblem(text, { whole: !limit });
+  const isCurrent = data && !Object.values(inputs).some(findProblem);
+  const renderLimitField = (
+    name: 'limit' | 'dailyLimit',
+    suggested: string | number,
+  ) => (
     <FormField
       label={t(`policy.form.${name}`, {
         unit: limit?.currency ?? t('policy.form.actions'),
       })}
       inputMode="decimal"
-      value={typed[name] ?? String(suggested)}
-      problem={formatProblem(t, findProblem(typed[name]))}
+      value={inputs[name] ?? String(suggested)}
+      problem={formatProblem(t, findProblem(inputs[name]))}
       onChange={text => {
-        setTyped({ ...typed, [name]: text });
+        setInputs({ ...inputs, [name]: text });
         if (!findProblem(text))
-          setChoices({ ...choices, [name]: typedNumber(text) });
+          setChoices({ ...choices, [name]: parseNumberInput(text) });
       }}
     />
   );
@@ -82,11 +88,11 @@ export const RuleDialog = (props: {
       action={offer && t(`policy.form.${offer.mayTake ? 'add' : 'request'}`)}
       disabled={!isCurrent || Boolean(offer?.problem)}
       onConfirm={async () =>
-        offer && onSaved({ offer, ...(await take(offer)) })
+        offer && onSaved({ offer, ...(await saveRule(offer)) })
       }
       onClose={props.onClose}
     >
-      <Await query={query} failed={t('policy.form.failed')} skeleton={320}>
+      <Await query={query} errorTitle={t('policy.form.failed')} skeleton={320}>
         {loaded => (
           <>
             <div style={{ overflowWrap: 'anywhere' }}>
@@ -112,7 +118,7 @@ export const RuleDialog = (props: {
             />
             {combinations.some(({ values }) => values.length > 0) && (
               <Checkboxes
-                key={String(free)}
+                key={String(previewedFreeParameters)}
                 legend={t('policy.form.combinations', {
                   selected: `${
                     combinations.filter(one => one.isSelected).length
@@ -120,7 +126,7 @@ export const RuleDialog = (props: {
                   all: `${combinations.length}`,
                 })}
                 // Their IDs depend on the free parameters.
-                disabled={!data && free !== choices.free}
+                disabled={!data && previewedFreeParameters !== choices.free}
                 options={combinations.map(
                   ({ id, approved, rejected, ...one }) => ({
                     id,
@@ -134,10 +140,14 @@ export const RuleDialog = (props: {
               />
             )}
             <div className={classes.limits}>
-              {limit && field('limit', limit.value)}
-              {field('dailyLimit', loaded.dailyLimit)}
+              {limit && renderLimitField('limit', limit.value)}
+              {renderLimitField('dailyLimit', loaded.dailyLimit)}
             </div>
-            <RuleReplay pipeline={pipeline} offer={loaded} isOld={!isCurrent} />
+            <RuleReplay
+              pipeline={pipeline}
+              offer={loaded}
+              isStale={!isCurrent}
+            />
           </>
         )}
       </Await>

@@ -49,12 +49,12 @@ export const RuleList = (
     rules: PipelineRules;
     /** Says what a rule stopped at a gate. Such rules come first. */
     describeStopped?(rule: Rule): string | undefined;
-    buttonsOf?(rule: TeamRule): ReactNode;
-    /** Stands below the team rules. */
+    renderButtons?(rule: TeamRule): ReactNode;
+    /** Rendered below the team rules. */
     children?: ReactNode;
   },
 ) => {
-  const { environment, describeStopped, buttonsOf } = props;
+  const { environment, describeStopped, renderButtons } = props;
   const { rules, teamRules, server, problems, autoApprovals } = props.rules;
   const { mode, threshold, opaPolicy = 'strict' } = props.terms ?? {};
   const t = useText();
@@ -122,7 +122,7 @@ export const RuleList = (
                 key={rule.name}
                 environment={environment}
                 rule={rule}
-                buttons={buttonsOf?.(rule)}
+                buttons={renderButtons?.(rule)}
               />
             ))}
           </DividedList>
@@ -130,7 +130,7 @@ export const RuleList = (
         <Muted as="div">
           {teamRules.length === 0 && `${t('policy.team.none')} `}
           {teamRules.length > 1 && `${t('policy.team.overlap')} `}
-          {formatFrame(t, props.rules)}
+          {formatTeamRuleLimits(t, props.rules)}
         </Muted>
       </div>
       {autoApprovals && (
@@ -174,9 +174,12 @@ function UncountedActions({
   );
 }
 
-function formatFrame(t: Text, { frame, problems }: PipelineRules): string {
+function formatTeamRuleLimits(
+  t: Text,
+  { frame, problems }: PipelineRules,
+): string {
   if (!frame) {
-    // The frame may be a part of what the portal could not read.
+    // The limits may be in a policy that the backend couldn't read.
     return t(`policy.frame.${problems.length > 0 ? 'unknown' : 'none'}`);
   }
   const limits = formatLimits(t, frame);

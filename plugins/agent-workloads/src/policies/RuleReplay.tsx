@@ -17,9 +17,9 @@ export const RuleReplay = (props: {
   pipeline: PipelineRef;
   offer: RuleOffer;
   /** True if the form has changed since this preview. */
-  isOld: boolean;
+  isStale: boolean;
 }) => {
-  const { pipeline, offer, isOld } = props;
+  const { pipeline, offer, isStale } = props;
   const { rejected, rejections, spared, gates, people, fromList } = offer;
   const {
     limit,
@@ -31,7 +31,7 @@ export const RuleReplay = (props: {
   const t = useText();
   if (offer.problem) return <Notice severity="error">{offer.problem}</Notice>;
   const sum = formatSums(t, offer.sums);
-  const free = offer.free?.join(', ');
+  const freeParameterNames = offer.free?.join(', ');
   const days = t('policy.form.days', { count: offer.days });
   const hidden = rejected - rejections.length;
   const isRejectedElsewhere = offer.combinations.some(
@@ -42,8 +42,8 @@ export const RuleReplay = (props: {
       <Box
         role="status"
         display="grid"
-        aria-busy={isOld}
-        color={isOld ? 'text.secondary' : undefined}
+        aria-busy={isStale}
+        color={isStale ? 'text.secondary' : undefined}
       >
         <strong>
           {t('policy.form.approved', {
@@ -71,10 +71,12 @@ export const RuleReplay = (props: {
           </div>
         )}
       </Box>
-      {free && (
+      {freeParameterNames && (
         <Notice severity={limit ? 'info' : 'warning'}>
           <VisibleText
-            text={t(`policy.form.${limit ? 'free' : 'unlimited'}`, { free })}
+            text={t(`policy.form.${limit ? 'free' : 'unlimited'}`, {
+              free: freeParameterNames,
+            })}
           />
         </Notice>
       )}

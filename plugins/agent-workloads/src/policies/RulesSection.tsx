@@ -6,7 +6,7 @@ import type {
   TeamRule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Await } from '../shared/components/Await';
-import { Failure } from '../shared/components/Failure';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { Notice } from '../shared/components/Notice';
 import { Section } from '../shared/components/Section';
 import type { ServerQuery } from '../shared/hooks/useServerQuery';
@@ -16,7 +16,7 @@ import { RuleList } from './RuleList';
 import { SuggestedRules } from './SuggestedRules';
 import { type RuleChange, useChangeRule } from './useRules';
 
-/** The rules of a pipeline in words. Permitted people add and change team rules. */
+/** Describes a pipeline's rules. Users with permission can add and change team rules. */
 export const RulesSection = (props: {
   pipeline: PipelineRef;
   rules: ServerQuery<PipelineRules>;
@@ -29,43 +29,43 @@ export const RulesSection = (props: {
 }) => {
   const { pipeline, rules, hasDraft, onDiscard, onSaved } = props;
   const t = useText();
-  const changing = useChangeRule(pipeline, onSaved);
-  const changed = changing.data;
-  const disabled = hasDraft || changing.isPending;
-  const button = ({ name, title }: TeamRule, change: RuleChange) => (
+  const mutation = useChangeRule(pipeline, onSaved);
+  const changed = mutation.data;
+  const disabled = hasDraft || mutation.isPending;
+  const renderButton = ({ name, title }: TeamRule, change: RuleChange) => (
     <Button
       size="small"
       variant="outlined"
       disabled={disabled}
-      onClick={() => changing.mutate({ rule: name, title, change })}
+      onClick={() => mutation.mutate({ rule: name, title, change })}
     >
       {t(`policy.team.${change}`)}
     </Button>
   );
-  const buttonsOf = (rule: TeamRule) => (
+  const renderButtons = (rule: TeamRule) => (
     <>
-      {rule.state === 'paused' && button(rule, 'resume')}
-      {rule.needsReview && button(rule, 'keep')}
-      {rule.until && button(rule, 'renew')}
-      {button(rule, 'remove')}
+      {rule.state === 'paused' && renderButton(rule, 'resume')}
+      {rule.needsReview && renderButton(rule, 'keep')}
+      {rule.until && renderButton(rule, 'renew')}
+      {renderButton(rule, 'remove')}
     </>
   );
   return (
     <Section title={t('policy.rules.title')}>
-      <Await query={rules} failed={t('policy.rules.failed')} skeleton={120}>
+      <Await query={rules} errorTitle={t('policy.rules.failed')} skeleton={120}>
         {loaded => (
           <>
             <RuleList
               environment={pipeline}
               rules={loaded}
               {...props.context}
-              buttonsOf={loaded.mayEdit ? buttonsOf : undefined}
+              renderButtons={loaded.mayEdit ? renderButtons : undefined}
             >
               <SuggestedRules
                 pipeline={pipeline}
                 version={props.version}
                 disabled={disabled}
-                onAdded={rule => changing.mutate({ rule, change: 'add' })}
+                onAdded={rule => mutation.mutate({ rule, change: 'add' })}
               />
             </RuleList>
             {hasDraft && loaded.mayEdit && (
@@ -79,10 +79,10 @@ export const RulesSection = (props: {
           </>
         )}
       </Await>
-      {changing.error && (
-        <Failure
+      {mutation.error && (
+        <ErrorAlert
           title={t('policy.team.failed')}
-          error={changing.error}
+          error={mutation.error}
           style={{ marginTop: 16 }}
         />
       )}

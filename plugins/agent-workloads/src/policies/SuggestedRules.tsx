@@ -46,7 +46,11 @@ export const SuggestedRules = (props: {
   return (
     <div>
       <h3>{t('policy.suggested.title')}</h3>
-      <Await query={query} failed={t('policy.suggested.failed')} skeleton={20}>
+      <Await
+        query={query}
+        errorTitle={t('policy.suggested.failed')}
+        skeleton={20}
+      >
         {({ reason, kinds }) => [reason, ...kinds.map(renderKind)]}
       </Await>
       {open && (

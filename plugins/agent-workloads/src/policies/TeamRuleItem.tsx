@@ -56,9 +56,9 @@ export const TeamRuleItem = (props: {
       {people.length > 0 && (
         <div>
           {t('policy.team.people')}{' '}
-          {people.map((person, place) => (
+          {people.map((person, index) => (
             <Fragment key={person}>
-              {place > 0 && ', '}
+              {index > 0 && ', '}
               <EntityLink entityRef={person} />
             </Fragment>
           ))}

@@ -3,7 +3,7 @@ import type {
   PipelinePolicy,
   PipelineRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Failure } from '../shared/components/Failure';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
 import { useConfirmPolicy } from './usePolicy';
@@ -51,7 +51,7 @@ export const UpgradeReview = (props: {
         </div>
       )}
       {confirm.error && (
-        <Failure title={t('policy.upgrade.failed')} error={confirm.error} />
+        <ErrorAlert title={t('policy.upgrade.failed')} error={confirm.error} />
       )}
     </Notice>
   );

@@ -3,7 +3,7 @@ import type {
   TeamRule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { formatSums } from '../shared/format/formatSums';
-import { localeFor } from '../shared/format/time';
+import { resolveLocale } from '../shared/format/time';
 import type { Text } from '../shared/hooks/useText';
 
 export type Rule = PipelineRules['rules'][number];
@@ -67,7 +67,7 @@ export function formatSpotChecks(t: Text, { spotChecks }: TeamRule): string {
 export function formatDay(t: Text, day: string): string {
   const date = new Date(`${day}T00:00:00Z`);
   if (Number.isNaN(date.getTime())) return day;
-  const locale = localeFor(t('common.locale'), navigator.languages);
+  const locale = resolveLocale(t('common.locale'), navigator.languages);
   return date.toLocaleDateString(locale, {
     dateStyle: 'long',
     timeZone: 'UTC',

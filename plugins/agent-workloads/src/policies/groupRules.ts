@@ -13,7 +13,7 @@ const USES_THRESHOLD = [
   'action-confidence-low',
 ];
 const STRICT_ONLY = ['destructive-unknown', 'action-confidence-low'];
-const ABOUT_PAGES = [
+const WEB_PAGE_CODES = [
   'domain-not-allowed',
   'pages-unknown',
   'pages-hopeless',
@@ -37,7 +37,7 @@ export function getRuleGroup(
       (rule.verdict === 'allow' || rule.verdict === 'review')) ||
     (terms.threshold !== undefined && hasOnly(rule, ['threshold-unknown'])) ||
     (terms.opaPolicy === 'permissive' && hasOnly(rule, STRICT_ONLY)) ||
-    (takesUrls === false && hasOnly(rule, ABOUT_PAGES));
+    (takesUrls === false && hasOnly(rule, WEB_PAGE_CODES));
   return isUnlikely ? 'unlikely' : rule.verdict ?? 'other';
 }
 

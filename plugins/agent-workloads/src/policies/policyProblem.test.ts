@@ -1,4 +1,4 @@
-import { placeOfProblem } from './policyProblem';
+import { parseErrorPosition } from './policyProblem';
 
 it.each([
   [
@@ -11,5 +11,5 @@ it.each([
   ],
   ['The policy did not answer within 5000 ms', undefined],
 ])('finds the place in "%s"', (message, place) =>
-  expect(placeOfProblem(message)).toEqual(place),
+  expect(parseErrorPosition(message)).toEqual(place),
 );

@@ -4,14 +4,14 @@ import {
   type PipelineRef,
   type PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useSettled } from '../shared/hooks/useSettled';
+import { useDebouncedValue } from '../shared/hooks/useDebouncedValue';
 import {
   useServerMutation,
   useServerQuery,
 } from '../shared/hooks/useServerQuery';
 
-/** A trial judges many gates, so it waits until people pause. */
-const TYPING_MS = 1_000;
+/** A trial evaluates many gates, so it waits for a pause in typing. */
+const DEBOUNCE_MS = 1_000;
 
 /** The own policy of a pipeline, as it was when the page opened. */
 export function usePolicy(pipeline: PipelineRef) {
@@ -21,7 +21,7 @@ export function usePolicy(pipeline: PipelineRef) {
   );
 }
 
-/** Judges past gates, and the proposal if there is one, with a draft. Changes nothing. */
+/** Dry-runs a draft against past gates and an optional proposal. */
 export function useTrial(pipeline: PipelineRef) {
   return useServerMutation(
     async (
@@ -34,15 +34,15 @@ export function useTrial(pipeline: PipelineRef) {
   );
 }
 
-/** Judges past gates with a text while people write it. Another text aborts the request. */
+/** Evaluates a draft against past gates as the user types. Further edits abort the request. */
 export function useForecast(pipeline: PipelineRef, text: string) {
   const { cluster, namespace, name } = pipeline;
-  const settled = useSettled(text, TYPING_MS);
+  const debounced = useDebouncedValue(text, DEBOUNCE_MS);
   return useServerQuery(
     ['policy forecast', cluster, namespace, name, text],
     // Tests change no verdict, and an error in them would hide the answer.
     (api, options) => api.tryPolicy(pipeline, { text, tests: '' }, options),
-    { enabled: settled === text },
+    { enabled: debounced === text },
   );
 }
 
@@ -68,7 +68,7 @@ export function useSavePolicy(
   });
 }
 
-/** Gives a pipeline the policy of one that is gone, or none. */
+/** Adopts the policy of a removed pipeline, or declines it by saving an empty one. */
 export function useLeftOverAnswer(
   pipeline: PipelineRef,
   version: string,

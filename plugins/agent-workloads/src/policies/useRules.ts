@@ -11,7 +11,7 @@ import {
   useServerQuery,
   useInvalidate,
 } from '../shared/hooks/useServerQuery';
-import { useSettled } from '../shared/hooks/useSettled';
+import { useDebouncedValue } from '../shared/hooks/useDebouncedValue';
 import { useText } from '../shared/hooks/useText';
 
 /** The rules that count at the gates of a pipeline. */
@@ -22,7 +22,7 @@ export function useRules(pipeline: PipelineRef) {
   );
 }
 
-/** They load again with each version of the policy. */
+/** Suggested rules, refetched whenever the policy's version changes. */
 export const useSuggestions = (pipeline: PipelineRef, version: string) =>
   useServerQuery(['rule suggestions', pipeline, version], (api, options) =>
     api.listRuleSuggestions(pipeline, options),
@@ -42,7 +42,7 @@ export function useChangeRule(
   return useServerMutation(async (api, input: Input) => {
     const { rule, change } = input;
     if (change !== 'add') await api.changeRule(pipeline, { rule, change });
-    // The change counts, also if this fails.
+    // The rule is saved even if reloading the policy fails.
     const policy = await api.getPolicy(pipeline).catch(() => undefined);
     invalidate();
     if (policy) onSaved(policy);
@@ -50,20 +50,20 @@ export function useChangeRule(
   });
 }
 
-/** Previews a rule when people pause, and saves it. */
+/** Returns a debounced preview of a rule, and a function that saves it. */
 export function useRuleDraft(pipeline: PipelineRef, request: RuleRequest) {
   const t = useText();
   const api = useApi(agentWorkloadsApiRef);
   const preview = useServerQuery(
     ['rule preview', request],
     (_, options) => api.previewRule(pipeline, request, options),
-    { enabled: useSettled(request.choices) === request.choices },
+    { enabled: useDebouncedValue(request.choices) === request.choices },
   );
-  const take = ({ id }: { id: string }) =>
+  const saveRule = ({ id }: { id: string }) =>
     api.takeOffer(pipeline, { ...request, id }).catch((cause: unknown) => {
       if (!(cause instanceof ApiError && cause.status === 409)) throw cause;
       preview.refetch();
       throw new Error(t('policy.form.conflict', { why: cause.message }));
     });
-  return { ...preview, take };
+  return { ...preview, saveRule };
 }

@@ -1,11 +1,11 @@
 import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
-import { reportOf } from '../files/artifacts';
+import { findReport } from '../files/artifacts';
 import { ReportView } from '../files/ReportView';
 import { useArtifacts } from '../files/useStoredFile';
-import { Failure } from '../shared/components/Failure';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { Section } from '../shared/components/Section';
-import { attemptIn, useLinks } from '../shared/hooks/useLinks';
+import { getAttemptParam, useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
 import type { AttemptProps } from './AttemptProps';
@@ -28,7 +28,7 @@ export const AnswerSection = ({ workload, attempt }: AttemptProps) => {
   if (!files)
     return (
       error && (
-        <Failure
+        <ErrorAlert
           title={t('workload.artifacts.reportFailed')}
           error={error}
           gutterBottom
@@ -36,18 +36,18 @@ export const AnswerSection = ({ workload, attempt }: AttemptProps) => {
       )
     );
   // Evidence says what the agent wanted to do, and not how the run ended.
-  const report = reportOf(
+  const report = findReport(
     files.filter(({ artifact }) => artifact !== 'evidence'),
   );
   if (!report) return null;
-  const whole = links.workload(workload, 'artifacts', {
+  const reportLink = links.workload(workload, 'artifacts', {
     ...(uid && { uid }),
-    attempt: attemptIn(workload, attempt),
+    attempt: getAttemptParam(workload, attempt),
   });
   return (
     <Section
       title={t('workload.answer.title')}
-      aside={<Link to={whole}>{t('workload.answer.whole')}</Link>}
+      aside={<Link to={reportLink}>{t('workload.answer.whole')}</Link>}
     >
       <div className={classes.answer}>
         <ReportView report={report} artifacts={files} onlyLead />

@@ -8,15 +8,15 @@ import { ReportSection } from '../files/ReportSection';
 import { Section } from '../shared/components/Section';
 import { useText } from '../shared/hooks/useText';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
-import { useRecord } from '../shared/hooks/useWorkload';
+import { useWorkloadAtAttempt } from '../shared/hooks/useWorkload';
 import { useArtifacts } from '../files/useStoredFile';
 import { OutcomeSection } from '../gate/outcome/OutcomeSection';
 import {
   type Artifact,
-  artifactKey,
-  imagesOf,
-  reportOf,
-  withClearTitles,
+  getArtifactKey,
+  listImages,
+  findReport,
+  disambiguateTitles,
 } from '../files/artifacts';
 import type { AttemptProps } from './AttemptProps';
 import { useStepTitles } from './useStepTitles';
@@ -28,10 +28,18 @@ export const ArtifactsTab = ({ workload, attempt }: AttemptProps) => {
   const ended = attempt !== workload.attempt || isFinalPhase(workload.phase);
   const none = ended ? 'never' : 'empty';
   return (
-    <Await query={query} failed={t('workload.artifacts.failed')} skeleton={360}>
+    <Await
+      query={query}
+      errorTitle={t('workload.artifacts.failed')}
+      skeleton={360}
+    >
       {items =>
         items.length > 0 ? (
-          <Stored items={items} workload={workload} attempt={attempt} />
+          <ArtifactSections
+            items={items}
+            workload={workload}
+            attempt={attempt}
+          />
         ) : (
           <EmptyState
             title={t(`workload.artifacts.${none}Title`)}
@@ -43,16 +51,16 @@ export const ArtifactsTab = ({ workload, attempt }: AttemptProps) => {
   );
 };
 
-function Stored(props: AttemptProps & { items: Artifact[] }) {
+function ArtifactSections(props: AttemptProps & { items: Artifact[] }) {
   const { items, workload, attempt } = props;
   const t = useText();
-  const record = useRecord(workload, attempt).data;
+  const record = useWorkloadAtAttempt(workload, attempt).data;
   const [viewed, setViewed] = useSearchParam('artifact');
   const stepTitles = useStepTitles(props);
-  const report = reportOf(items);
-  const images = imagesOf(items);
-  const shown = withClearTitles(items).find(
-    item => artifactKey(item) === viewed,
+  const report = findReport(items);
+  const images = listImages(items);
+  const shown = disambiguateTitles(items).find(
+    item => getArtifactKey(item) === viewed,
   );
   return (
     <>
@@ -76,7 +84,7 @@ function Stored(props: AttemptProps & { items: Artifact[] }) {
         <ArtifactTable
           artifacts={items}
           stepTitles={stepTitles}
-          onView={artifact => setViewed(artifactKey(artifact))}
+          onView={artifact => setViewed(getArtifactKey(artifact))}
         />
       </Section>
       {shown && (

@@ -3,7 +3,10 @@ import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-wor
 import { Notice } from '../shared/components/Notice';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useAttempt } from '../shared/hooks/useWorkload';
-import { type BlockedSteps, blockedSteps } from './steps/blockedSteps';
+import {
+  type BlockedSteps,
+  groupBlockedSteps,
+} from './steps/groupBlockedSteps';
 import { BlockedText } from './steps/BlockedText';
 import { useText } from '../shared/hooks/useText';
 import { getStepTitle } from '../shared/format/stepTitle';
@@ -17,14 +20,14 @@ export const BlockedNotice = (props: {
   const { workload, reason } = props;
   const t = useText();
   const view = useAttempt(workload, workload.attempt).data;
-  const groups = view ? blockedSteps(view.nodes) : [];
-  const whole = workload.phase === 'Running' ? 'stands' : 'run';
+  const groups = view ? groupBlockedSteps(view.nodes) : [];
+  const runTitleKey = workload.phase === 'Running' ? 'stands' : 'run';
   return (
     <Notice
       severity="warning"
       title={t(
         view && groups.length === 0
-          ? `workload.blocked.${whole}`
+          ? `workload.blocked.${runTitleKey}`
           : 'workload.blocked.title',
       )}
       gutterBottom

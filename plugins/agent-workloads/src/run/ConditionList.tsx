@@ -11,18 +11,20 @@ import { useText } from '../shared/hooks/useText';
 type Condition = WorkloadDetail['conditions'][number];
 
 /** Conditions that report a problem when they are true. */
-export const ALARMS = [
+export const PROBLEM_CONDITIONS = [
   'GateTampered',
   'EvidenceChanged',
   'ResultDiffers',
   'ApprovalHeld',
 ];
 
-function toneOf({ type, status }: Condition): 'ok' | 'failed' | 'idle' {
+function getTone({ type, status }: Condition): 'ok' | 'failed' | 'idle' {
   if (status === 'Unknown') {
     return 'idle';
   }
-  return (status === 'True') === ALARMS.includes(type) ? 'failed' : 'ok';
+  return (status === 'True') === PROBLEM_CONDITIONS.includes(type)
+    ? 'failed'
+    : 'ok';
 }
 
 /** The conditions of the workload. */
@@ -38,7 +40,7 @@ export const ConditionList = (props: { conditions: readonly Condition[] }) => {
         {conditions.map(condition => (
           <li key={condition.type}>
             <ButtonRow gap={12}>
-              <StatusLabel tone={toneOf(condition)} plain>
+              <StatusLabel tone={getTone(condition)} plain>
                 {condition.reason}
               </StatusLabel>
               <Muted>

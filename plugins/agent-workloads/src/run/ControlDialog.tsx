@@ -10,10 +10,10 @@ import { Notice } from '../shared/components/Notice';
 import { asError } from '../shared/format/errors';
 import { useControl } from './useControl';
 import { type ControlAction, getEffectText, isSpecChanged } from './controls';
-import { DoneAlready } from './DoneAlready';
+import { CompletedActions } from './CompletedActions';
 import { type ChangedInputs, RunInputs } from './RunInputs';
 import { useText } from '../shared/hooks/useText';
-import { useTries } from '../form/useTries';
+import { useSubmitAttempts } from '../form/useSubmitAttempts';
 import { YamlSnippet } from '../shared/components/YamlSnippet';
 import { toHeadline } from '../shared/format/headline';
 
@@ -33,27 +33,30 @@ const useStyles = makeStyles({
 export const ControlDialog = (props: {
   action: ControlAction;
   runs: readonly WorkloadSummary[];
-  /** The workload as the page shows it. Without it, the dialog looks at each workload before it acts. */
-  seen?: WorkloadDetail;
+  /**
+   * The workload that the page displays. If omitted, each one is fetched before
+   * the action is applied.
+   */
+  displayed?: WorkloadDetail;
   onClose(): void;
 }) => {
-  const { action, runs, seen, onClose } = props;
+  const { action, runs, displayed, onClose } = props;
   const t = useText();
   const classes = useStyles();
   const control = useControl();
   const [outcomes, setOutcomes] = useState<readonly Outcome[]>([]);
   const [inputs, setInputs] = useState<ChangedInputs>({});
-  const tries = useTries<HTMLDivElement>();
+  const attempts = useSubmitAttempts<HTMLDivElement>();
   // The user can correct what the backend refused, and send it again.
-  const isOpen = outcomes.every(each => seen && each.severity === 'error');
+  const isOpen = outcomes.every(each => displayed && each.severity === 'error');
 
-  const actOn = async (run: WorkloadSummary): Promise<Outcome> => {
+  const applyToRun = async (run: WorkloadSummary): Promise<Outcome> => {
     const subject = { key: run.uid, name: run.name };
     try {
-      const workload = seen ?? (await control.look(run));
-      if (!seen && action === 'runAgain' && isSpecChanged(workload))
+      const workload = displayed ?? (await control.getWorkload(run));
+      if (!displayed && action === 'runAgain' && isSpecChanged(workload))
         throw new Error(t('control.specChangedElsewhere'));
-      const { changed, message } = await control.act(
+      const { changed, message } = await control.applyAction(
         action,
         workload,
         inputs.changes,
@@ -67,19 +70,19 @@ export const ControlDialog = (props: {
       return { ...subject, severity: 'error', text: asError(cause).message };
     }
   };
-  const act = async () => {
-    if (inputs.isWrong) {
-      tries.refuse();
+  const handleConfirm = async () => {
+    if (inputs.isInvalid) {
+      attempts.showErrors();
       return;
     }
     setOutcomes([]);
     const results: Outcome[] = [];
     for (const run of runs) {
-      results.push(await actOn(run));
+      results.push(await applyToRun(run));
       setOutcomes([...results]);
     }
     control.invalidate();
-    if (seen && results.every(({ severity }) => severity === 'success'))
+    if (displayed && results.every(({ severity }) => severity === 'success'))
       onClose();
   };
   const name = t(`control.${action}`);
@@ -99,27 +102,27 @@ export const ControlDialog = (props: {
             })
       }
       action={isOpen ? name : undefined}
-      onConfirm={act}
+      onConfirm={handleConfirm}
       onClose={onClose}
     >
       {isOpen && [...effects].map(key => <div key={key}>{t(key)}</div>)}
-      {isOpen && seen && action === 'runAgain' && (
-        <div ref={tries.form} style={{ display: 'contents' }}>
-          {seen.gates.length > 0 && (
+      {isOpen && displayed && action === 'runAgain' && (
+        <div ref={attempts.form} style={{ display: 'contents' }}>
+          {displayed.gates.length > 0 && (
             <Notice severity="info">
-              {t('control.endsFirst', { attempt: String(seen.attempt) })}
+              {t('control.endsFirst', { attempt: String(displayed.attempt) })}
             </Notice>
           )}
-          {isSpecChanged(seen) && (
+          {isSpecChanged(displayed) && (
             <div>
               <Notice severity="warning">{t('control.specChanged')}</Notice>
-              <YamlSnippet text={writeYaml(seen.controls?.specChanges)} />
+              <YamlSnippet text={writeYaml(displayed.controls?.specChanges)} />
             </div>
           )}
-          <DoneAlready workload={seen} />
+          <CompletedActions workload={displayed} />
           <RunInputs
-            workload={seen}
-            isTried={tries.isTried}
+            workload={displayed}
+            wasSubmitted={attempts.wasSubmitted}
             onChange={setInputs}
           />
         </div>

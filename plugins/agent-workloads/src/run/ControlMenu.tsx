@@ -12,12 +12,12 @@ import {
   CONTROL_ACTIONS,
   type ControlAction,
   getEffectText,
-  refusalOf,
+  getDisabledReason,
 } from './controls';
 import { StopDialog } from '../stop/StopDialog';
 import { useStops } from '../stop/useStops';
 
-const [again, ...others] = CONTROL_ACTIONS;
+const [runAgainAction, ...otherActions] = CONTROL_ACTIONS;
 
 const useStyles = makeStyles(theme => ({
   item: { maxWidth: 400, whiteSpace: 'normal' },
@@ -38,8 +38,8 @@ export const ControlMenu = (props: {
   const canStop = useStops().data?.canStop;
   const [isStopping, setStopping] = useState(false);
   const close = () => setAnchor(undefined);
-  const itemOf = (action: ControlAction) => {
-    const refusal = refusalOf(workload, action);
+  const renderItem = (action: ControlAction) => {
+    const refusal = getDisabledReason(workload, action);
     // People must be able to reach a refused action with the keyboard to read why.
     return (
       <MenuItem
@@ -70,7 +70,7 @@ export const ControlMenu = (props: {
         <MoreVertIcon />
       </IconButton>
       <Menu open={anchor !== undefined} anchorEl={anchor} onClose={close}>
-        {!workload.external && itemOf(again)}
+        {!workload.external && renderItem(runAgainAction)}
         {copyLink && (
           <MenuItem component={Link} to={copyLink} className={classes.item}>
             <ListItemText
@@ -79,7 +79,7 @@ export const ControlMenu = (props: {
             />
           </MenuItem>
         )}
-        {others.map(itemOf)}
+        {otherActions.map(renderItem)}
         {canStop && (
           <MenuItem
             className={classes.item}

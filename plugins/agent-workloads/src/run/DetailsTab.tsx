@@ -10,7 +10,7 @@ import { RelativeTime } from '../shared/components/Times';
 import { YamlSnippet } from '../shared/components/YamlSnippet';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-import { useRecord } from '../shared/hooks/useWorkload';
+import { useWorkloadAtAttempt } from '../shared/hooks/useWorkload';
 import { ConditionList } from './ConditionList';
 import { EventsSection } from './EventsSection';
 import { TimelineSection } from './timeline/TimelineSection';
@@ -25,7 +25,7 @@ export const DetailsTab = (props: {
 }) => {
   const { workload, attempt, segment } = props;
   const t = useText();
-  const record = useRecord(workload, attempt).data;
+  const record = useWorkloadAtAttempt(workload, attempt).data;
   const parts = {
     about: record && <About workload={record} />,
     timeline: <TimelineSection workload={workload} attempt={attempt} />,

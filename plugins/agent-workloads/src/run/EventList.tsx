@@ -8,7 +8,7 @@ import { RelativeTime } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
 
 /** This many events are shown at first. */
-const PAGE = 100;
+const PAGE_SIZE = 100;
 
 const useStyles = makeStyles(theme => ({
   event: {
@@ -34,12 +34,12 @@ export const EventList = (props: {
   label: string;
   stepTitles: ReadonlyMap<string, string>;
   /** The page with the details of a step. */
-  linkOf(id: string): string;
+  getStepLink(id: string): string;
 }) => {
-  const { events, label, linkOf } = props;
+  const { events, label, getStepLink } = props;
   const t = useText();
   const classes = useStyles();
-  const { shown, moreButton } = useShowMore(events, PAGE);
+  const { shown, moreButton } = useShowMore(events, PAGE_SIZE);
   return (
     <>
       <DividedList aria-label={label}>
@@ -49,10 +49,10 @@ export const EventList = (props: {
               <RelativeTime at={event.at} />
             </Muted>
             <span>
-              <About
+              <EventSubject
                 about={event.about}
                 stepTitles={props.stepTitles}
-                linkOf={linkOf}
+                getStepLink={getStepLink}
               />
             </span>
             <div>
@@ -78,10 +78,10 @@ export const EventList = (props: {
 };
 
 /** The step, or else the object in the cluster. */
-function About(props: {
+function EventSubject(props: {
   about: KeyedEvent['about'];
   stepTitles: ReadonlyMap<string, string>;
-  linkOf(id: string): string;
+  getStepLink(id: string): string;
 }) {
   const { kind, name, step, nodeId } = props.about;
   if (!step) {
@@ -92,7 +92,7 @@ function About(props: {
     );
   }
   return nodeId ? (
-    <Link to={props.linkOf(nodeId)}>
+    <Link to={props.getStepLink(nodeId)}>
       {props.stepTitles.get(nodeId) ?? step}
     </Link>
   ) : (

@@ -15,7 +15,7 @@ export const EventsSection = ({ workload, attempt }: AttemptProps) => {
   return (
     <Await
       query={useEvents(workload, attempt)}
-      failed={t('workload.events.failed')}
+      errorTitle={t('workload.events.failed')}
       skeleton={240}
     >
       {events => (
@@ -52,7 +52,7 @@ function Events(props: AttemptProps & { events: readonly RunEvent[] }) {
                 events={found}
                 label={title}
                 stepTitles={stepTitles}
-                linkOf={id => links.step(workload, attempt, id)}
+                getStepLink={id => links.step(workload, attempt, id)}
               />
             </Section>
           ),

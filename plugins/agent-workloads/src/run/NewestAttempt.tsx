@@ -4,7 +4,7 @@ import { Notice } from '../shared/components/Notice';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 
-/** Says at the gates of an earlier attempt where the matter is now. */
+/** Links from an earlier attempt's gates to the latest attempt. */
 export const NewestAttempt = ({ workload }: { workload: WorkloadDetail }) => {
   const t = useText();
   const links = useLinks();

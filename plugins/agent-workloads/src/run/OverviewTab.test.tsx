@@ -13,13 +13,13 @@ const WORKLOAD = {
 };
 
 const step = (name: RegExp) => screen.findByRole('button', { name });
-const stepsOf = (nodes: NodeView[]) =>
+const mockSteps = (nodes: NodeView[]) =>
   jest
     .spyOn(RecordedPortal.prototype, 'getAttempt')
     .mockResolvedValue(anAttempt(Date.now(), { nodes }));
 
 /** One step, then many pages with one failure, then a step that collects them. */
-function pagesOf(count: number): NodeView[] {
+function createPageSteps(count: number): NodeView[] {
   const aStep = (id: string, change: Partial<NodeView>): NodeView => ({
     id,
     name: `run.${id}`,
@@ -102,7 +102,7 @@ describe('the steps of a run', () => {
         children: [],
       }),
     );
-    stepsOf(nodes);
+    mockSteps(nodes);
     const read = jest
       .spyOn(RecordedPortal.prototype, 'readLog')
       .mockImplementation(async function* log() {
@@ -119,7 +119,7 @@ describe('the steps of a run', () => {
 
   it('say which try it is, and why the last one failed', async () => {
     const message = 'the site answered 404';
-    stepsOf([
+    mockSteps([
       {
         id: 'reads',
         name: 'run.reads',
@@ -150,7 +150,7 @@ describe('the steps of a run', () => {
     expect(before).toMatch(/^M.+M.+M.+M/);
     const { uid } = await api.getWorkload(WORKLOAD);
     const attempt = await api.getAttempt(WORKLOAD, 1);
-    stepsOf(attempt.nodes.map(node => ({ ...node, phase: 'Failed' })));
+    mockSteps(attempt.nodes.map(node => ({ ...node, phase: 'Failed' })));
     act(() => signals.send({ uid }));
     expect(await step(/^screenshot Failed/)).toBeInTheDocument();
     expect(lines()).toBe(before);
@@ -166,7 +166,7 @@ describe('the steps of a run', () => {
   });
 
   it('share a box when many are alike, which names the failed and opens their list', async () => {
-    stepsOf(pagesOf(1000));
+    mockSteps(createPageSteps(1000));
     await renderPages(RUN);
     await userEvent.click(await step(/^page × 1000 1 failed 999 done$/));
     const list = await screen.findByRole('list', { name: 'page' });
@@ -179,7 +179,7 @@ describe('the steps of a run', () => {
   });
 
   it('are found by their name, also in a box of many', async () => {
-    stepsOf(pagesOf(50));
+    mockSteps(createPageSteps(50));
     await renderPages(RUN);
     await userEvent.type(
       await screen.findByRole('textbox', { name: 'Find a step' }),

@@ -5,17 +5,17 @@ import { AnswerSection } from './AnswerSection';
 import { EmptyState } from '../shared/components/EmptyState';
 import type { AttemptProps } from './AttemptProps';
 import { StepsSection } from './steps/StepsSection';
-import { shownState } from '../shared/theme/tone';
+import { getShownState } from '../shared/theme/tone';
 import { useText } from '../shared/hooks/useText';
-import { useAttempt, useRecord } from '../shared/hooks/useWorkload';
+import { useAttempt, useWorkloadAtAttempt } from '../shared/hooks/useWorkload';
 
 /** The result of an attempt, and its steps with details of the chosen one. */
 export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
   const t = useText();
   const query = useAttempt(workload, attempt);
-  const record = useRecord(workload, attempt).data;
+  const record = useWorkloadAtAttempt(workload, attempt).data;
   // Argo waits at an approved gate while the backend runs actions.
-  const isAtWork = record?.gateHistory.some(
+  const isRunningActions = record?.gateHistory.some(
     ({ state, nodeId }) =>
       state === 'Approved' &&
       query.data?.nodes.some(
@@ -25,13 +25,17 @@ export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
   return (
     <>
       {record?.phase === 'Completed' &&
-        shownState(record) !== 'NothingFound' && (
+        getShownState(record) !== 'NothingFound' && (
           <AnswerSection workload={workload} attempt={attempt} />
         )}
-      {record && (isFinalPhase(record.phase) || isAtWork) && (
+      {record && (isFinalPhase(record.phase) || isRunningActions) && (
         <OutcomeSection workload={record} />
       )}
-      <Await query={query} failed={t('workload.graph.failed')} skeleton={340}>
+      <Await
+        query={query}
+        errorTitle={t('workload.graph.failed')}
+        skeleton={340}
+      >
         {view =>
           view.nodes.length > 0 ? (
             <StepsSection workload={workload} view={view} />

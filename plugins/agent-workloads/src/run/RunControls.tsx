@@ -4,9 +4,9 @@ import { makeStyles } from '@material-ui/core/styles';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 import { ButtonLink } from '../shared/components/ButtonLink';
-import { attemptIn, useLinks } from '../shared/hooks/useLinks';
+import { getAttemptParam, useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-import { type ControlAction, refusalOf } from './controls';
+import { type ControlAction, getDisabledReason } from './controls';
 import { ControlDialog } from './ControlDialog';
 import { ControlMenu } from './ControlMenu';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
@@ -38,29 +38,29 @@ export const RunControls = (props: {
   };
   const copyLink =
     useMayLaunch(workload) && !workload.external
-      ? links.launchAgain(workload, attemptIn(workload, attempt))
+      ? links.launchAgain(workload, getAttemptParam(workload, attempt))
       : undefined;
   const isNewest = attempt === workload.attempt;
   // Beside Approve and Reject, Stop would look like a third answer.
   const waitsForMe = workload.gates.some(gate => gate.waitingForMe);
   // Nobody can run a workload again that is only in the archive.
   const hasControls = isNewest && workload.controls !== undefined;
-  const likely =
-    !workload.external && refusalOf(workload, 'runAgain') === undefined
+  const primaryAction =
+    !workload.external && getDisabledReason(workload, 'runAgain') === undefined
       ? 'runAgain'
       : 'stop';
   return (
     <>
       {hasControls &&
-        !(waitsForMe && likely === 'stop') &&
-        refusalOf(workload, likely) === undefined && (
+        !(waitsForMe && primaryAction === 'stop') &&
+        getDisabledReason(workload, primaryAction) === undefined && (
           <Button
             variant="outlined"
             color="primary"
             className={classes.wide}
-            onClick={() => open(likely)}
+            onClick={() => open(primaryAction)}
           >
-            {t(`control.${likely}`)}
+            {t(`control.${primaryAction}`)}
           </Button>
         )}
       {hasControls && (
@@ -75,7 +75,7 @@ export const RunControls = (props: {
         <ControlDialog
           action={openAction}
           runs={[workload]}
-          seen={workload}
+          displayed={workload}
           onClose={() => setOpenAction(undefined)}
         />
       )}

@@ -5,16 +5,19 @@ import {
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { usePipelines } from '../shared/hooks/usePipelines';
-import { changesOf, nextSpec } from './controls';
+import { toRunAgainChanges, getNextSpec } from './controls';
 import {
   EMPTY_FORM,
   type LaunchForm,
   toLaunchRequest,
 } from '../launch/launchForm';
-import { launchProblems, type LaunchProblems } from '../launch/launchProblems';
-import { startOf } from '../launch/launchStart';
-import { pipelineKey } from '../shared/hooks/useLinks';
-import { FoldedPart } from '../form/FoldedPart';
+import {
+  getLaunchProblems,
+  type LaunchProblems,
+} from '../launch/getLaunchProblems';
+import { getInitialForm } from '../launch/initialForm';
+import { toPipelineKey } from '../shared/hooks/useLinks';
+import { FieldAccordion } from '../form/FieldAccordion';
 import { ParameterFields, TaskFields } from '../launch/LaunchFields';
 import { formatProblem } from '../form/formatProblem';
 import { useText } from '../shared/hooks/useText';
@@ -22,43 +25,43 @@ import { useText } from '../shared/hooks/useText';
 /** What the user changed. */
 export type ChangedInputs = {
   changes?: RunAgainRequest['changes'];
-  isWrong?: boolean;
+  isInvalid?: boolean;
 };
 
 /** The inputs of the next attempt, filled in with those of the last one. Calls `onChange` only if the user changes some. */
 export const RunInputs = (props: {
   workload: WorkloadDetail;
-  /** Whether the user tried to go on. */
-  isTried: boolean;
+  /** Whether the user has tried to submit the form. */
+  wasSubmitted: boolean;
   onChange(inputs: ChangedInputs): void;
 }) => {
-  const { workload, isTried, onChange } = props;
+  const { workload, wasSubmitted, onChange } = props;
   const t = useText();
   const [open, setOpen] = useState(false);
   // Without the other fields of a launch, because nobody could correct them here.
-  const [given] = useState(() => {
-    const { objective, targetUrls, parameters } = startOf(
+  const [initial] = useState(() => {
+    const { objective, targetUrls, parameters } = getInitialForm(
       new URLSearchParams(),
-      { spec: nextSpec(workload) },
+      { spec: getNextSpec(workload) },
     );
     return { ...EMPTY_FORM, objective, targetUrls, parameters };
   });
-  const [form, setForm] = useState(given);
+  const [form, setForm] = useState(initial);
   const { cluster, namespace } = workload;
-  const key = pipelineKey({ cluster, namespace, ...workload.pipeline });
+  const key = toPipelineKey({ cluster, namespace, ...workload.pipeline });
   const pipeline = usePipelines().data?.items.find(
-    each => pipelineKey(each) === key,
+    each => toPipelineKey(each) === key,
   );
   if (!pipeline) return null;
-  const problemsOf = (typed: LaunchForm) =>
-    launchProblems(pipeline, typed, given.parameters);
-  const problems = isTried ? problemsOf(form) : {};
+  const validate = (typed: LaunchForm) =>
+    getLaunchProblems(pipeline, typed, initial.parameters);
+  const problems = wasSubmitted ? validate(form) : {};
   const hasProblems = (found: LaunchProblems) => Object.keys(found).length > 0;
   // Another target is another workload, with another owner to approve it.
   const names = ownParameters(pipeline)
     .map(({ name }) => name)
     .filter(name => name !== pipeline.targetParameter);
-  const part = {
+  const fieldProps = {
     pipeline,
     form,
     getProblem: (field: string) => formatProblem(t, problems[field]),
@@ -66,20 +69,20 @@ export const RunInputs = (props: {
       const next = { ...form, ...change };
       setForm(next);
       onChange({
-        changes: changesOf(toLaunchRequest(pipeline, next)),
-        isWrong: hasProblems(problemsOf(next)),
+        changes: toRunAgainChanges(toLaunchRequest(pipeline, next)),
+        isInvalid: hasProblems(validate(next)),
       });
     },
   };
   return (
-    <FoldedPart
+    <FieldAccordion
       title={t('control.inputs')}
       help={t('control.inputsHelp')}
       open={open || hasProblems(problems)}
       onToggle={setOpen}
     >
-      <TaskFields {...part} />
-      <ParameterFields {...part} names={names} />
-    </FoldedPart>
+      <TaskFields {...fieldProps} />
+      <ParameterFields {...fieldProps} names={names} />
+    </FieldAccordion>
   );
 };

@@ -11,10 +11,10 @@ import { useDossier } from '../gate/useDossier';
 import { Notice } from '../shared/components/Notice';
 import { QuotingText } from '../shared/components/RefText';
 import { splitBudgetLink } from '../shared/format/splitBudgetLink';
-import { shownState } from '../shared/theme/tone';
+import { getShownState } from '../shared/theme/tone';
 import { useText } from '../shared/hooks/useText';
 import { BlockedNotice } from './BlockedNotice';
-import { ALARMS } from './ConditionList';
+import { PROBLEM_CONDITIONS } from './ConditionList';
 import { RevocationNotice } from './RevocationNotice';
 import { GateEndNotice } from './GateEndNotice';
 
@@ -27,7 +27,7 @@ export const RunNotices = (props: {
   const { workload, showsGate } = props;
   const isAboutGate =
     workload.gates.length > 0 ||
-    ['Rejected', 'Expired'].includes(shownState(workload));
+    ['Rejected', 'Expired'].includes(getShownState(workload));
   const onlyGate = workload.gateHistory.length === 1 && workload.gateHistory[0];
   const blocked = workload.blocked && (
     <BlockedNotice workload={workload} reason={workload.blocked} />
@@ -41,7 +41,8 @@ export const RunNotices = (props: {
       )}
       {workload.conditions
         .filter(
-          ({ type, status }) => ALARMS.includes(type) && status === 'True',
+          ({ type, status }) =>
+            PROBLEM_CONDITIONS.includes(type) && status === 'True',
         )
         .map(({ type, message }) => (
           <Message key={type} severity="error" text={message} />
@@ -93,7 +94,7 @@ function StateNotice({ workload }: { workload: WorkloadDetail }) {
     );
   }
   if (phase === 'Failed') {
-    const state = shownState(workload);
+    const state = getShownState(workload);
     const severity = state === 'Failed' ? 'error' : 'info';
     // The message of the run has only the beginning of a comment.
     const end =
@@ -104,7 +105,10 @@ function StateNotice({ workload }: { workload: WorkloadDetail }) {
       : message ?? t('workload.banner.failed');
     return <Message severity={severity} text={text} />;
   }
-  if (message && ['Retrying', 'NothingFound'].includes(shownState(workload))) {
+  if (
+    message &&
+    ['Retrying', 'NothingFound'].includes(getShownState(workload))
+  ) {
     return <Message severity="warning" text={message} />;
   }
   if (phase !== 'Pending' || !message || workload.blocked) return null;

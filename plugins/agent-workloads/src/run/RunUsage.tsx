@@ -1,14 +1,14 @@
 import type { ModelUsage } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Muted } from '../shared/components/Muted';
 import { formatCost } from '../shared/format/formatCost';
-import { localeFor } from '../shared/format/time';
+import { resolveLocale } from '../shared/format/time';
 import { useText } from '../shared/hooks/useText';
 
 /** What an attempt's model calls cost, and why the real figures may be higher. */
 export const RunUsage = ({ usage }: { usage: ModelUsage }) => {
   const { costUsd, inputTokens, outputTokens, isLowerBound, problem } = usage;
   const t = useText();
-  const locale = localeFor(t('common.locale'), navigator.languages);
+  const locale = resolveLocale(t('common.locale'), navigator.languages);
   const amount = t('workload.usage.inAndOut', {
     input: inputTokens.toLocaleString(locale),
     output: outputTokens.toLocaleString(locale),

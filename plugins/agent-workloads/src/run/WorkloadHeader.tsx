@@ -60,10 +60,10 @@ export const WorkloadHeader = (props: Props) => {
       actions={<RunControls workload={workload} attempt={attempt.attempt} />}
     >
       <ButtonRow style={{ marginTop: 6 }}>
-        <StateLabel of={{ ...attempt, target: workload.target }} />
+        <StateLabel run={{ ...attempt, target: workload.target }} />
         <RunFacts {...props} />
         {attempt.phase === 'Running' && !isRequest(workload) && (
-          <ProgressBar progress={workload.progress} of={workload} />
+          <ProgressBar progress={workload.progress} run={workload} />
         )}
         {workload.attempts.length > 1 && (
           <AttemptSwitch

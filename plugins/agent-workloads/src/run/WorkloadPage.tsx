@@ -15,13 +15,13 @@ import { RunNotices } from './RunNotices';
 import { useTabs } from './useTabs';
 import { WorkloadHeader } from './WorkloadHeader';
 import {
-  uidIn,
+  getUidParam,
   useLinks,
   useIsInApprovals,
-  attemptIn,
+  getAttemptParam,
 } from '../shared/hooks/useLinks';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
-import { useRecord, useWorkload } from '../shared/hooks/useWorkload';
+import { useWorkloadAtAttempt, useWorkload } from '../shared/hooks/useWorkload';
 import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
 import { ArtifactsTab } from './ArtifactsTab';
 import { DetailsTab } from './DetailsTab';
@@ -51,22 +51,22 @@ export const WorkloadPage = () => {
   return (
     <Await
       query={query}
-      failed={t('workload.failed')}
+      errorTitle={t('workload.failed')}
       skeleton={<RunSkeleton />}
-      gone={{
-        place: ref,
+      notFound={{
+        resource: ref,
         title: t(ref.uid ? 'workload.goneRun' : 'workload.gone', {
           name: ref.name,
         }),
         list,
       }}
     >
-      {workload => <Loaded workload={workload} list={list} />}
+      {workload => <WorkloadContent workload={workload} list={list} />}
     </Await>
   );
 };
 
-function Loaded(props: {
+function WorkloadContent(props: {
   workload: WorkloadDetail;
   /** The link to the list as the user left it. */
   list: BackLink;
@@ -74,16 +74,16 @@ function Loaded(props: {
   const { workload, list } = props;
   const t = useText();
   const links = useLinks();
-  const uid = useWorkloadRef().uid ?? uidIn(workload);
+  const uid = useWorkloadRef().uid ?? getUidParam(workload);
   const params = useParams();
   const segment = params.tab ?? params['*'];
   const defaultTab = useDefaultTab(workload);
   const tab = parseTab(segment) ?? defaultTab;
   const [attemptInUrl, setAttempt] = useSearchParam('attempt');
-  const attempt = attemptOf(workload, attemptInUrl);
-  const record = useRecord(workload, attempt.attempt).data;
+  const attempt = findAttempt(workload, attemptInUrl);
+  const record = useWorkloadAtAttempt(workload, attempt.attempt).data;
   const { cluster, namespace, name } = workload;
-  const query = { uid, attempt: attemptIn(workload, attempt.attempt) };
+  const query = { uid, attempt: getAttemptParam(workload, attempt.attempt) };
   const tabs = useTabs(record ?? workload, tab);
   return (
     <>
@@ -165,13 +165,13 @@ function TabContent(props: {
 /** The gates of an earlier attempt. Nobody can decide there any more. */
 function EarlierGates(props: AttemptProps) {
   const t = useText();
-  const query = useRecord(props.workload, props.attempt);
+  const query = useWorkloadAtAttempt(props.workload, props.attempt);
   return (
     <>
       <NewestAttempt workload={props.workload} />
       <Await
         query={query}
-        failed={t('workload.failed')}
+        errorTitle={t('workload.failed')}
         skeleton={<RunSkeleton />}
       >
         {earlier => <GateTab workload={earlier} />}
@@ -180,7 +180,7 @@ function EarlierGates(props: AttemptProps) {
   );
 }
 
-function attemptOf(
+function findAttempt(
   workload: WorkloadDetail,
   attemptInUrl: string | undefined,
 ): AttemptSummary {

@@ -17,7 +17,7 @@ export type ControlAction = (typeof CONTROL_ACTIONS)[number];
 type Controlled = Pick<WorkloadDetail, 'controls'>;
 
 /** Why the user can't do this now. Undefined if they can. */
-export function refusalOf(
+export function getDisabledReason(
   { controls }: Controlled,
   action: ControlAction,
 ): string | undefined {
@@ -30,7 +30,7 @@ export function isSpecChanged({ controls }: Controlled): boolean {
 }
 
 /** The spec that the next attempt runs. */
-export function nextSpec({
+export function getNextSpec({
   spec,
   controls,
 }: Controlled & Pick<WorkloadDetail, 'spec'>): WorkloadDetail['spec'] {
@@ -40,7 +40,7 @@ export function nextSpec({
 }
 
 /** The inputs of a launch that another attempt can change. */
-export function changesOf({
+export function toRunAgainChanges({
   objective,
   targetUrls,
   parameters = {},

@@ -25,9 +25,9 @@ it('separates the warnings, and keeps the newest first', () => {
 
 it('gives equal events their own keys, which a newer one does not change', () => {
   const same = anEvent('Started');
-  const keysOf = (events: RunEvent[]) =>
+  const getKeys = (events: RunEvent[]) =>
     splitEvents(events).others.map(({ key }) => key);
-  const before = keysOf([same, same]);
+  const before = getKeys([same, same]);
   expect(new Set(before).size).toBe(2);
-  expect(keysOf([same, same, same]).slice(1)).toEqual(before);
+  expect(getKeys([same, same, same]).slice(1)).toEqual(before);
 });

@@ -12,10 +12,10 @@ export function splitEvents(events: readonly RunEvent[]): {
   // Events have no id, and some are equal. So count from the oldest.
   const keyed = [...events].reverse().map(event => {
     const { about, message, original } = event;
-    const same = [about.kind, about.name, original ?? message].join('/');
-    const count = (counts.get(same) ?? 0) + 1;
-    counts.set(same, count);
-    return { ...event, key: `${same}/${count}` };
+    const fingerprint = [about.kind, about.name, original ?? message].join('/');
+    const count = (counts.get(fingerprint) ?? 0) + 1;
+    counts.set(fingerprint, count);
+    return { ...event, key: `${fingerprint}/${count}` };
   });
   keyed.reverse();
   return {

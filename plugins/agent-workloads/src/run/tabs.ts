@@ -3,7 +3,7 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isRequest } from '../gate/request';
-import { isAtWork, stepsWithLogs } from './logs/logSteps';
+import { isStepActive, listStepsWithLogs } from './logs/logSteps';
 
 const TABS = ['overview', 'gate', 'artifacts', 'logs', 'details'] as const;
 export type RunTab = (typeof TABS)[number];
@@ -42,14 +42,14 @@ export function listTabs(
   // A request is only a gate, which shows its files as evidence.
   const hasSteps =
     !isRequest(workload) || Boolean(nodes?.some(({ type }) => type === 'Pod'));
-  const started = nodes && stepsWithLogs(nodes);
+  const started = nodes && listStepsWithLogs(nodes);
   const hasContent: Record<RunTab, boolean> = {
     overview: hasSteps,
     gate: isRequest(workload) || workload.gateHistory.length > 0,
     artifacts:
       hasSteps &&
       hasArtifacts &&
-      (started?.some(step => !isAtWork(step)) ?? true),
+      (started?.some(step => !isStepActive(step)) ?? true),
     logs: hasSteps && started?.length !== 0,
     details: true,
   };

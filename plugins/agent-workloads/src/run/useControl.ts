@@ -9,29 +9,32 @@ import { agentWorkloadsApiRef } from '../api';
 import { useInvalidateWorkloads } from '../list/useWorkloads';
 import type { ControlAction } from './controls';
 
-/** Looks at workloads, and acts on them as they were seen. */
+/**
+ * Reruns, stops or deletes a workload. Each request names the attempt or UID
+ * that the user saw, so that it can't affect a newer one.
+ */
 export function useControl() {
   const api = useApi(agentWorkloadsApiRef);
   return {
     invalidate: useInvalidateWorkloads(),
-    look: (workload: WorkloadRef) => api.getWorkload(workload),
-    act(
+    getWorkload: (workload: WorkloadRef) => api.getWorkload(workload),
+    applyAction(
       action: ControlAction,
-      seen: WorkloadDetail,
+      displayed: WorkloadDetail,
       changes?: RunAgainRequest['changes'],
     ): Promise<RequestResult> {
-      const { attempt, uid, controls } = seen;
+      const { attempt, uid, controls } = displayed;
       switch (action) {
         case 'runAgain':
-          return api.runAgain(seen, {
+          return api.runAgain(displayed, {
             attempt,
             specDigest: controls?.specDigest ?? '',
             ...(changes && { changes }),
           });
         case 'delete':
-          return api.deleteWorkload(seen, uid);
+          return api.deleteWorkload(displayed, uid);
         default:
-          return api.stopRun(seen, {
+          return api.stopRun(displayed, {
             attempt,
             strategy: action === 'stop' ? 'Stop' : 'Terminate',
           });

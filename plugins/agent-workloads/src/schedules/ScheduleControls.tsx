@@ -14,8 +14,8 @@ import { useText } from '../shared/hooks/useText';
 
 type Action = 'run' | 'edit' | 'suspend' | 'resume' | 'delete';
 
-/** What each button needs. */
-const needOf = (action: Action) =>
+/** The key in a schedule's `refusals` that applies to an action. */
+const getRequiredPermission = (action: Action) =>
   action === 'run' || action === 'delete' ? action : 'change';
 
 /** Buttons to run, to change and to delete a schedule. If that is not possible, they say why. */
@@ -26,14 +26,14 @@ export const ScheduleControls = ({ schedule }: { schedule: ScheduleView }) => {
   const links = useLinks();
   const { refusals, timing } = schedule;
   const dialog = { schedule, onClose: () => setOpenAction(undefined) };
-  const button = (action: Action) => {
-    const need = needOf(action);
+  const renderButton = (action: Action) => {
+    const permission = getRequiredPermission(action);
     return (
       <Button
         variant="outlined"
         color="primary"
-        disabled={refusals[need] !== undefined}
-        aria-describedby={refusals[need] && `${id}${need}`}
+        disabled={refusals[permission] !== undefined}
+        aria-describedby={refusals[permission] && `${id}${permission}`}
         onClick={() => setOpenAction(action)}
       >
         {t(`schedule.action.${action}`)}
@@ -43,7 +43,7 @@ export const ScheduleControls = ({ schedule }: { schedule: ScheduleView }) => {
   return (
     <div>
       <ButtonRow>
-        {button('run')}
+        {renderButton('run')}
         {!refusals.change && !refusals.run && (
           <ButtonLink
             to={links.changeSchedule(schedule)}
@@ -53,15 +53,17 @@ export const ScheduleControls = ({ schedule }: { schedule: ScheduleView }) => {
             {t('schedule.action.workload')}
           </ButtonLink>
         )}
-        {button('edit')}
-        {button(timing.suspend ? 'resume' : 'suspend')}
-        {button('delete')}
+        {renderButton('edit')}
+        {renderButton(timing.suspend ? 'resume' : 'suspend')}
+        {renderButton('delete')}
       </ButtonRow>
       {(['run', 'change', 'delete'] as const).map(
-        need =>
-          refusals[need] && (
-            <Muted as="div" key={need} id={`${id}${need}`}>
-              {t(`schedule.refused.${need}`, { reason: refusals[need] })}
+        permission =>
+          refusals[permission] && (
+            <Muted as="div" key={permission} id={`${id}${permission}`}>
+              {t(`schedule.refused.${permission}`, {
+                reason: refusals[permission],
+              })}
             </Muted>
           ),
       )}
@@ -81,13 +83,13 @@ function ActionDialog(props: {
   const { schedule, action, onClose } = props;
   const t = useText();
   const { change, remove, run } = useScheduleActions();
-  // The portal launches once, also if an answer is lost and the user clicks again.
-  const [click] = useState(newIdempotencyKey);
+  // Prevents a second launch if the response is lost and the user clicks again.
+  const [idempotencyKey] = useState(newIdempotencyKey);
   const links = useLinks();
   const navigate = useNavigate();
-  const act = async () => {
+  const handleConfirm = async () => {
     if (action === 'run') {
-      navigate(links.workload(await run(schedule, click)));
+      navigate(links.workload(await run(schedule, idempotencyKey)));
     } else if (action === 'delete') {
       await remove(schedule);
       navigate(links.schedules());
@@ -101,7 +103,7 @@ function ActionDialog(props: {
     <ConfirmDialog
       title={t('control.title', { action: actionName, name: schedule.name })}
       action={actionName}
-      onConfirm={act}
+      onConfirm={handleConfirm}
       onClose={onClose}
     >
       {t(`schedule.effect.${action}`)}

@@ -11,7 +11,7 @@ import { Pager } from '../shared/components/Pager';
 import { ScheduleTable } from './ScheduleTable';
 import { SearchField } from '../shared/components/SearchField';
 import { useText } from '../shared/hooks/useText';
-import { useCursorTrail } from '../shared/hooks/useCursorTrail';
+import { useCursorPagination } from '../shared/hooks/useCursorPagination';
 import { useSchedules } from './useSchedules';
 
 const PAGE_SIZE = 25;
@@ -26,7 +26,7 @@ export const ScheduleList = (props: {
   const [params, setParams] = useSearchParams();
   const q = params.get('q') ?? '';
   const cursor = params.get('cursor') ?? undefined;
-  const show = (next: { q?: string; cursor?: string }) =>
+  const setQuery = (next: { q?: string; cursor?: string }) =>
     setParams(
       Object.entries(next).filter((entry): entry is [string, string] =>
         Boolean(entry[1]),
@@ -38,17 +38,17 @@ export const ScheduleList = (props: {
     cursor,
     limit: PAGE_SIZE,
   });
-  const trail = useCursorTrail({ q, cursor }, show);
+  const pagination = useCursorPagination({ q, cursor }, setQuery);
   return (
     <Paper variant="outlined">
       <ControlBar role="search">
         <SearchField
           label={t('schedule.search')}
           value={q}
-          onChange={text => show({ q: text })}
+          onChange={text => setQuery({ q: text })}
         />
       </ControlBar>
-      <Await query={query} failed={t('schedule.failed')} skeleton={384}>
+      <Await query={query} errorTitle={t('schedule.failed')} skeleton={384}>
         {({ items, total, nextCursor, incomplete = [] }) =>
           items.length > 0 || cursor || incomplete.length > 0 ? (
             <>
@@ -56,7 +56,7 @@ export const ScheduleList = (props: {
               <ScheduleTable schedules={items} />
               <Pager
                 total={t('schedule.total', { count: total })}
-                trail={trail}
+                pagination={pagination}
                 next={nextCursor}
               />
             </>
@@ -66,7 +66,7 @@ export const ScheduleList = (props: {
               text={t(`schedule.${q ? 'noMatch' : 'empty'}.text`)}
               action={
                 q ? (
-                  <Button variant="outlined" onClick={() => show({})}>
+                  <Button variant="outlined" onClick={() => setQuery({})}>
                     {t('list.filter.clearText')}
                   </Button>
                 ) : (

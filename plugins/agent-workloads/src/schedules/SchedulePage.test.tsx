@@ -7,14 +7,14 @@ import {
 import { aSchedule, aWorkload } from '../../dev/examples';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
 
-const pathOf = (name: string) =>
+const getPath = (name: string) =>
   `/schedules/embedded/agent-workloads-demo/${name}`;
 const press = async (name: string) =>
   userEvent.click(await screen.findByRole('button', { name }));
 
 describe('SchedulePage', () => {
   it('lists the next five runs in the time zone of the schedule', async () => {
-    const { container } = await renderPages(pathOf('weekly-prices'));
+    const { container } = await renderPages(getPath('weekly-prices'));
     const next = await screen.findByRole('region', { name: 'Next runs' });
     const times = within(next).getAllByRole('listitem');
     expect(times).toHaveLength(5);
@@ -25,7 +25,7 @@ describe('SchedulePage', () => {
 
   it('runs now, once for two clicks, and lists its runs', async () => {
     const { api, unmount }: { api: AgentWorkloadsApi; unmount(): void } =
-      await renderPages(pathOf('weekly-prices'));
+      await renderPages(getPath('weekly-prices'));
     const launch = jest
       .spyOn(api, 'runSchedule')
       .mockRejectedValueOnce(new ApiError(0, 'The answer was lost.'));
@@ -43,7 +43,7 @@ describe('SchedulePage', () => {
     expect(first?.[2].idempotencyKey).toMatch(/.{8,}/);
     expect(second).toEqual(first);
     unmount();
-    await renderPages(pathOf('weekly-prices'), {
+    await renderPages(getPath('weekly-prices'), {
       workloads: [aWorkload(0, { name: run }), aWorkload(0, { name: 'other' })],
     });
     const runs = await screen.findByRole('region', { name: 'Runs' });
@@ -54,7 +54,7 @@ describe('SchedulePage', () => {
   });
 
   it('can launch something else, with the old values in the form', async () => {
-    const { api } = await renderPages(pathOf('weekly-prices'));
+    const { api } = await renderPages(getPath('weekly-prices'));
     const old = aSchedule(0);
     await userEvent.click(
       await screen.findByRole('link', { name: 'Edit workload' }),
@@ -83,7 +83,7 @@ describe('SchedulePage', () => {
   });
 
   it('says why its runs have no requester, until somebody saves it', async () => {
-    await renderPages(pathOf('weekly-prices'));
+    await renderPages(getPath('weekly-prices'));
     const unknown = 'The requester is unknown';
     expect(await screen.findByText(unknown)).toBeInTheDocument();
     await press('Edit timing');
@@ -92,7 +92,7 @@ describe('SchedulePage', () => {
   });
 
   it('refuses an expression that is not valid', async () => {
-    await renderPages(pathOf('often'), {
+    await renderPages(getPath('often'), {
       schedules: [
         aSchedule(0, { name: 'often', timing: { schedule: '*/5 * * * *' } }),
       ],
@@ -106,7 +106,7 @@ describe('SchedulePage', () => {
   });
 
   it('can be suspended and resumed', async () => {
-    await renderPages(pathOf('weekly-prices'));
+    await renderPages(getPath('weekly-prices'));
     const confirm = async (name: string) => {
       await press(name);
       const dialog = screen.getByRole('dialog', {
@@ -125,7 +125,7 @@ describe('SchedulePage', () => {
   });
 
   it('leads to the list after it is deleted', async () => {
-    await renderPages(pathOf('weekly-prices'));
+    await renderPages(getPath('weekly-prices'));
     await press('Delete');
     const dialog = screen.getByRole('dialog');
     expect(dialog).toHaveTextContent('Past runs are kept');
@@ -138,7 +138,7 @@ describe('SchedulePage', () => {
 
   it('says why somebody may not change it', async () => {
     const change = 'You don’t have the permission';
-    await renderPages(pathOf('off'), {
+    await renderPages(getPath('off'), {
       schedules: [
         aSchedule(0, {
           name: 'off',

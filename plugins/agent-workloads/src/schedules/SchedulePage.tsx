@@ -34,22 +34,22 @@ export const SchedulePage = () => {
   return (
     <Await
       query={query}
-      failed={t('schedule.one.failed')}
+      errorTitle={t('schedule.one.failed')}
       skeleton={<RunSkeleton />}
-      gone={{
-        place: ref,
+      notFound={{
+        resource: ref,
         title: t('schedule.one.gone', { name: ref.name }),
         list: { to: links.schedules(), label: t('schedule.one.back') },
       }}
     >
-      {schedule => <Loaded schedule={schedule} />}
+      {schedule => <ScheduleContent schedule={schedule} />}
     </Await>
   );
 };
 
 type Props = { schedule: ScheduleView };
 
-function Loaded({ schedule }: Props) {
+function ScheduleContent({ schedule }: Props) {
   const t = useText();
   const links = useLinks();
   const { problem, requester, objective } = schedule;
@@ -115,9 +115,12 @@ function Settings({ schedule }: Props) {
     successfulWorkloadsHistoryLimit: completed = 3,
     failedWorkloadsHistoryLimit: failed = 3,
   } = timing;
-  const words = formatSchedule(t, timeFormat, timing.schedule);
-  const when: Array<[string, ReactNode]> = [
-    [t('schedule.column.when'), words === timing.schedule ? undefined : words],
+  const description = formatSchedule(t, timeFormat, timing.schedule);
+  const timingItems: Array<[string, ReactNode]> = [
+    [
+      t('schedule.column.when'),
+      description === timing.schedule ? undefined : description,
+    ],
     [t('schedule.one.timeZone'), timing.timeZone ?? 'Etc/UTC'],
     [t('schedule.one.expression'), <code>{timing.schedule}</code>],
     [
@@ -140,7 +143,7 @@ function Settings({ schedule }: Props) {
       }),
     ],
   ];
-  const what: Array<[string, ReactNode]> = [
+  const workloadItems: Array<[string, ReactNode]> = [
     [t('workload.meta.name'), schedule.name],
     [t('workload.meta.pipeline'), <PipelineLink workload={schedule} />],
     [t('workload.meta.owner'), <EntityLink entityRef={schedule.owner} />],
@@ -151,10 +154,10 @@ function Settings({ schedule }: Props) {
   return (
     <>
       <Section title={t('schedule.one.timing')}>
-        <Definitions items={when} />
+        <Definitions items={timingItems} />
       </Section>
       <Section title={t('schedule.one.what')}>
-        <Definitions items={what} />
+        <Definitions items={workloadItems} />
         {schedule.manifest && (
           <Box mt={2} maxHeight="50vh" overflow="auto">
             <YamlSnippet text={schedule.manifest} />

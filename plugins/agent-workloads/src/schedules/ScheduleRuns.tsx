@@ -4,7 +4,7 @@ import { RunList } from '../list/RunList';
 import { Await } from '../shared/components/Await';
 import { Pager } from '../shared/components/Pager';
 import { Section } from '../shared/components/Section';
-import { useCursorTrail } from '../shared/hooks/useCursorTrail';
+import { useCursorPagination } from '../shared/hooks/useCursorPagination';
 import { useText } from '../shared/hooks/useText';
 import { usePagedRuns } from './useSchedules';
 
@@ -12,7 +12,7 @@ import { usePagedRuns } from './useSchedules';
 export const ScheduleRuns = ({ schedule }: { schedule: ScheduleView }) => {
   const t = useText();
   const [page, setPage] = useState<{ cursor?: string }>({});
-  const trail = useCursorTrail(page, setPage);
+  const pagination = useCursorPagination(page, setPage);
   const { cluster, namespace, name, createdAt } = schedule;
   // Runs from before belong to another schedule of the same name.
   const scope = { cluster, namespace, schedule: name, createdSince: createdAt };
@@ -20,7 +20,7 @@ export const ScheduleRuns = ({ schedule }: { schedule: ScheduleView }) => {
     <Section title={t('schedule.one.runs')}>
       <Await
         query={usePagedRuns(scope, page.cursor)}
-        failed={t('schedule.one.runsFailed')}
+        errorTitle={t('schedule.one.runsFailed')}
         skeleton={160}
       >
         {({ items, total, nextCursor }) =>
@@ -29,7 +29,7 @@ export const ScheduleRuns = ({ schedule }: { schedule: ScheduleView }) => {
               <RunList runs={items} />
               <Pager
                 total={t('schedule.one.total', { count: total })}
-                trail={trail}
+                pagination={pagination}
                 next={nextCursor}
               />
             </>

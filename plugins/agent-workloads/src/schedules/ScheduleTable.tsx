@@ -1,7 +1,7 @@
 import type { ScheduleView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Link } from '@backstage/core-components';
 import { findNeededIds } from '../list/rowIds';
-import { Clipped } from '../shared/components/Clipped';
+import { TruncatedText } from '../shared/components/TruncatedText';
 import { type Column, DataTable } from '../shared/components/DataTable';
 import { EntityLink } from '../shared/components/EntityLink';
 import { Muted } from '../shared/components/Muted';
@@ -47,7 +47,7 @@ export const ScheduleTable = ({
       width: 232,
       render: ({ timing }) => (
         <>
-          <Clipped
+          <TruncatedText
             text={formatSchedule(t, timeFormat, timing.schedule)}
             lines={2}
           />
@@ -65,7 +65,7 @@ export const ScheduleTable = ({
             <Link
               to={links.workload({ cluster, namespace, name: lastRun.name })}
             >
-              <StateLabel of={lastRun} />
+              <StateLabel run={lastRun} />
             </Link>
             <Muted as="div">
               <RelativeTime at={lastRun.createdAt} short />
@@ -80,7 +80,7 @@ export const ScheduleTable = ({
       width: '12%',
       isWideOnly: true,
       render: ({ pipeline }) => (
-        <Clipped text={pipeline.title ?? pipeline.name} />
+        <TruncatedText text={pipeline.title ?? pipeline.name} />
       ),
     },
     {
@@ -112,7 +112,7 @@ function State({ schedule }: { schedule: ScheduleView }) {
       <ScheduleStateLabel schedule={schedule} />
       <Muted as="div">
         {schedule.problem ? (
-          <Clipped text={schedule.problem} />
+          <TruncatedText text={schedule.problem} />
         ) : (
           next && t('schedule.next', { when })
         )}

@@ -2,11 +2,11 @@ import { useState } from 'react';
 import TextField from '@material-ui/core/TextField';
 import Autocomplete from '@material-ui/lab/Autocomplete';
 import { useText } from '../shared/hooks/useText';
-import { timeZoneOf } from './timeZone';
+import { parseTimeZone } from './timeZone';
 
 const ZONES = ['Etc/UTC', ...Intl.supportedValuesOf('timeZone')];
 
-/** A time zone, chosen or typed in any letter case. Keeps a text that names none, and says so. */
+/** A case-insensitive time zone picker. Invalid input is kept and flagged. */
 export const TimeZoneField = (props: {
   value: string;
   problem?: string;
@@ -22,10 +22,10 @@ export const TimeZoneField = (props: {
       options={ZONES}
       inputValue={typed}
       onInputChange={(event, text) => {
-        // The list reports its own start, too.
+        // Autocomplete also calls this on mount, without an event.
         if (!event) return;
         setTyped(text);
-        onChange(timeZoneOf(text) ?? text);
+        onChange(parseTimeZone(text) ?? text);
       }}
       renderInput={params => (
         <TextField

@@ -1,7 +1,11 @@
 import { useState } from 'react';
 import type { ScheduleView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useScheduleActions } from './useSchedules';
-import { formOfTiming, timingOf, timingProblems } from './timingForm';
+import {
+  toTimingForm,
+  toScheduleTiming,
+  getTimingProblems,
+} from './timingForm';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { TimingFields } from './TimingFields';
 import { useText } from '../shared/hooks/useText';
@@ -14,21 +18,22 @@ export const TimingDialog = (props: {
   const { onClose } = props;
   const t = useText();
   const { change } = useScheduleActions();
-  // The page may load a newer one, but the user changes this one.
-  const [seen] = useState(props.schedule);
-  const [form, setForm] = useState(() => formOfTiming(seen.timing));
+  // Keep the version that the dialog opened with, even if the page refetches
+  // the schedule.
+  const [original] = useState(props.schedule);
+  const [form, setForm] = useState(() => toTimingForm(original.timing));
   const save = async () => {
-    await change(seen, timingOf(form));
+    await change(original, toScheduleTiming(form));
     onClose();
   };
   return (
     <ConfirmDialog
       title={t('control.title', {
         action: t('schedule.action.edit'),
-        name: seen.name,
+        name: original.name,
       })}
       action={t('schedule.action.save')}
-      disabled={Object.keys(timingProblems(form)).length > 0}
+      disabled={Object.keys(getTimingProblems(form)).length > 0}
       onConfirm={save}
       onClose={onClose}
     >

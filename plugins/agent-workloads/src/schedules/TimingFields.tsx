@@ -3,10 +3,10 @@ import Typography from '@material-ui/core/Typography';
 import { useNow } from '../shared/hooks/useNow';
 import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 import {
-  nextTimes,
+  listNextTimes,
   FREQUENCIES,
   type TimingForm,
-  timingProblems,
+  getTimingProblems,
   WHEN_RUNNING,
   withFrequency,
 } from './timingForm';
@@ -38,8 +38,8 @@ export const TimingFields = (props: {
   const timeFormat = useTimeFormat();
   const classes = useStyles();
   const now = useNow(60_000);
-  const problems = timingProblems(form);
-  const times = nextTimes(form, now);
+  const problems = getTimingProblems(form);
+  const times = listNextTimes(form, now);
   const change = (some: Partial<TimingForm>) => onChange({ ...form, ...some });
   return (
     <div className={classes.fields}>

@@ -25,7 +25,10 @@ export function formatSchedule(
   }
 }
 
-/** The library speaks English. In other languages, and for what it can't read, the expression stays. */
+/**
+ * Describes a cron expression in English. Falls back to the raw expression in
+ * other languages, or if it can't be parsed.
+ */
 function formatExpression(
   t: Text,
   timeFormat: TimeFormat,

@@ -5,7 +5,7 @@ export type Recurrence =
   | { every: 'month'; day: number; time: string };
 
 const FIELDS = /^(\d{1,2}) (\d{1,2}) (\*|\d{1,2}) \* (\*|1-5|[0-7])$/;
-const WORDS: Readonly<Record<string, string>> = {
+const CRON_MACROS: Readonly<Record<string, string>> = {
   '@daily': '0 0 * * *',
   '@midnight': '0 0 * * *',
   '@weekly': '0 0 * * 0',
@@ -16,7 +16,7 @@ const WORDS: Readonly<Record<string, string>> = {
 export function parseRecurrence(schedule: string): Recurrence | undefined {
   const text = schedule.trim().replace(/\s+/g, ' ').toLowerCase();
   const [, minute = '', hour = '', day, weekday] =
-    FIELDS.exec(WORDS[text] ?? text) ?? [];
+    FIELDS.exec(CRON_MACROS[text] ?? text) ?? [];
   if (!weekday || Number(minute) > 59 || Number(hour) > 23) return undefined;
   const time = `${hour.padStart(2, '0')}:${minute.padStart(2, '0')}`;
   if (day !== '*') {

@@ -1,4 +1,4 @@
-import { timeZoneOf } from './timeZone';
+import { parseTimeZone } from './timeZone';
 
 it.each([
   ['Europe/Berlin', 'Europe/Berlin'],
@@ -18,10 +18,10 @@ it.each([
   ['CET', 'CET'],
   ['cet', 'CET'],
 ])('reads %s as %s', (typed, zone) => {
-  expect(timeZoneOf(typed)).toBe(zone);
+  expect(parseTimeZone(typed)).toBe(zone);
 });
 
 it.each(['', 'UTC+1', '+01:00', 'GMT-5', 'Atlantis', 'Europe'])(
   'does not guess what %j means',
-  typed => expect(timeZoneOf(typed)).toBeUndefined(),
+  typed => expect(parseTimeZone(typed)).toBeUndefined(),
 );

@@ -1,4 +1,4 @@
-/** What stands before the cities in the names of time zones, e.g. `Europe/`. */
+/** The region prefixes of time zone names, such as `Europe/`. */
 const REGIONS = new Set(
   Intl.supportedValuesOf('timeZone').map(zone =>
     zone.slice(0, zone.lastIndexOf('/') + 1),
@@ -9,7 +9,7 @@ const REGIONS = new Set(
  * The time zone that a typed text names, with or without capitals and accents: `Europe/Berlin`, `são paulo` or `CET`.
  * Undefined for others, also for an offset like `UTC+1`, because it does not follow the changes of the clocks.
  */
-export function timeZoneOf(typed: string): string | undefined {
+export function parseTimeZone(typed: string): string | undefined {
   const text = typed
     .normalize('NFD')
     .replace(/[\p{M}.'’]/gu, '')
@@ -17,7 +17,7 @@ export function timeZoneOf(typed: string): string | undefined {
     .replace(/\s+/g, '_');
   if (text === '' || /[-+]\d|^\d/.test(text)) return undefined;
   for (const region of ['', ...REGIONS]) {
-    const name = nameOf(region + text);
+    const name = resolveZoneName(region + text);
     if (name) return name;
   }
   return undefined;
@@ -27,7 +27,7 @@ export function timeZoneOf(typed: string): string | undefined {
  * Browsers replace some names, e.g. `CET` by `Europe/Brussels` and `Europe/Kyiv` by `Europe/Kiev`. People should find
  * what they typed.
  */
-function nameOf(text: string): string | undefined {
+function resolveZoneName(text: string): string | undefined {
   try {
     const { timeZone } = new Intl.DateTimeFormat('en', {
       timeZone: text,

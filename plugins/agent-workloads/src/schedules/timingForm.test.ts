@@ -1,18 +1,18 @@
 import {
-  formOfTiming,
-  nextTimes,
-  repeatProblems,
-  startTiming,
-  timingOf,
-  timingProblems,
+  toTimingForm,
+  listNextTimes,
+  getRepeatProblems,
+  getDefaultTiming,
+  toScheduleTiming,
+  getTimingProblems,
   withFrequency,
 } from './timingForm';
 
-const START = startTiming({ timeZone: 'Europe/Berlin' });
+const START = getDefaultTiming({ timeZone: 'Europe/Berlin' });
 const NOW = Date.parse('2026-10-23T12:00:00Z');
 
 it('lists times by the clocks of the time zone, also when they change', () => {
-  expect(nextTimes(START, NOW)).toEqual([
+  expect(listNextTimes(START, NOW)).toEqual([
     '2026-10-24T04:00:00.000Z',
     '2026-10-25T05:00:00.000Z',
     '2026-10-26T05:00:00.000Z',
@@ -29,7 +29,7 @@ it.each(['30 17 * * 1-5', '0 6 * * 3', '0 6 15 * *', '*/5 * * * *'])(
       timeZone: 'Asia/Tokyo',
       concurrencyPolicy: 'Replace',
     } as const;
-    expect(timingOf(formOfTiming(timing))).toEqual(timing);
+    expect(toScheduleTiming(toTimingForm(timing))).toEqual(timing);
   },
 );
 
@@ -45,13 +45,13 @@ it.each([
   ['an unknown time zone', { timeZone: 'Mars/Phobos' }, 'timeZone'],
 ] as const)('refuses %s', (_, change, field) => {
   const form = { ...START, ...change };
-  expect(Object.keys(timingProblems(form))).toEqual([field]);
-  expect(nextTimes(form, NOW)).toEqual([]);
+  expect(Object.keys(getTimingProblems(form))).toEqual([field]);
+  expect(listNextTimes(form, NOW)).toEqual([]);
 });
 
 it('allows shorter names for schedules than for workloads', () => {
   const name = 'a'.repeat(44);
-  expect(repeatProblems(START, name)).toHaveProperty('name');
-  expect(repeatProblems(START, name.slice(1))).toEqual({});
-  expect(repeatProblems(undefined, name)).toEqual({});
+  expect(getRepeatProblems(START, name)).toHaveProperty('name');
+  expect(getRepeatProblems(START, name.slice(1))).toEqual({});
+  expect(getRepeatProblems(undefined, name)).toEqual({});
 });

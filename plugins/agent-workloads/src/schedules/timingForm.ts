@@ -28,7 +28,7 @@ export type TimingForm = {
 const SHOWN = 5;
 
 /** Every morning, by default in the browser's time zone. */
-export const startTiming = (
+export const getDefaultTiming = (
   {
     timeZone,
   }: { timeZone: string } = new Intl.DateTimeFormat().resolvedOptions(),
@@ -43,11 +43,11 @@ export const startTiming = (
 });
 
 /** The form of an existing schedule. */
-export function formOfTiming(timing: ScheduleTiming): TimingForm {
+export function toTimingForm(timing: ScheduleTiming): TimingForm {
   const { schedule, timeZone = 'Etc/UTC', concurrencyPolicy } = timing;
   const recurrence = parseRecurrence(schedule);
   return {
-    ...startTiming({ timeZone }),
+    ...getDefaultTiming({ timeZone }),
     every: recurrence?.every ?? 'cron',
     ...(recurrence && { time: recurrence.time }),
     ...(recurrence?.every === 'week' && {
@@ -61,17 +61,17 @@ export function formOfTiming(timing: ScheduleTiming): TimingForm {
   };
 }
 
-/** Another recurrence. An own expression starts with that of the last recurrence. */
+/** Changes the frequency, and prefills the cron field from the previous setting. */
 export function withFrequency(
   form: TimingForm,
   every: TimingForm['every'],
 ): TimingForm {
-  const { schedule } = timingOf(form);
+  const { schedule } = toScheduleTiming(form);
   return { ...form, every, ...(form.time && { cron: schedule }) };
 }
 
-/** What the API gets. */
-export function timingOf(
+/** Converts the form to the API's format. */
+export function toScheduleTiming(
   form: TimingForm,
 ): Pick<ScheduleTiming, 'schedule' | 'timeZone' | 'concurrencyPolicy'> {
   const { every, time } = form;
@@ -95,9 +95,9 @@ type Problems = Partial<
 >;
 
 /** Problems by field. */
-export function timingProblems(form: TimingForm): Problems {
+export function getTimingProblems(form: TimingForm): Problems {
   if (form.every !== 'cron' && !form.time) return { time: { key: 'required' } };
-  const cron = validateCronExpression(timingOf(form).schedule);
+  const cron = validateCronExpression(toScheduleTiming(form).schedule);
   const timeZone = validateTimeZone(form.timeZone);
   return {
     ...(cron && { cron: { key: 'said', text: cron } }),
@@ -106,21 +106,21 @@ export function timingProblems(form: TimingForm): Problems {
 }
 
 /** Problems of a launch that repeats. Its runs get longer names than the schedule. */
-export function repeatProblems(
+export function getRepeatProblems(
   repeat: TimingForm | undefined,
   name: string,
 ): Problems {
   if (!repeat) return {};
-  const wrong = name && validateScheduleName(name);
+  const nameProblem = name && validateScheduleName(name);
   return {
-    ...timingProblems(repeat),
-    ...(wrong && { name: { key: 'said', text: wrong } }),
+    ...getTimingProblems(repeat),
+    ...(nameProblem && { name: { key: 'said', text: nameProblem } }),
   };
 }
 
 /** The next times. None while the form has problems. */
-export function nextTimes(form: TimingForm, now: number): string[] {
-  if (Object.keys(timingProblems(form)).length > 0) return [];
+export function listNextTimes(form: TimingForm, now: number): string[] {
+  if (Object.keys(getTimingProblems(form)).length > 0) return [];
   const options = { after: new Date(now), count: SHOWN };
-  return listTimes(timingOf(form), options).map(at => at.toISOString());
+  return listTimes(toScheduleTiming(form), options).map(at => at.toISOString());
 }

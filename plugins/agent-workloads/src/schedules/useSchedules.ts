@@ -9,7 +9,7 @@ import type {
 import { agentWorkloadsApiRef } from '../api';
 import { useLiveQuery, useInvalidate } from '../shared/hooks/useServerQuery';
 
-const UNDER_WAY = ['Pending', 'Running', 'Suspended'] as const;
+const ACTIVE_STATES = ['Pending', 'Running', 'Suspended'] as const;
 
 /** One page of schedules, live. */
 export function useSchedules(query: ListSchedulesQuery) {
@@ -32,7 +32,7 @@ export function usePagedRuns(
   cursor: string | undefined,
 ) {
   return useLiveQuery(['runs', query, cursor], async (api, options) => {
-    const state = [...UNDER_WAY];
+    const state = [...ACTIVE_STATES];
     const [current, ended] = await Promise.all([
       api.listWorkloads({ ...query, state, limit: 100 }, options),
       api.listWorkloads(
@@ -54,21 +54,24 @@ export function useScheduleActions() {
   const api = useApi(agentWorkloadsApiRef);
   const invalidate = useInvalidate('schedule');
   return {
-    async change(seen: ScheduleView, change: Partial<ScheduleTiming>) {
-      const { generation, timing } = seen;
+    async change(schedule: ScheduleView, change: Partial<ScheduleTiming>) {
+      const { generation, timing } = schedule;
       const changed = { generation, timing: { ...timing, ...change } };
-      await api.changeSchedule(seen, changed);
+      await api.changeSchedule(schedule, changed);
       invalidate();
     },
     /** A second call with the same key launches nothing more. */
-    run: (seen: ScheduleView, idempotencyKey: string) =>
+    run: (schedule: ScheduleView, idempotencyKey: string) =>
       api.runSchedule(
-        seen,
-        { generation: seen.generation },
+        schedule,
+        { generation: schedule.generation },
         { idempotencyKey },
       ),
-    async remove(seen: ScheduleView) {
-      const { changed, message } = await api.deleteSchedule(seen, seen.uid);
+    async remove(schedule: ScheduleView) {
+      const { changed, message } = await api.deleteSchedule(
+        schedule,
+        schedule.uid,
+      );
       if (!changed) throw new Error(message);
     },
   };

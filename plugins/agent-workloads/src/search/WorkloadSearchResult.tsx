@@ -9,7 +9,7 @@ import ListItemIcon from '@material-ui/core/ListItemIcon';
 import { makeStyles } from '@material-ui/core/styles';
 import { WORKLOAD_STATES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { StateLabel } from '../shared/components/PhaseLabel';
-import { Readable } from '../shared/components/Readable';
+import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { useText } from '../shared/hooks/useText';
 
 /** A workload in the search index. */
@@ -46,9 +46,9 @@ const useStyles = makeStyles(theme => ({
 export const WorkloadSearchResult = (props: WorkloadSearchResultProps) => {
   const { result } = props;
   return result ? (
-    <Readable>
+    <AccessibleTheme>
       <Item {...props} result={asWorkload(result)} />
-    </Readable>
+    </AccessibleTheme>
   ) : null;
 };
 
@@ -64,11 +64,19 @@ function Item(props: WorkloadSearchResultProps & { result: WorkloadDocument }) {
       <div className={classes.words}>
         {/* The index has the id as its title, and the workload's title as its text. */}
         <Link noTrack to={result.location} className={classes.title}>
-          <Marked field="text" text={result.text} highlight={highlight} />
+          <HighlightedText
+            field="text"
+            text={result.text}
+            highlight={highlight}
+          />
         </Link>
         <div className={classes.quiet}>
-          {state && <StateLabel of={{ ...result, state }} />}{' '}
-          <Marked field="title" text={result.title} highlight={highlight} />
+          {state && <StateLabel run={{ ...result, state }} />}{' '}
+          <HighlightedText
+            field="title"
+            text={result.title}
+            highlight={highlight}
+          />
           {' · '}
           {t('search.where', { pipeline, namespace, cluster })}
           {owner && ` · ${owner}`}
@@ -79,7 +87,7 @@ function Item(props: WorkloadSearchResultProps & { result: WorkloadDocument }) {
 }
 
 /** Text with highlighted search terms. */
-function Marked(props: {
+function HighlightedText(props: {
   field: string;
   text: string;
   highlight?: ResultHighlight;

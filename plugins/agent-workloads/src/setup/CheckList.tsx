@@ -10,7 +10,7 @@ const useStyles = makeStyles(theme => ({
   command: { marginTop: theme.spacing(1) },
 }));
 
-const toneOf = ({ healthy, unchecked, warning }: Omit<SetupLine, 'what'>) => {
+const getTone = ({ healthy, unchecked, warning }: Omit<SetupLine, 'what'>) => {
   if (unchecked) return 'idle';
   if (warning) return 'blocked';
   return healthy ? 'ok' : 'failed';
@@ -21,9 +21,9 @@ export function CheckList({ lines }: { lines: readonly SetupLine[] }) {
   const classes = useStyles();
   return (
     <DividedList>
-      {lines.map(({ what, reason, cure = [], ...line }, place) => (
-        <li key={place}>
-          <StatusLabel tone={toneOf(line)} plain sentence>
+      {lines.map(({ what, reason, cure = [], ...line }, index) => (
+        <li key={index}>
+          <StatusLabel tone={getTone(line)} plain sentence>
             {what}
           </StatusLabel>
           {reason && (

@@ -56,11 +56,14 @@ it('says what is not checked, and never that everything works then', async () =>
   expect(cluster).not.toHaveTextContent(/checks? (passed|failed)/);
 
   await userEvent.click(screen.getByRole('button', { name: 'Check again' }));
-  const asked = () => api.asked.map(({ method, path }) => `${method} ${path}`);
+  const listRequests = () =>
+    api.asked.map(({ method, path }) => `${method} ${path}`);
   await waitFor(() =>
-    expect(asked().filter(each => each === 'GET /setup')).toHaveLength(2),
+    expect(listRequests().filter(each => each === 'GET /setup')).toHaveLength(
+      2,
+    ),
   );
-  expect(asked()).toContainEqual(
+  expect(listRequests()).toContainEqual(
     expect.stringMatching(/^POST \/environments\/.*\/prepare$/),
   );
 });

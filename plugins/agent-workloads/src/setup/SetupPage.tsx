@@ -9,14 +9,14 @@ import { CheckList } from './CheckList';
 import { CheckSummary } from './CheckSummary';
 import { useSetup } from './useSetup';
 
-/** What works and what does not, with the commands that repair it. */
+/** Shows the results of the setup checks, with commands that fix the failures. */
 export const SetupPage = () => {
   const t = useText();
-  const { query, isChecking, again } = useSetup();
+  const { query, isChecking, recheck } = useSetup();
   return (
     <>
       <ButtonRow style={{ marginBottom: 16 }}>
-        <Button variant="outlined" disabled={isChecking} onClick={again}>
+        <Button variant="outlined" disabled={isChecking} onClick={recheck}>
           {t(isChecking ? 'setup.checking' : 'setup.again')}
         </Button>
         {query.data?.version && (
@@ -25,7 +25,7 @@ export const SetupPage = () => {
       </ButtonRow>
       <Await
         query={query}
-        failed={t('setup.failed')}
+        errorTitle={t('setup.failed')}
         skeleton={<RunSkeleton />}
       >
         {({ sections }) =>

@@ -6,19 +6,22 @@ import {
   useServerQuery,
 } from '../shared/hooks/useServerQuery';
 
-/** The page Setup shows no more environments. */
+/** The Setup page shows at most this many environments. */
 const MAX_ENVIRONMENTS = 20;
-/** How often and how long the page looks for the answers of the Jobs. */
-const PAUSE_MS = 3_000;
-const LOOKS = 10;
+/** How often to poll for the results of the check Jobs. */
+const POLL_INTERVAL_MS = 3_000;
+const MAX_POLLS = 10;
 
-/** What works and what does not. `again` also runs the Jobs that check buckets and databases, if the user may. */
+/**
+ * Loads the setup report. `recheck` reloads it and, if the user has permission,
+ * reruns the Jobs that check buckets and databases.
+ */
 export function useSetup(): {
   query: ServerQuery<SetupReport>;
   isChecking: boolean;
-  again(): void;
+  recheck(): void;
 } {
-  const [looks, setLooks] = useState(0);
+  const [pollsLeft, setPollsLeft] = useState(0);
   const query = useServerQuery(['setup'], (api, options) =>
     api.getSetup(options),
   );
@@ -26,28 +29,31 @@ export function useSetup(): {
   const jobs = useServerMutation(async api => {
     try {
       const { items } = await api.listEnvironments();
-      const answers = await Promise.allSettled(
+      const results = await Promise.allSettled(
         items
           .slice(0, MAX_ENVIRONMENTS)
           .map(environment => api.prepareEnvironment(environment)),
       );
-      const runs = answers.some(({ status }) => status === 'fulfilled');
-      setLooks(runs ? LOOKS : 0);
+      const hasStartedJobs = results.some(
+        ({ status }) => status === 'fulfilled',
+      );
+      setPollsLeft(hasStartedJobs ? MAX_POLLS : 0);
     } finally {
       refetch();
     }
   });
-  const isOpen = data?.sections.some(({ lines }) =>
+  const hasPendingChecks = data?.sections.some(({ lines }) =>
     lines.some(({ unchecked }) => unchecked),
   );
-  const isChecking = jobs.isPending || (looks > 0 && isOpen === true);
+  const isChecking =
+    jobs.isPending || (pollsLeft > 0 && hasPendingChecks === true);
   useEffect(() => {
-    if (looks === 0 || !isOpen) return undefined;
+    if (pollsLeft === 0 || !hasPendingChecks) return undefined;
     const timer = setTimeout(() => {
-      setLooks(looks - 1);
+      setPollsLeft(pollsLeft - 1);
       refetch();
-    }, PAUSE_MS);
+    }, POLL_INTERVAL_MS);
     return () => clearTimeout(timer);
   });
-  return { query, isChecking, again: jobs.mutate };
+  return { query, isChecking, recheck: jobs.mutate };
 }

@@ -1,5 +1,5 @@
-import { blocksOf } from '../files/blocksOf';
-import { formatBytes, shortDigest } from './format/format';
+import { splitTextBlocks } from '../files/splitTextBlocks';
+import { formatBytes, shortenDigest } from './format/format';
 import { newIdempotencyKey } from './idempotencyKey';
 import { toYaml } from '../run/toYaml';
 
@@ -15,9 +15,9 @@ describe('formatBytes', () => {
   });
 });
 
-describe('shortDigest', () => {
+describe('shortenDigest', () => {
   it('drops the algorithm', () => {
-    expect(shortDigest('sha256:0123456789abcdef')).toBe('0123456789ab');
+    expect(shortenDigest('sha256:0123456789abcdef')).toBe('0123456789ab');
   });
 });
 
@@ -29,12 +29,12 @@ describe('newIdempotencyKey', () => {
   });
 });
 
-describe('blocksOf', () => {
+describe('splitTextBlocks', () => {
   it.each([1, 500, 501, 1_234])('loses no line of %i', count => {
     const text = Array.from({ length: count }, (_, i) => `line ${i}`).join(
       '\n',
     );
-    const blocks = blocksOf(text);
+    const blocks = splitTextBlocks(text);
     expect(blocks.map(block => block.text).join('\n')).toBe(text);
     expect(Math.max(...blocks.map(({ lines }) => lines))).toBeLessThan(501);
   });

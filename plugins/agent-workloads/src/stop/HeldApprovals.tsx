@@ -6,7 +6,7 @@ import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { Muted } from '../shared/components/Muted';
 import { Pager } from '../shared/components/Pager';
 import { Section } from '../shared/components/Section';
-import { useCursorTrail } from '../shared/hooks/useCursorTrail';
+import { useCursorPagination } from '../shared/hooks/useCursorPagination';
 import { useText } from '../shared/hooks/useText';
 import { HeldApprovalTable } from './HeldApprovalTable';
 import { useHeldApprovals, useStopControl } from './useStops';
@@ -23,7 +23,7 @@ export function HeldApprovals(props: {
   const t = useText();
   const control = useStopControl();
   const [paging, setPaging] = useState<{ cursor?: string }>({});
-  const trail = useCursorTrail(paging, setPaging);
+  const pagination = useCursorPagination(paging, setPaging);
   const query = useHeldApprovals(stop.id, {
     ...paging,
     received,
@@ -41,7 +41,7 @@ export function HeldApprovals(props: {
     );
     setConfirming(false);
     onChoose(new Set());
-    trail.first?.();
+    pagination.first?.();
   };
   const title = t(`stop.held.${kind}.title`);
   const button = stop.canRelease && total > 0 && (
@@ -59,7 +59,7 @@ export function HeldApprovals(props: {
   if (received && query.data && total === 0) return null;
   return (
     <Section title={title} aside={button} flush>
-      <Await query={query} failed={t('stop.held.failed')} skeleton={80}>
+      <Await query={query} errorTitle={t('stop.held.failed')} skeleton={80}>
         {({ items, nextCursor }) => (
           <>
             <Muted as="p" style={{ margin: '8px 16px 16px' }}>
@@ -79,7 +79,7 @@ export function HeldApprovals(props: {
             {total > 0 && (
               <Pager
                 total={t('stop.held.total', { count: total })}
-                trail={trail}
+                pagination={pagination}
                 next={nextCursor}
               />
             )}

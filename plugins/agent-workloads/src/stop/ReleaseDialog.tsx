@@ -35,7 +35,7 @@ export function ReleaseDialog(props: { stop: EmergencyStop; onClose(): void }) {
       onClose={onClose}
     >
       <div>{t('stop.releaseEffect', { scope: formatScope(t, stop) })}</div>
-      <Await query={held} failed={t('stop.held.failed')} skeleton={20}>
+      <Await query={held} errorTitle={t('stop.held.failed')} skeleton={20}>
         {({ counts: { notReceived, received } }) => (
           <>
             {notReceived > 0 && (

@@ -5,7 +5,7 @@ import RadioGroup from '@material-ui/core/RadioGroup';
 import TextField from '@material-ui/core/TextField';
 import type { EmergencyStop } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
-import { Failure } from '../shared/components/Failure';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { ValuePicker } from '../shared/components/ValuePicker';
 import { useEnvironments } from '../shared/hooks/useEnvironments';
 import { usePipelines } from '../shared/hooks/usePipelines';
@@ -124,7 +124,7 @@ function ScopePicker({
         label={t(`stop.pick.${kind}`)}
         options={options ?? []}
       />
-      {error && <Failure error={error} onRetry={refetch} />}
+      {error && <ErrorAlert error={error} onRetry={refetch} />}
     </>
   );
 }

@@ -8,7 +8,7 @@ import {
 import { aPipeline, aWorkload, RITA } from '../../dev/examples';
 import { RecordedPortal } from '../../dev/RecordedPortal';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
-import { pipelineKey } from '../shared/hooks/useLinks';
+import { toPipelineKey } from '../shared/hooks/useLinks';
 
 const RUN = aWorkload(Date.now());
 const RUN_PATH = `/${RUN.cluster}/${RUN.namespace}/${RUN.name}`;
@@ -203,7 +203,7 @@ it('says on the launch page why a pipeline can’t launch', async () => {
   const pipeline = aPipeline();
   const { cluster, namespace, name } = pipeline;
   const scope = { cluster, namespace, pipeline: name };
-  await render(`/launch?pipeline=${pipelineKey(pipeline)}`, {
+  await render(`/launch?pipeline=${toPipelineKey(pipeline)}`, {
     items: [aStop({ scope })],
   });
   expect(await findBanner()).toHaveTextContent('Nothing can launch');

@@ -70,7 +70,7 @@ export function useStopControl(): {
 } {
   const api = useApi(agentWorkloadsApiRef);
   const client = useQueryClient();
-  const show = (stop: EmergencyStop) => {
+  const updateCache = (stop: EmergencyStop) => {
     // A poll that is under way may answer with the old state.
     void client.cancelQueries({ queryKey: KEY });
     client.setQueryData<EmergencyStopList>(
@@ -83,8 +83,8 @@ export function useStopControl(): {
     );
   };
   return {
-    create: request => api.createEmergencyStop(request).then(show),
-    release: id => api.releaseEmergencyStop(id).then(show),
+    create: request => api.createEmergencyStop(request).then(updateCache),
+    release: id => api.releaseEmergencyStop(id).then(updateCache),
     async revoke(id, request) {
       await api.revokeHeldApprovals(id, request);
       await client.invalidateQueries({ queryKey: [HELD_KEY] });

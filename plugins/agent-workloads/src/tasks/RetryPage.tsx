@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import { Navigate, useParams } from 'react-router-dom';
 import { Link, Progress } from '@backstage/core-components';
 import { taskPath } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Failure } from '../shared/components/Failure';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useText } from '../shared/hooks/useText';
 import { RETRY_KEY } from './retryKey';
@@ -14,16 +14,16 @@ export const RetryPage = () => {
   const { task = '' } = useParams();
   const [key] = useSearchParam('key');
   const { mutate, data: isDone, error } = useRetry(task);
-  const isAsked = useRef(false);
+  const hasRequested = useRef(false);
   useEffect(() => {
-    if (key === RETRY_KEY && !isAsked.current) mutate();
-    isAsked.current = true;
+    if (key === RETRY_KEY && !hasRequested.current) mutate();
+    hasRequested.current = true;
   }, [key, mutate]);
   if (key !== RETRY_KEY || isDone)
     return <Navigate to={taskPath(task)} replace />;
   return error ? (
     <>
-      <Failure title={t('gate.retry.failed')} error={error} />
+      <ErrorAlert title={t('gate.retry.failed')} error={error} />
       <Link to={taskPath(task)}>{t('gate.portal.task')}</Link>
     </>
   ) : (

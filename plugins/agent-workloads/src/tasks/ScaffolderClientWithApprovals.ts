@@ -6,10 +6,12 @@ import {
 import type { Observable } from '@backstage/types';
 import ZenObservable from 'zen-observable';
 import { RETRY_KEY } from './retryKey';
-import { waitingEvents } from './waitingEvents';
+import { createWaitingEventMapper } from './createWaitingEventMapper';
 
 /**
- * Backstage's client of the scaffolder, except that a task that waits for an approval is no red error on its page.
+ * A replacement for `ScaffolderClient` that shows a task that is waiting for
+ * approval as waiting instead of failed.
+ *
  * @public
  */
 export class ScaffolderClientWithApprovals extends ScaffolderClient {
@@ -18,7 +20,9 @@ export class ScaffolderClientWithApprovals extends ScaffolderClient {
   ): Observable<LogEvent> {
     const task = encodeURIComponent(given[0].taskId);
     return ZenObservable.from(super.streamLogs(...given)).map(
-      waitingEvents(`/agent-workloads/retry/${task}?key=${RETRY_KEY}`),
+      createWaitingEventMapper(
+        `/agent-workloads/retry/${task}?key=${RETRY_KEY}`,
+      ),
     );
   }
 }

@@ -10,7 +10,10 @@ import { scaffolderApiRef } from '@backstage/plugin-scaffolder-react';
 import { ScaffolderClientWithApprovals } from './ScaffolderClientWithApprovals';
 
 /**
- * Shows a task that waits for an approval without a red error. It replaces an API of another plugin, so an app adds it itself.
+ * Shows scaffolder tasks that are waiting for approval as waiting instead of
+ * failed. It overrides the scaffolder's API, so you must add it to the app's
+ * features explicitly.
+ *
  * @alpha
  */
 export const scaffolderModuleWaitingTasks = createFrontendModule({

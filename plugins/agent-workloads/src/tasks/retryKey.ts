@@ -1,4 +1,7 @@
 import { newIdempotencyKey } from '../shared/idempotencyKey';
 
-/** Retry runs steps with the user's rights. Only links of this window have this key, so nobody can send somebody such a link. */
+/**
+ * Prevents forged retry links. A retry runs steps with the user's permissions,
+ * so it requires this random key, which only the current window knows.
+ */
 export const RETRY_KEY = newIdempotencyKey();

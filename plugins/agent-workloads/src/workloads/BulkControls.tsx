@@ -5,7 +5,8 @@ import { CONTROL_ACTIONS, type ControlAction } from '../run/controls';
 import { ControlBar } from '../shared/components/ControlBar';
 import { useText } from '../shared/hooks/useText';
 
-// The dialog brings the form of a launch, so it doubles the size of the list.
+// Loaded lazily, because it includes the launch form and would double the
+// list's bundle size.
 const ControlDialog = lazy(() =>
   import('../run/ControlDialog').then(module => ({
     default: module.ControlDialog,

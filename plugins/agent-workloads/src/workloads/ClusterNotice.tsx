@@ -10,12 +10,12 @@ import { useText } from '../shared/hooks/useText';
 export const ClusterNotice = (props: { clusters: readonly ClusterView[] }) => (
   <>
     {props.clusters.map(cluster => (
-      <NoticeOfOne key={cluster.name} cluster={cluster} />
+      <ClusterProblems key={cluster.name} cluster={cluster} />
     ))}
   </>
 );
 
-function NoticeOfOne(props: { cluster: ClusterView }) {
+function ClusterProblems(props: { cluster: ClusterView }) {
   const { name, healthy, message, problems = [], writeProblem } = props.cluster;
   const t = useText();
   return (

@@ -9,12 +9,12 @@ import {
 import { WorkloadTable } from '../list/WorkloadTable';
 import { ControlDialog } from '../run/ControlDialog';
 import { Await } from '../shared/components/Await';
-import { Choice } from '../shared/components/Choice';
+import { CompactSelect } from '../shared/components/CompactSelect';
 import { EmptyState } from '../shared/components/EmptyState';
 import { PageHeader } from '../shared/components/PageHeader';
 import { Pager } from '../shared/components/Pager';
 import { Section } from '../shared/components/Section';
-import { useCursorTrail } from '../shared/hooks/useCursorTrail';
+import { useCursorPagination } from '../shared/hooks/useCursorPagination';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useText } from '../shared/hooks/useText';
@@ -31,7 +31,7 @@ export const StoppedRunsPage = () => {
   const back = { to: useLinks().workloads(), label: t('launch.back') };
   const [id, setId] = useSearchParam('stop');
   return (
-    <Await query={useStops()} failed={t('stop.failed')} skeleton={240}>
+    <Await query={useStops()} errorTitle={t('stop.failed')} skeleton={240}>
       {({ items }) => {
         const stops = [...items].sort((a, b) => b.at.localeCompare(a.at));
         const stop = stops.find(each => !id || each.id === id);
@@ -47,7 +47,7 @@ export const StoppedRunsPage = () => {
               actions={
                 stop &&
                 stops.length > 1 && (
-                  <Choice
+                  <CompactSelect
                     label={t('stop.action')}
                     value={stop.id}
                     options={options}
@@ -80,7 +80,7 @@ export const StoppedRunsPage = () => {
 function EndedRuns({ stop }: { stop: EmergencyStop }) {
   const t = useText();
   const [paging, setPaging] = useState<{ cursor?: string }>({});
-  const trail = useCursorTrail(paging, setPaging);
+  const pagination = useCursorPagination(paging, setPaging);
   const query = useStoppedRuns(stop.id, paging.cursor);
   const [chosen, onChoose] = useState<ReadonlySet<string>>(new Set());
   // The dialog keeps its runs while the list changes.
@@ -104,7 +104,7 @@ function EndedRuns({ stop }: { stop: EmergencyStop }) {
   return (
     <>
       <Section title={t('stop.ended')} aside={button} flush>
-        <Await query={query} failed={t('stop.endedFailed')} skeleton={240}>
+        <Await query={query} errorTitle={t('stop.endedFailed')} skeleton={240}>
           {({ items, total, nextCursor }) =>
             total === 0 ? (
               <Box p={2}>{t('stop.noRuns')}</Box>
@@ -116,7 +116,7 @@ function EndedRuns({ stop }: { stop: EmergencyStop }) {
                 />
                 <Pager
                   total={t('list.total', { count: total })}
-                  trail={trail}
+                  pagination={pagination}
                   next={nextCursor}
                 />
               </>

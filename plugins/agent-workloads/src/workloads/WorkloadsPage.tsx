@@ -15,18 +15,18 @@ import { useText } from '../shared/hooks/useText';
 import { WorkloadTable } from '../list/WorkloadTable';
 import { useClusters } from '../shared/hooks/useClusters';
 import {
-  type CursorTrail,
-  useCursorTrail,
-} from '../shared/hooks/useCursorTrail';
-import { useLastValue } from '../shared/hooks/useKept';
+  type CursorPagination,
+  useCursorPagination,
+} from '../shared/hooks/useCursorPagination';
+import { useLastValue } from '../shared/hooks/useStableValue';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useListFilters } from '../list/useListFilters';
 import { useWorkloads } from '../list/useWorkloads';
 import {
-  changed,
-  isNarrowed,
+  updateFilters,
+  hasActiveFilters,
   type ListFilters,
-  tileOf,
+  findActiveTile,
   withTile,
 } from '../list/listFilters';
 
@@ -42,20 +42,20 @@ export const WorkloadsPage = () => {
   const clusters = useClusters().data ?? [];
 
   const counts = useLastValue(query.data?.counts);
-  const trail = useCursorTrail(filters, setFilters);
+  const pagination = useCursorPagination(filters, setFilters);
   return (
     <>
       <ClusterNotice clusters={clusters} />
       <SummaryStrip
         counts={counts}
-        chosen={tileOf(filters)}
+        chosen={findActiveTile(filters)}
         onChoose={tile => setFilters(withTile(filters, tile))}
       />
       <Paper variant="outlined">
         <ListFilterBar filters={filters} onChange={setFilters} />
         <Await
           query={query}
-          failed={t('list.failed')}
+          errorTitle={t('list.failed')}
           skeleton={<ListSkeleton />}
         >
           {page => (
@@ -63,7 +63,7 @@ export const WorkloadsPage = () => {
               page={page}
               filters={filters}
               onChange={setFilters}
-              trail={trail}
+              pagination={pagination}
             />
           )}
         </Await>
@@ -76,9 +76,9 @@ function PageOfWorkloads(props: {
   page: WorkloadPage;
   filters: ListFilters;
   onChange(filters: ListFilters): void;
-  trail: CursorTrail;
+  pagination: CursorPagination;
 }) {
-  const { page, filters, onChange, trail } = props;
+  const { page, filters, onChange, pagination } = props;
   const t = useText();
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   if (page.items.length === 0 && !filters.cursor) {
@@ -94,11 +94,11 @@ function PageOfWorkloads(props: {
           filters.archived ? undefined : { chosen, onChoose: setChosen }
         }
         sort={filters.sort}
-        onSort={sort => onChange(changed(filters, { sort }))}
+        onSort={sort => onChange(updateFilters(filters, { sort }))}
       />
       <Pager
         total={t('list.total', { count: page.total })}
-        trail={trail}
+        pagination={pagination}
         next={page.nextCursor}
       />
     </>
@@ -112,7 +112,7 @@ function NoWorkloads(props: {
   const { filters } = props;
   const t = useText();
   const links = useLinks();
-  if (isNarrowed(filters)) return <NoMatches {...props} />;
+  if (hasActiveFilters(filters)) return <NoMatches {...props} />;
   const what = filters.archived ? 'archiveEmpty' : 'empty';
   return (
     <EmptyState

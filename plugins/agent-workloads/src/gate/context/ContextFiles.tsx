@@ -10,9 +10,9 @@ import { useText } from '../../shared/hooks/useText';
 import { FoldedText } from './FoldedText';
 import type { GateContext } from './plainGate';
 
-const OPEN = 2;
-const SHOWN = 6;
-const MORE = 50;
+const EXPANDED_COUNT = 2;
+const INITIAL_COUNT = 6;
+const PAGE_SIZE = 50;
 
 type ContextFile = GateContext['files'][number];
 
@@ -31,7 +31,7 @@ const getKey = ({ nodeId, artifact, file }: ContextFile): string =>
 /** The text files of earlier steps. The nearest ones are open. */
 export const TextFiles = ({ files }: { files: readonly ContextFile[] }) => {
   const classes = useStyles();
-  const { shown, moreButton } = useShowMore(files, MORE, SHOWN);
+  const { shown, moreButton } = useShowMore(files, PAGE_SIZE, INITIAL_COUNT);
   return (
     <>
       {shown.map((file, index) => {
@@ -44,7 +44,7 @@ export const TextFiles = ({ files }: { files: readonly ContextFile[] }) => {
             </div>
           </>
         );
-        return index < OPEN ? (
+        return index < EXPANDED_COUNT ? (
           <div key={getKey(file)}>
             <div>
               <FileName file={file} />
@@ -64,7 +64,7 @@ export const TextFiles = ({ files }: { files: readonly ContextFile[] }) => {
 
 /** The files that the page can't show, each with the reason. */
 export const OmittedFiles = ({ files }: { files: readonly ContextFile[] }) => {
-  const { shown, moreButton } = useShowMore(files, MORE, SHOWN);
+  const { shown, moreButton } = useShowMore(files, PAGE_SIZE, INITIAL_COUNT);
   return (
     <>
       <BulletList

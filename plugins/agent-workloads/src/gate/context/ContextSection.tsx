@@ -63,7 +63,11 @@ export const ContextSection = ({
       {isForbidden && !dossier.data ? (
         <Notice severity="warning">{t('gate.context.forbidden')}</Notice>
       ) : (
-        <Await query={dossier} failed={t('gate.context.failed')} skeleton={160}>
+        <Await
+          query={dossier}
+          errorTitle={t('gate.context.failed')}
+          skeleton={160}
+        >
           {({ context }) =>
             context ? (
               <Content {...props} context={context} />

@@ -6,8 +6,8 @@ import { useText } from '../../shared/hooks/useText';
 import { ContextPart } from './ContextPart';
 import type { SuspendDetails } from './plainGate';
 
-const SHOWN = 5;
-const MORE = 100;
+const INITIAL_COUNT = 5;
+const PAGE_SIZE = 100;
 
 type Next = NonNullable<SuspendDetails['next']>;
 
@@ -58,7 +58,7 @@ export const NextSteps = (props: { next: Next; hasQuestions: boolean }) => {
 
 function StepNames({ steps }: { steps: Next['afterApprove'] }) {
   const t = useText();
-  const { shown, moreButton } = useShowMore(steps, MORE, SHOWN);
+  const { shown, moreButton } = useShowMore(steps, PAGE_SIZE, INITIAL_COUNT);
   return (
     <>
       <BulletList

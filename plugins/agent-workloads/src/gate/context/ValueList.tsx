@@ -5,8 +5,8 @@ import { useText } from '../../shared/hooks/useText';
 import { FoldedText } from './FoldedText';
 import type { GateContext } from './plainGate';
 
-const SHOWN = 10;
-const MORE = 250;
+const INITIAL_COUNT = 10;
+const PAGE_SIZE = 250;
 
 const useStyles = makeStyles(theme => ({
   list: {
@@ -31,7 +31,7 @@ export const ValueList = ({
 }) => {
   const t = useText();
   const classes = useStyles();
-  const { shown, moreButton } = useShowMore(values, MORE, SHOWN);
+  const { shown, moreButton } = useShowMore(values, PAGE_SIZE, INITIAL_COUNT);
   return (
     <>
       <dl className={classes.list}>

@@ -22,7 +22,7 @@ const NO_CONFIDENCE = {
   message: 'No confidence was reported.',
 };
 
-const show = (change?: Parameters<typeof anOutsideRun>[0], tab = 'gate') =>
+const renderRun = (change?: Parameters<typeof anOutsideRun>[0], tab = 'gate') =>
   renderPages(`${OUTSIDE_RUN}/${tab}`, { outsideRun: anOutsideRun(change) });
 const findButton = (name: string | RegExp) =>
   screen.findByRole('button', { name });
@@ -46,7 +46,7 @@ afterEach(() => {
 
 describe('a gate without a proposal', () => {
   it('shows what is being approved, and what follows', async () => {
-    const { container } = await show();
+    const { container } = await renderRun();
     expect(await findButton('Approve')).toBeEnabled();
     expect(
       screen.getByRole('region', { name: 'Gate “eu / approve”' }),
@@ -91,7 +91,7 @@ describe('a gate without a proposal', () => {
         argoUrl: 'data:text/html,x',
       },
     ];
-    await show({
+    await renderRun({
       context: { ...EMPTY_CONTEXT, parameters, files },
       suspend: { next: { ...ROLLBACK, afterReject: [], rejectStopsRun: true } },
     });
@@ -136,7 +136,7 @@ describe('a gate without a proposal', () => {
   });
 
   it('asks for a confirmation if a part is missing', async () => {
-    await show({ context: { problem: 'The files timed out.' } });
+    await renderRun({ context: { problem: 'The files timed out.' } });
     expect(await findButton('Approve')).toBeDisabled();
     fireEvent.click(
       screen.getByLabelText('I have seen this evidence elsewhere'),
@@ -145,7 +145,7 @@ describe('a gate without a proposal', () => {
   });
 
   it('disables only Approve after a denial', async () => {
-    await show({
+    await renderRun({
       gate: {
         policy: aPolicy('deny', {
           code: 'freeze',
@@ -165,7 +165,7 @@ describe('a gate without a proposal', () => {
     jest
       .spyOn(RecordedPortal.prototype, 'getGate')
       .mockRejectedValue(new ApiError(status, 'Refused'));
-    await show();
+    await renderRun();
     await screen.findByText(text);
     expect(await findButton('Approve')).toBeDisabled();
     expect(await findButton('Reject')).toBeEnabled();
@@ -180,7 +180,7 @@ describe('a gate without a proposal', () => {
   ])(
     'says what Argo does at the deadline, with continuesAt %s',
     async (continuesAt, text) => {
-      await show({ gate: { deadline: LATER }, suspend: { continuesAt } });
+      await renderRun({ gate: { deadline: LATER }, suspend: { continuesAt } });
       expect(await screen.findByText(text)).toBeVisible();
     },
   );
@@ -203,7 +203,7 @@ describe('supplied outputs', () => {
   const suspend = { questions: QUESTIONS };
 
   it('submits a default and an empty text, and never calls that approved', async () => {
-    const { api, container } = await show({
+    const { api, container } = await renderRun({
       suspend,
       context: { inputs: [{ name: 'apply', value: 'no' }] },
     });
@@ -221,7 +221,7 @@ describe('supplied outputs', () => {
   });
 
   it('needs a choice if an enum has no default', async () => {
-    const { api } = await show({
+    const { api } = await renderRun({
       suspend: {
         questions: QUESTIONS.map(each => ({ ...each, default: undefined })),
       },
@@ -235,7 +235,7 @@ describe('supplied outputs', () => {
   });
 
   it('starts the second approver from the answers of the first', async () => {
-    const { api } = await show({
+    const { api } = await renderRun({
       suspend,
       gate: answeredBy({ apply: 'yes', ticket: 'OPS-1' }, 'Waiting'),
     });
@@ -254,7 +254,7 @@ describe('supplied outputs', () => {
   });
 
   it('shows the answer above the tabs’ content and in the timeline', async () => {
-    await show(
+    await renderRun(
       { suspend, gate: answeredBy({ apply: 'no' }, 'Answered') },
       'timeline',
     );
@@ -302,7 +302,7 @@ describe('supplied outputs', () => {
 
 describe('a run that started outside Backstage', () => {
   it('names its creator, can’t be run again, and says what Delete removes', async () => {
-    await show();
+    await renderRun();
     expect(await screen.findByText('Started outside Backstage')).toBeVisible();
     expect(screen.getByText('by ci-bot, as reported by Argo')).toBeVisible();
     fireEvent.click(await findButton('More actions'));
@@ -316,7 +316,7 @@ describe('a run that started outside Backstage', () => {
   it.each(['Bypassed', 'Cancelled'] as const)(
     'shows why a gate was %s, with its record',
     async state => {
-      await show({ gate: { state, reason: 'It happened in Argo' } });
+      await renderRun({ gate: { state, reason: 'It happened in Argo' } });
       expect(await screen.findByText(/It happened in Argo/)).toHaveTextContent(
         state,
       );
@@ -325,7 +325,7 @@ describe('a run that started outside Backstage', () => {
   );
 
   it('shows a delay as a wait', async () => {
-    await show(
+    await renderRun(
       { suspend: { isGate: false, continuesAt: LATER } },
       'overview?node=approve',
     );

@@ -8,7 +8,7 @@ export type GateContext = NonNullable<GateDossier['context']>;
 export type SuspendDetails = NonNullable<GateContext['suspend']>;
 
 /** Reasons of the platform's policy that assume an agent. */
-const ABOUT_AGENTS =
+const AGENT_REASON_CODES =
   /^(confidence(-.*)?|threshold-unknown|model-reads-internet|pages-unknown|not-isolated|nothing-proposed)$/;
 
 /** True if no agent proposed anything. An invalid proposal has no digest either, but it has a problem. */
@@ -23,7 +23,7 @@ export function isPlainGate(
 export function omitAgentFacts(gate: GateView): GateView {
   const { policy, terms } = gate;
   const reasons =
-    policy?.reasons.filter(({ code }) => !ABOUT_AGENTS.test(code)) ?? [];
+    policy?.reasons.filter(({ code }) => !AGENT_REASON_CODES.test(code)) ?? [];
   const isUnexplained = policy?.verdict === 'deny' && reasons.length === 0;
   return {
     ...gate,

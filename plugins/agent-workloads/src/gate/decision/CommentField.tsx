@@ -1,7 +1,7 @@
 import { forwardRef, useId } from 'react';
 import TextField, { type TextFieldProps } from '@material-ui/core/TextField';
 import { useText } from '../../shared/hooks/useText';
-import { bytesOf, commentProblem, type Vote } from '../gates';
+import { getByteLength, getCommentProblem, type Vote } from '../gates';
 
 /** The comment on a decision. It keeps its lines, and says at once if it is too long. */
 export const CommentField = forwardRef<
@@ -9,17 +9,19 @@ export const CommentField = forwardRef<
   Pick<TextFieldProps, 'className' | 'disabled' | 'minRows'> & {
     value: string;
     /** What the user tried to do. Some decisions need a comment. */
-    tried?: Vote;
+    attemptedVote?: Vote;
     help?: string;
     onChange(comment: string): void;
   }
 >((props, ref) => {
-  const { value, tried = 'approve', help, onChange, ...rest } = props;
+  const { value, attemptedVote = 'approve', help, onChange, ...rest } = props;
   const t = useText();
-  const problem = commentProblem(tried, value);
+  const problem = getCommentProblem(attemptedVote, value);
   const problems = {
     required: t('gate.decide.commentRequired'),
-    tooLong: t('gate.decide.commentTooLong', { bytes: String(bytesOf(value)) }),
+    tooLong: t('gate.decide.commentTooLong', {
+      bytes: String(getByteLength(value)),
+    }),
   };
   return (
     <TextField

@@ -16,9 +16,9 @@ import { DecisionForm } from './DecisionForm';
 import { DecisionList } from './DecisionList';
 import { DecisionResult, NextGate } from './DecisionResult';
 import { DraftNotice } from './DraftNotice';
-import { NotSaved } from './NotSaved';
+import { DecisionError } from './DecisionError';
 import { RemindButton } from './RemindButton';
-import { ShareDecision } from './ShareDecision';
+import { AssignmentControls } from './AssignmentControls';
 import { UnsentText } from './UnsentText';
 import type { Decision } from './useDecision';
 import { useActiveStops } from '../../stop/useStops';
@@ -78,7 +78,7 @@ export const DecisionCard = (props: {
       headingRef={props.headingRef}
     >
       <div className={classes.parts}>
-        {decide.error && <NotSaved error={decide.error} />}
+        {decide.error && <DecisionError error={decide.error} />}
         {name && !mayDecide && !decide.isPending && (
           <UnsentText
             name={name}
@@ -153,7 +153,7 @@ export const DecisionCard = (props: {
         {saved && <NextGate uid={workload.uid} nodeId={gate.nodeId} />}
         <RemindButton workload={workload} gate={gate} />
         {isOpen && !(saved && gate.viewer.mayDecide) && (
-          <ShareDecision workload={workload} gate={gate} />
+          <AssignmentControls workload={workload} gate={gate} />
         )}
         <DecisionList gate={gate} proposal={proposal} />
         <SignedRecordButton workload={workload} gate={gate} />

@@ -12,22 +12,22 @@ import { BulletList } from '../../shared/components/BulletList';
 import { Notice } from '../../shared/components/Notice';
 import { listFailedChecks, readsFeedback } from '../evidence/boundEvidence';
 import { CommentField } from './CommentField';
-import { commentProblem, type Vote } from '../gates';
+import { getCommentProblem, type Vote } from '../gates';
 import {
-  draftOf,
+  toDraft,
   isAnswered,
   isTooLarge,
-  selectedActions,
-  selectionOf,
+  getSelectedActions,
+  toSelection,
 } from './selection';
 import { SelectionEffect } from './SelectionEffect';
 import { hasOwnAnswer, toChangeRequest } from './sendBack';
 import type { Decision } from './useDecision';
 import { LastApproval } from './LastApproval';
-import { formatEarly } from '../proposal/early';
+import { formatEarlyActions } from '../proposal/early';
 import { isEarly, isSelectable } from '../proposal/proposal';
 import { isEqual } from '../../shared/isEqual';
-import { focusIn, QuestionFields } from '../proposal/QuestionFields';
+import { focusFirstInput, QuestionFields } from '../proposal/QuestionFields';
 import { toneColor } from '../../shared/theme/toneColors';
 import { useText } from '../../shared/hooks/useText';
 import {
@@ -87,26 +87,27 @@ export const DecisionForm = (props: {
   const questions = proposal?.questions ?? [];
   const allowed = { actions: actions.filter(isSelectable), questions };
   const proposed = actions.filter(action => !isEarly(action)).length;
-  const selected = selectedActions(allowed.actions, draft);
-  const selection = selectionOf(draft, allowed);
+  const selected = getSelectedActions(allowed.actions, draft);
+  const selection = toSelection(draft, allowed);
   // Send back would lose the changes of a draft while the proposal is not loaded.
   const isDraftPending =
     !proposal &&
     draft.excluded.size + draft.edited.size + draft.answers.size > 0;
   const t = useText();
   const classes = useStyles();
-  const [tried, setTried] = useState<Vote>();
+  const [attemptedVote, setAttemptedVote] = useState<Vote>();
   // The confirmed names. If more evidence goes missing, the user must confirm again.
   const [confirmed, setConfirmed] = useState<string>();
   const names = JSON.stringify(unseen);
-  const seen = unseen?.length === 0 || (unseen && confirmed === names);
+  const isEvidenceSeen =
+    unseen?.length === 0 || (unseen && confirmed === names);
   const sending = decide.isPending;
-  const reason = useRef<HTMLTextAreaElement>(null);
+  const commentRef = useRef<HTMLTextAreaElement>(null);
   const fields = useRef<HTMLDivElement>(null);
   const tooLarge = isTooLarge(selection);
   const changes = toChangeRequest(selection, draft);
   const send = (decision: Vote) => {
-    setTried(decision);
+    setAttemptedVote(decision);
     const sent = { approve: selection, sendBack: changes, reject: undefined }[
       decision
     ];
@@ -116,10 +117,10 @@ export const DecisionForm = (props: {
         !isAnswered(draft, one) &&
         (decision === 'approve' || hasOwnAnswer(draft, one)),
     );
-    if (commentProblem(decision, comment)) {
-      reason.current?.focus();
+    if (getCommentProblem(decision, comment)) {
+      commentRef.current?.focus();
     } else if (decision !== 'reject' && missing >= 0) {
-      focusIn(fields.current?.children[missing]);
+      focusFirstInput(fields.current?.children[missing]);
     } else {
       decide.mutate({
         decision,
@@ -129,7 +130,7 @@ export const DecisionForm = (props: {
     }
   };
   const isPlain = isPlainGate(workload, gate);
-  const approveText = () => {
+  const getApproveLabel = () => {
     if (sending) return t('gate.decide.sending');
     if (!unseen) return t('gate.decide.loading');
     if (isPlain && questions.length > 0) return t('gate.decide.submit');
@@ -140,7 +141,7 @@ export const DecisionForm = (props: {
       : t('gate.decide.approve');
   };
   const canSendBack = !workload.connection && readsFeedback(actions);
-  const early = formatEarly(t, actions);
+  const early = formatEarlyActions(t, actions);
   const recipient = isRequest(workload) ? 'requester' : 'agent';
   return (
     <form
@@ -154,7 +155,7 @@ export const DecisionForm = (props: {
         isDifferent={
           !isEqual(
             selection,
-            selectionOf(draftOf(last?.selection, actions), allowed),
+            toSelection(toDraft(last?.selection, actions), allowed),
           )
         }
       />
@@ -162,14 +163,14 @@ export const DecisionForm = (props: {
         ref={fields}
         questions={questions}
         draft={draft}
-        showMissing={tried === 'approve'}
+        showMissing={attemptedVote === 'approve'}
         onAnswer={onAnswer}
       />
       <CommentField
-        ref={reason}
+        ref={commentRef}
         minRows={2}
         value={comment}
-        tried={tried}
+        attemptedVote={attemptedVote}
         disabled={sending}
         onChange={onComment}
       />
@@ -179,10 +180,10 @@ export const DecisionForm = (props: {
         </Notice>
       )}
       {unseen && unseen.length > 0 && !sending && diffProblems.length === 0 && (
-        <Unseen
+        <MissingEvidenceNotice
           names={unseen}
           confirmed={confirmed === names}
-          onConfirm={yes => setConfirmed(yes ? names : undefined)}
+          onConfirm={checked => setConfirmed(checked ? names : undefined)}
         />
       )}
       <SelectionEffect
@@ -212,10 +213,12 @@ export const DecisionForm = (props: {
           variant="contained"
           color="primary"
           className={classes.approve}
-          disabled={sending || !seen || isBlocked || tooLarge || isStopped}
+          disabled={
+            sending || !isEvidenceSeen || isBlocked || tooLarge || isStopped
+          }
           onClick={() => send('approve')}
         >
-          {approveText()}
+          {getApproveLabel()}
         </Button>
         <Button
           variant="outlined"
@@ -252,10 +255,10 @@ export const DecisionForm = (props: {
 };
 
 /** Lists evidence that the page could not show. The user must confirm that they know it. */
-function Unseen(props: {
+function MissingEvidenceNotice(props: {
   names: readonly string[];
   confirmed: boolean;
-  onConfirm(yes: boolean): void;
+  onConfirm(checked: boolean): void;
 }) {
   const { names, confirmed, onConfirm } = props;
   const t = useText();
@@ -267,7 +270,7 @@ function Unseen(props: {
           <Checkbox
             color="primary"
             checked={confirmed}
-            onChange={(_, yes) => onConfirm(yes)}
+            onChange={(_, checked) => onConfirm(checked)}
           />
         }
         label={t('gate.decide.seenElsewhere')}

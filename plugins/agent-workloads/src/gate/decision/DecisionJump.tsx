@@ -28,12 +28,12 @@ export const DecisionJump = (props: { heading: RefObject<HTMLElement> }) => {
   const { heading } = props;
   const t = useText();
   const classes = useStyles();
-  const isThere = useVisible(heading);
+  const isHeadingVisible = useVisible(heading);
   return (
     <Button
       variant="contained"
       color="primary"
-      className={`${classes.button} ${isThere ? classes.arrived : ''}`}
+      className={`${classes.button} ${isHeadingVisible ? classes.arrived : ''}`}
       onClick={() => heading.current && jumpTo(heading.current)}
     >
       {t('gate.decide.jump')}

@@ -26,7 +26,7 @@ const useStyles = makeStyles(theme => ({
 }));
 
 /** An answer can be "no", so it is never called an approval. */
-const ABOUT_ANSWERS: Partial<Record<string, 'answered' | 'withdrewAnswers'>> = {
+const ANSWER_LABELS: Partial<Record<string, 'answered' | 'withdrewAnswers'>> = {
   approve: 'answered',
   withdraw: 'withdrewAnswers',
 };
@@ -63,7 +63,7 @@ export const DecisionList = (props: {
               ) : (
                 t(
                   `gate.decisions.${
-                    (hasAnswers && ABOUT_ANSWERS[decision]) || decision
+                    (hasAnswers && ANSWER_LABELS[decision]) || decision
                   }`,
                 )
               )}{' '}

@@ -10,7 +10,7 @@ import { ButtonLink } from '../../shared/components/ButtonLink';
 import { Muted } from '../../shared/components/Muted';
 import { useLinks } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
-import { afterDecision, nextGate, type Vote } from '../gates';
+import { getDecisionEffect, findNextGate, type Vote } from '../gates';
 import { isRequest } from '../request';
 import { useFocusOnMount } from './useFocusOnMount';
 import { isPlainGate } from '../context/plainGate';
@@ -20,12 +20,13 @@ import { formatAnswers } from './suppliedAnswers';
 const MAX_WAITING = 100;
 
 /** To the people who decide it, a request is not a run. */
-const FOR_REQUESTS: Record<string, 'mayAskAgain' | 'recorded' | undefined> = {
-  triesAgain: 'mayAskAgain',
-  goesOn: 'recorded',
-  complete: 'recorded',
-  ended: 'recorded',
-};
+const REQUEST_EFFECTS: Record<string, 'mayAskAgain' | 'recorded' | undefined> =
+  {
+    triesAgain: 'mayAskAgain',
+    goesOn: 'recorded',
+    complete: 'recorded',
+    ended: 'recorded',
+  };
 
 /** The effect of the user's decision. */
 export const DecisionResult = (props: {
@@ -39,10 +40,12 @@ export const DecisionResult = (props: {
   const t = useText();
   const links = useLinks();
   const sentence = useFocusOnMount<HTMLElement>();
-  const now = afterDecision(decision, gate, workload.phase);
+  const runEffect = getDecisionEffect(decision, gate, workload.phase);
   const effect =
-    (isRequest(workload) && FOR_REQUESTS[now]) ||
-    (now === 'triesAgain' && isPlainGate(workload, gate) ? 'startsAgain' : now);
+    (isRequest(workload) && REQUEST_EFFECTS[runEffect]) ||
+    (runEffect === 'triesAgain' && isPlainGate(workload, gate)
+      ? 'startsAgain'
+      : runEffect);
   return (
     <div>
       <strong ref={sentence} tabIndex={-1} style={{ outline: 0 }}>
@@ -54,7 +57,7 @@ export const DecisionResult = (props: {
       <span role="status">
         {effect !== 'needsMore' && t(`gate.result.${effect}`)}
       </span>{' '}
-      {now === 'complete' && !isRequest(workload) && (
+      {runEffect === 'complete' && !isRequest(workload) && (
         <Link to={links.workload(workload, 'artifacts')} underline="always">
           {t('workload.banner.results')}
         </Link>
@@ -72,7 +75,7 @@ export const NextGate = (decided: { uid: string; nodeId: string }) => {
     limit: MAX_WAITING,
   });
   if (!waiting) return null;
-  const next = nextGate(waiting.items, decided);
+  const next = findNextGate(waiting.items, decided);
   return next ? (
     <ButtonLink
       to={links.gate(next.workload, next.gate)}

@@ -3,20 +3,21 @@ import Button from '@material-ui/core/Button';
 import { Notice } from '../../shared/components/Notice';
 import { useText } from '../../shared/hooks/useText';
 import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
-import { dropDraft, dropEarlierDrafts, findDraft } from './keptDrafts';
+import { deleteDraft, deleteEarlierDrafts, findDraft } from './draftStorage';
 
-/** Says that the page still has the user's draft, or that a new attempt made it useless. */
+/** Tells the user that their draft was restored, or that a new attempt made it obsolete. */
 export const DraftNotice = ({ name }: { name: string }) => {
   const t = useText();
   const timeFormat = useTimeFormat();
-  // What the user does now needs no notice, and must not move the form.
+  // Read only on mount, so that editing doesn't bring up the notice and shift
+  // the form.
   const [draft, setDraft] = useState(() => findDraft(name));
   if (!draft) return null;
   const { at, isEarlier } = draft;
   const close = () => {
     // The user may have begun a new draft since.
-    if (isEarlier) dropEarlierDrafts(name);
-    else dropDraft(name);
+    if (isEarlier) deleteEarlierDrafts(name);
+    else deleteDraft(name);
     setDraft(undefined);
   };
   return (

@@ -4,13 +4,13 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ButtonRow } from '../../shared/components/ButtonRow';
-import { Failure } from '../../shared/components/Failure';
-import { useMe } from '../../shared/hooks/usePeople';
+import { ErrorAlert } from '../../shared/components/ErrorAlert';
+import { useUserEntityRef } from '../../shared/hooks/usePeople';
 import { useText } from '../../shared/hooks/useText';
 import { useRemind } from './useRemind';
 
 /** Whether a gate waits for people, and the user can't decide. */
-export const needsOthers = ({
+export const isWaitingForOthers = ({
   state,
   terms,
   missing,
@@ -28,9 +28,13 @@ export const RemindButton = (props: {
 }) => {
   const { workload, gate } = props;
   const t = useText();
-  const me = useMe()?.toLowerCase();
+  const me = useUserEntityRef()?.toLowerCase();
   const remind = useRemind(workload, gate.nodeId);
-  if (!me || me !== workload.requester?.toLowerCase() || !needsOthers(gate))
+  if (
+    !me ||
+    me !== workload.requester?.toLowerCase() ||
+    !isWaitingForOthers(gate)
+  )
     return null;
   return (
     <ButtonRow>
@@ -44,7 +48,7 @@ export const RemindButton = (props: {
       </Button>
       <span aria-live="polite">{remind.data && `${remind.data.message}.`}</span>
       {remind.error && (
-        <Failure
+        <ErrorAlert
           title={t('workload.banner.remindFailed')}
           error={remind.error}
         />

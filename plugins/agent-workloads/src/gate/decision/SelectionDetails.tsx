@@ -3,13 +3,13 @@ import type {
   Proposal,
   Selection,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isChanged, pairsOf } from '../proposal/parameters';
+import { isChanged, pairParameters } from '../proposal/parameters';
 import { ParameterList } from '../proposal/ParameterList';
 import { formatSelection } from './formatSelection';
 import { type Text, useText } from '../../shared/hooks/useText';
 
 /** More lines would hide the other decisions. */
-const SHORT = 5;
+const MAX_EXPANDED_LINES = 5;
 
 const useStyles = makeStyles(theme => ({
   root: { marginTop: theme.spacing(0.5), overflowWrap: 'anywhere' },
@@ -30,14 +30,17 @@ export const SelectionDetails = (props: {
   const classes = useStyles();
   const actions = new Map(proposal?.actions.map(one => [one.id, one]));
   const questions = new Map(proposal?.questions?.map(one => [one.id, one]));
-  const titleOf = (id: string) => actions.get(id)?.title ?? id;
+  const getTitle = (id: string) => actions.get(id)?.title ?? id;
   const changes = Object.entries(edited);
   const answered = Object.entries(answers);
   const summary = formatSelection(t, selection);
   return (
     <details
       className={classes.root}
-      open={[excluded, included, changes, answered].flat().length <= SHORT}
+      open={
+        [excluded, included, changes, answered].flat().length <=
+        MAX_EXPANDED_LINES
+      }
     >
       <summary>
         {props.isRequested
@@ -47,22 +50,23 @@ export const SelectionDetails = (props: {
       <ul className={classes.list}>
         {excluded.map(id => (
           <li key={`excluded ${id}`}>
-            {t('gate.selection.without', { title: titleOf(id) })}
+            {t('gate.selection.without', { title: getTitle(id) })}
           </li>
         ))}
         {included.map(id => (
           <li key={`included ${id}`}>
-            {t('gate.selection.again', { title: titleOf(id) })}
+            {t('gate.selection.again', { title: getTitle(id) })}
           </li>
         ))}
         {changes.map(([id, parameters]) => (
           <li key={`edited ${id}`}>
-            {titleOf(id)}
+            {getTitle(id)}
             <ParameterList
               schema={actions.get(id)?.schema}
-              pairs={pairsOf(actions.get(id)?.parameters, parameters).filter(
-                isChanged,
-              )}
+              pairs={pairParameters(
+                actions.get(id)?.parameters,
+                parameters,
+              ).filter(isChanged)}
             />
           </li>
         ))}

@@ -1,5 +1,5 @@
 import { useText } from '../../shared/hooks/useText';
-import { type JudgedAction, needsPermissions } from '../proposal/proposal';
+import { type EvaluatedAction, needsPermissions } from '../proposal/proposal';
 import { formatTotal } from './formatSelection';
 
 const MAX_NAMED = 3;
@@ -9,7 +9,7 @@ export const SelectionEffect = (props: {
   /** How many actions there are to decide on. */
   proposed: number;
   /** The actions that run. */
-  selected: readonly JudgedAction[];
+  selected: readonly EvaluatedAction[];
   changed: number;
 }) => {
   const { proposed, selected, changed } = props;

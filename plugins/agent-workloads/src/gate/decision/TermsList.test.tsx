@@ -6,7 +6,7 @@ import { TermsList } from './TermsList';
 const { terms } = aGate(Date.now());
 
 /** The sentences for these terms. */
-async function getProblem(shown: Partial<typeof terms>): Promise<string> {
+async function renderTerms(shown: Partial<typeof terms>): Promise<string> {
   const { container } = await renderInTestApp(<TermsList terms={shown} />, {
     mountedRoutes: { '/catalog/:namespace/:kind/:name': entityRouteRef },
   });
@@ -16,7 +16,7 @@ async function getProblem(shown: Partial<typeof terms>): Promise<string> {
 
 describe('TermsList', () => {
   it('says who decides, by when and how strictly', async () => {
-    expect((await getProblem(terms)).split('\n')).toEqual([
+    expect((await renderTerms(terms)).split('\n')).toEqual([
       expect.stringMatching(/^This gate needs/),
       expect.stringMatching(/^The policy can auto-approve/),
       'Requesters can’t approve their own runs.',
@@ -47,9 +47,9 @@ describe('TermsList', () => {
     ['the gate goes on', { onTimeout: 'Hold' }, 'keeps waiting', 'rejected'],
     ['it asks others', { onTimeout: 'Escalate' }, 'can approve too', 'Hold'],
   ] as const)('when %s', async (_, change, said, unsaid) => {
-    const words = await getProblem({ ...terms, ...change });
-    expect(words).toContain(said);
-    expect(words).not.toContain(unsaid);
+    const text = await renderTerms({ ...terms, ...change });
+    expect(text).toContain(said);
+    expect(text).not.toContain(unsaid);
   });
 
   it.each([
@@ -57,12 +57,12 @@ describe('TermsList', () => {
     ['says nothing of groups if only the policy decides', 'Policy', false],
   ] as const)('%s', async (_, mode, isSaid) => {
     const mustInclude = ['group:default/legal'];
-    const words = await getProblem({ ...terms, mode, mustInclude });
-    expect(words.includes('must approve')).toBe(isSaid);
+    const text = await renderTerms({ ...terms, mode, mustInclude });
+    expect(text.includes('must approve')).toBe(isSaid);
   });
 
   it('says of a floor only what it sets', async () => {
-    expect(await getProblem({ threshold: '0.50' })).toBe(
+    expect(await renderTerms({ threshold: '0.50' })).toBe(
       'The policy can auto-approve if the confidence is at least 50% and no rule objects.',
     );
   });

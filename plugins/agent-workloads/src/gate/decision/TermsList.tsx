@@ -36,11 +36,12 @@ export const TermsList = (props: {
         </p>
       )}
       <BulletList
-        items={[...formatExceptions(t, terms), ...formatTheRest(t, terms)].map(
-          text => (
-            <RefText text={text} />
-          ),
-        )}
+        items={[
+          ...formatExceptions(t, terms),
+          ...formatTimeoutAndPolicy(t, terms),
+        ].map(text => (
+          <RefText text={text} />
+        ))}
       />
     </>
   );
@@ -80,7 +81,7 @@ function* formatExceptions(
     yield t(`launch.terms.${allowSelfApproval ? 'self' : 'noSelf'}`);
 }
 
-function* formatTheRest(
+function* formatTimeoutAndPolicy(
   t: Text,
   { onTimeout, escalateTo = [], opaPolicy }: Terms,
 ) {

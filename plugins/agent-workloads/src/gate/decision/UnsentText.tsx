@@ -7,9 +7,13 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Muted } from '../../shared/components/Muted';
 import { Notice } from '../../shared/components/Notice';
-import { keepText, keptText, watchTexts } from '../../shared/keptTexts';
+import {
+  setStoredItem,
+  getStoredItem,
+  subscribeToStorage,
+} from '../../shared/browserStorage';
 import { useText } from '../../shared/hooks/useText';
-import { readDraft } from './keptDrafts';
+import { parseDraft } from './draftStorage';
 
 /** What the user wrote at a gate where they can't decide any more, so that they can copy it. */
 export const UnsentText = (props: {
@@ -21,8 +25,10 @@ export const UnsentText = (props: {
 }) => {
   const { name, questions = [], given = {} } = props;
   const t = useText();
-  const kept = useSyncExternalStore(watchTexts, () => keptText(name));
-  const draft = useMemo(() => readDraft(kept)?.draft, [kept]);
+  const stored = useSyncExternalStore(subscribeToStorage, () =>
+    getStoredItem(name),
+  );
+  const draft = useMemo(() => parseDraft(stored)?.draft, [stored]);
   const texts = [
     { id: '', label: t('gate.decide.comment'), text: draft?.comment },
     ...questions
@@ -42,7 +48,7 @@ export const UnsentText = (props: {
         <Button
           size="small"
           color="inherit"
-          onClick={() => keepText(name, undefined)}
+          onClick={() => setStoredItem(name, undefined)}
         >
           {' '}
           {t('gate.draft.discard')}{' '}

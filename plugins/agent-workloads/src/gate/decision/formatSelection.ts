@@ -21,7 +21,7 @@ export function formatSelection(t: Text, selection: Selection = {}): string {
     .join(', ');
 }
 
-/** What actions pay together, e.g. "Total 1,037.50 EUR", or why there is no total. */
+/** The total amount of the actions, e.g. "Total 1,037.50 EUR", or why it can't be calculated. */
 export function formatTotal(
   t: Text,
   actions: readonly ProposedAction[],

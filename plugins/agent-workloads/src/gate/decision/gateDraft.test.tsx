@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event';
 import type { GateView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { aGate, ADAM, aWorkload, RITA } from '../../../dev/examples';
 import { renderPages } from '../../__testUtils__';
-import { keptNames } from '../../shared/keptTexts';
+import { listStoredKeys } from '../../shared/browserStorage';
 
 const GATE = '/embedded/agent-workloads-demo/competitor-analysis/gate';
 const NOW = Date.now();
@@ -28,12 +28,12 @@ const open = (options: { user?: string; gate?: Partial<GateView> } = {}) => {
   return renderPages(GATE, { workloads, proposal: PROPOSAL, user });
 };
 
-const box = (name: string) => screen.findByRole('checkbox', { name });
+const findCheckbox = (name: string) => screen.findByRole('checkbox', { name });
 const field = (name: string) => screen.findByRole('textbox', { name });
 
 const exclude = async (name: string) => {
-  await userEvent.click(await box(name));
-  expect(await box(name)).not.toBeChecked();
+  await userEvent.click(await findCheckbox(name));
+  expect(await findCheckbox(name)).not.toBeChecked();
 };
 
 describe('the draft of a decision', () => {
@@ -53,7 +53,7 @@ describe('the draft of a decision', () => {
     first.unmount();
 
     await open();
-    expect(await box('Refund Sam')).not.toBeChecked();
+    expect(await findCheckbox('Refund Sam')).not.toBeChecked();
     expect(await field('How?')).toHaveValue('friendly');
     expect(await field('Comment')).toHaveValue('Sam was late');
     expect(
@@ -62,7 +62,7 @@ describe('the draft of a decision', () => {
     expect(screen.getByText(/^Your draft from \d/)).toBeVisible();
 
     await userEvent.click(screen.getByRole('button', { name: 'Discard' }));
-    expect(await box('Refund Sam')).toBeChecked();
+    expect(await findCheckbox('Refund Sam')).toBeChecked();
     expect(await field('Comment')).toHaveValue('');
     expect(screen.queryByText(/Your draft/)).toBeNull();
   });
@@ -75,7 +75,7 @@ describe('the draft of a decision', () => {
     expect(await screen.findByText('You rejected.')).toBeVisible();
     first.unmount();
     await open();
-    expect(await box('Refund Sam')).toBeChecked();
+    expect(await findCheckbox('Refund Sam')).toBeChecked();
     expect(screen.queryByText(/Your draft/)).toBeNull();
   });
 
@@ -114,7 +114,7 @@ describe('the draft of a decision', () => {
     first.unmount();
     const gate = { workflowUid: 'next', nodeId: 'next', attempt: 2 };
     const second = await open({ gate });
-    expect(await box('Refund Sam')).toBeChecked();
+    expect(await findCheckbox('Refund Sam')).toBeChecked();
     expect(
       await screen.findByText(
         /new attempt, so your draft from .* no longer applies/,
@@ -122,8 +122,8 @@ describe('the draft of a decision', () => {
     ).toBeVisible();
     await exclude('Refund Kim');
     await userEvent.click(screen.getByRole('button', { name: 'Close' }));
-    expect(await box('Refund Kim')).not.toBeChecked();
-    await userEvent.click(await box('Refund Kim'));
+    expect(await findCheckbox('Refund Kim')).not.toBeChecked();
+    await userEvent.click(await findCheckbox('Refund Kim'));
     second.unmount();
     await open({ gate });
     expect(await screen.findByText(/^Your draft from/)).toBeVisible();
@@ -135,20 +135,20 @@ describe('the draft of a decision', () => {
     await exclude('Refund Sam');
     first.unmount();
     await open({ user: ADAM });
-    expect(await box('Refund Sam')).toBeChecked();
+    expect(await findCheckbox('Refund Sam')).toBeChecked();
     expect(screen.queryByText(/your draft/i)).toBeNull();
   });
 
   it('is the same in all tabs', async () => {
     await open();
     await exclude('Refund Sam');
-    const [name = ''] = keptNames('agent-workloads.gate/');
+    const [name = ''] = listStoredKeys('agent-workloads.gate/');
     const text = localStorage.getItem(name) ?? '';
     localStorage.setItem(name, text.replace('"Sam"', '"Sam","Noor"'));
     act(() => void window.dispatchEvent(new StorageEvent('storage')));
-    expect(await box('Refund Noor')).not.toBeChecked();
+    expect(await findCheckbox('Refund Noor')).not.toBeChecked();
     await exclude('Refund Kim');
-    expect(await box('Refund Noor')).not.toBeChecked();
+    expect(await findCheckbox('Refund Noor')).not.toBeChecked();
   });
 
   it('lasts until the page closes if the browser keeps nothing', async () => {
@@ -163,8 +163,8 @@ describe('the draft of a decision', () => {
     await exclude('Refund Sam');
     first.unmount();
     await open();
-    expect(await box('Refund Sam')).not.toBeChecked();
+    expect(await findCheckbox('Refund Sam')).not.toBeChecked();
     await userEvent.click(screen.getByRole('button', { name: 'Discard' }));
-    expect(await box('Refund Sam')).toBeChecked();
+    expect(await findCheckbox('Refund Sam')).toBeChecked();
   });
 });

@@ -1,5 +1,5 @@
 const SETTLE_MS = 3_000;
-const BY_HAND = ['wheel', 'touchstart', 'pointerdown', 'keydown'];
+const USER_INPUT_EVENTS = ['wheel', 'touchstart', 'pointerdown', 'keydown'];
 
 /**
  * Scrolls an element to the top and focuses it. Images above it may still load and move it. So this scrolls again
@@ -18,5 +18,7 @@ export function jumpTo(element: HTMLElement): void {
   const stop = () => observer.disconnect();
   setTimeout(stop, SETTLE_MS);
   const once = { once: true, capture: true };
-  BY_HAND.forEach(event => window.addEventListener(event, stop, once));
+  USER_INPUT_EVENTS.forEach(event =>
+    window.addEventListener(event, stop, once),
+  );
 }

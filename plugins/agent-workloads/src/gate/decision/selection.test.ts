@@ -1,13 +1,13 @@
 import type { AgentQuestion } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   type Draft,
-  draftOf,
+  toDraft,
   isAnswered,
   isTooLarge,
-  selectionOf,
+  toSelection,
   withAnswer,
   withEdit,
-  withToggled,
+  toggleActions,
 } from './selection';
 import { isEqual } from '../../shared/isEqual';
 
@@ -24,12 +24,12 @@ it.each<[string, (draft: Draft) => Draft, object]>([
   ['nothing', draft => draft, {}],
   [
     'excluded actions in the order of the proposal',
-    draft => withToggled(withToggled(draft, ['b']), ['a']),
+    draft => toggleActions(toggleActions(draft, ['b']), ['a']),
     { excluded: ['a', 'b'] },
   ],
   [
     'all actions again after some of them were excluded',
-    draft => withToggled(withToggled(draft, ['b']), ['a', 'b']),
+    draft => toggleActions(toggleActions(draft, ['b']), ['a', 'b']),
     {},
   ],
   [
@@ -44,11 +44,11 @@ it.each<[string, (draft: Draft) => Draft, object]>([
   ],
   [
     'no edit of an excluded action',
-    draft => withToggled(withEdit(draft, a, { amount: 2 }), ['a']),
+    draft => toggleActions(withEdit(draft, a, { amount: 2 }), ['a']),
     { excluded: ['a'] },
   ],
 ])('selects %s', (_, change, selection) => {
-  expect(selectionOf(change(draftOf()), { actions: [a, b] })).toEqual(
+  expect(toSelection(change(toDraft()), { actions: [a, b] })).toEqual(
     selection,
   );
 });
@@ -58,9 +58,9 @@ it.each<[AgentQuestion['type'], string, unknown]>([
   ['number', '5.5', 5.5],
   ['boolean', 'false', false],
 ])('answers a question of the type %s', (type, text, answer) => {
-  const draft = withAnswer(draftOf(), 'q', text);
+  const draft = withAnswer(toDraft(), 'q', text);
   const questions = [question({ type })];
-  expect(selectionOf(draft, { actions: [], questions })).toEqual({
+  expect(toSelection(draft, { actions: [], questions })).toEqual({
     answers: { q: answer },
   });
 });
@@ -80,15 +80,15 @@ it.each<[boolean, Partial<AgentQuestion>, string | undefined]>([
   [false, { type: 'number', enum: ['7', '30'] }, '8'],
 ])('is answered: %s, for %j and the text %s', (answered, change, text) => {
   const draft =
-    text === undefined ? draftOf() : withAnswer(draftOf(), 'q', text);
+    text === undefined ? toDraft() : withAnswer(toDraft(), 'q', text);
   expect(isAnswered(draft, question(change))).toBe(answered);
 });
 
 it('answers with the number that people chose', () => {
   // Typed, this could also mean 1125.
   const questions = [question({ type: 'number', enum: ['1.125', '30'] })];
-  const draft = withAnswer(draftOf(), 'q', '1.125');
-  expect(selectionOf(draft, { actions: [], questions })).toEqual({
+  const draft = withAnswer(toDraft(), 'q', '1.125');
+  expect(toSelection(draft, { actions: [], questions })).toEqual({
     answers: { q: 1.125 },
   });
 });
@@ -103,7 +103,7 @@ it('starts with the selection of somebody else', () => {
     actions: [a, b],
     questions: [question({ type: 'number' })],
   };
-  const again = selectionOf(draftOf(selection), proposal);
+  const again = toSelection(toDraft(selection), proposal);
   expect(again).toEqual(selection);
   expect(isEqual(again, selection)).toBe(true);
   expect(isEqual(again, { ...selection, excluded: ['a'] })).toBe(false);

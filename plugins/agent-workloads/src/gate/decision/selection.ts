@@ -7,12 +7,23 @@ import {
   type ProposedAction,
   type Selection,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { bytesOf } from '../gates';
-import { isChanged, pairsOf, type Parameters } from '../proposal/parameters';
-import { isEarly, isLeftOut, type JudgedAction } from '../proposal/proposal';
-import { parameterProblem } from '../../form/parameterProblem';
+import { getByteLength } from '../gates';
+import {
+  isChanged,
+  pairParameters,
+  type Parameters,
+} from '../proposal/parameters';
+import {
+  isEarly,
+  isExcludedByDefault,
+  type EvaluatedAction,
+} from '../proposal/proposal';
+import { getParameterProblem } from '../../form/getParameterProblem';
 import type { FieldProblem } from '../../form/fieldProblem';
-import { numberProblem, typedNumber } from '../../form/typedNumber';
+import {
+  getNumberProblem,
+  parseNumberInput,
+} from '../../form/parseNumberInput';
 import { isEqual } from '../../shared/isEqual';
 
 /** A decision as the page edits it. */
@@ -32,7 +43,7 @@ export type GateQuestion = AgentQuestion & { mayBeEmpty?: boolean };
 const MAX_SELECTION_BYTES = 8 * 1024;
 
 /** The last approval. The next approver starts with its selection. */
-export function lastApproval(
+export function findLastApproval(
   decisions: readonly DecisionView[],
 ): DecisionView | undefined {
   return decisions.filter(({ decision }) => decision === 'approve').at(-1);
@@ -51,13 +62,15 @@ export function getReplacedApprovals(
 }
 
 /** What earlier attempts did is excluded, unless an approver includes it. */
-export function draftOf(
+export function toDraft(
   selection: Selection = {},
-  actions: readonly JudgedAction[] = [],
+  actions: readonly EvaluatedAction[] = [],
 ): Draft {
   const { excluded = [], included = [], edited = {}, answers = {} } = selection;
   const done = actions
-    .filter(action => isLeftOut(action) && !included.includes(action.id))
+    .filter(
+      action => isExcludedByDefault(action) && !included.includes(action.id),
+    )
     .map(({ id }) => id);
   return {
     excluded: new Set([...excluded, ...done]),
@@ -70,9 +83,9 @@ export function draftOf(
 }
 
 /** The backend can begin an action after somebody has changed it in a draft. It runs as it was proposed. */
-export function withoutEarly(
+export function omitEarlyActions(
   draft: Draft,
-  actions: readonly JudgedAction[],
+  actions: readonly EvaluatedAction[],
 ): Draft {
   const early = new Set(actions.filter(isEarly).map(({ id }) => id));
   if (early.size === 0) return draft;
@@ -84,7 +97,7 @@ export function withoutEarly(
 }
 
 /** Excludes all of these actions, or includes them if one was excluded. */
-export function withToggled(draft: Draft, ids: readonly string[]): Draft {
+export function toggleActions(draft: Draft, ids: readonly string[]): Draft {
   const excluded = new Set(draft.excluded);
   const included = ids.filter(id => excluded.delete(id)).length > 0;
   if (!included) ids.forEach(id => excluded.add(id));
@@ -98,7 +111,10 @@ export function withEdit(
   parameters: Parameters | undefined,
 ): Draft {
   const edited = new Map(draft.edited);
-  if (parameters && pairsOf(action.parameters, parameters).some(isChanged)) {
+  if (
+    parameters &&
+    pairParameters(action.parameters, parameters).some(isChanged)
+  ) {
     edited.set(action.id, parameters);
   } else {
     edited.delete(action.id);
@@ -111,14 +127,14 @@ export function withAnswer(draft: Draft, id: string, text: string): Draft {
 }
 
 /** The text in the field of a question. */
-export function answerText(draft: Draft, question: AgentQuestion): string {
+export function getAnswerText(draft: Draft, question: AgentQuestion): string {
   return (
     draft.answers.get(question.id) ?? String(defaultAnswer(question) ?? '')
   );
 }
 
 /** A question as a parameter, because both use the same fields and rules. */
-export function questionField(question: GateQuestion): PipelineParameter {
+export function toQuestionParameter(question: GateQuestion): PipelineParameter {
   const { text, type, enum: values, mayBeEmpty } = question;
   // An optional field has its own empty choice.
   const choices = mayBeEmpty ? values?.filter(Boolean) : values;
@@ -132,32 +148,35 @@ function isSuggested(question: AgentQuestion, text: string): boolean {
 }
 
 /** What is wrong with the answer to a question. */
-export function answerProblem(
+export function getAnswerProblem(
   question: AgentQuestion,
   text: string,
 ): FieldProblem | undefined {
   if (isSuggested(question, text)) return undefined;
   return question.type === 'number' && !question.enum && text !== ''
-    ? numberProblem(text)
-    : parameterProblem(questionField(question), text);
+    ? getNumberProblem(text)
+    : getParameterProblem(toQuestionParameter(question), text);
 }
 
 export function isAnswered(draft: Draft, question: AgentQuestion): boolean {
-  return answerProblem(question, answerText(draft, question)) === undefined;
+  return (
+    getAnswerProblem(question, getAnswerText(draft, question)) === undefined
+  );
 }
 
-function answerOf(draft: Draft, question: AgentQuestion) {
-  const text = answerText(draft, question);
+function parseAnswer(draft: Draft, question: AgentQuestion) {
+  const text = getAnswerText(draft, question);
   if (question.type === 'number')
-    // Nobody means another number by a choice, or by what the agent suggests.
+    // An enum value or the agent's suggestion is never ambiguous, so it needs
+    // no locale-aware parsing.
     return question.enum?.includes(text) || isSuggested(question, text)
       ? Number(text)
-      : typedNumber(text) ?? text;
+      : parseNumberInput(text) ?? text;
   return question.type === 'boolean' ? text === 'true' : text;
 }
 
 /** The actions that run after an approval, as the approver edited them. */
-export function selectedActions<T extends ProposedAction>(
+export function getSelectedActions<T extends ProposedAction>(
   actions: readonly T[],
   { excluded, edited }: Draft,
 ): readonly T[] {
@@ -169,17 +188,27 @@ export function selectedActions<T extends ProposedAction>(
     });
 }
 
-/** What the page sends. Equal selections have the same order. Leaves out changes of actions that do not run. */
-export function selectionOf(
+/**
+ * Converts a draft to the selection that the API takes, in a stable order.
+ * Edits to excluded actions are dropped.
+ */
+export function toSelection(
   draft: Draft,
-  proposal: { actions: readonly JudgedAction[] } & Pick<Proposal, 'questions'>,
+  proposal: { actions: readonly EvaluatedAction[] } & Pick<
+    Proposal,
+    'questions'
+  >,
 ): Selection {
   const { actions, questions = [] } = proposal;
   const excluded = actions
-    .filter(action => !isLeftOut(action) && draft.excluded.has(action.id))
+    .filter(
+      action => !isExcludedByDefault(action) && draft.excluded.has(action.id),
+    )
     .map(({ id }) => id);
   const included = actions
-    .filter(action => isLeftOut(action) && !draft.excluded.has(action.id))
+    .filter(
+      action => isExcludedByDefault(action) && !draft.excluded.has(action.id),
+    )
     .map(({ id }) => id);
   const edited = actions.flatMap(({ id }) => {
     const parameters = draft.edited.get(id);
@@ -188,7 +217,7 @@ export function selectionOf(
       : [];
   });
   const answers = questions.map(
-    question => [question.id, answerOf(draft, question)] as const,
+    question => [question.id, parseAnswer(draft, question)] as const,
   );
   return {
     ...(excluded.length > 0 && { excluded }),
@@ -200,5 +229,5 @@ export function selectionOf(
 
 /** True if the backend refuses the selection because of its size. */
 export function isTooLarge(selection: Selection): boolean {
-  return bytesOf(JSON.stringify(selection)) > MAX_SELECTION_BYTES;
+  return getByteLength(JSON.stringify(selection)) > MAX_SELECTION_BYTES;
 }

@@ -13,16 +13,16 @@ import {
 } from '../../shared/hooks/useServerQuery';
 import type { Vote } from '../gates';
 
-type Word = DecisionRequest['decision'];
+type DecisionType = DecisionRequest['decision'];
 
 /** What the user decides, without the evidence. */
-export type DecisionInput<W extends Word = Vote> = Omit<
+export type DecisionInput<W extends DecisionType = Vote> = Omit<
   DecisionRequest,
   'evidenceDigest' | 'decision' | 'onPage'
 > & { decision: W };
 
 /** The user's decision, with its id once the backend has saved it. */
-export type Decide<W extends Word = Vote> = ServerMutation<
+export type DecideMutation<W extends DecisionType = Vote> = ServerMutation<
   DecisionInput<W> & { id: string },
   DecisionInput<W>
 >;
@@ -31,24 +31,24 @@ export type Decide<W extends Word = Vote> = ServerMutation<
  * Sends the user's decision at a gate. A retry of the same decision uses the same idempotency key. So it counts once,
  * even if only the response was lost. Only for the gate's own page: the backend makes rules from these decisions.
  */
-export function useDecide<W extends Word = Vote>(
+export function useDecide<W extends DecisionType = Vote>(
   gate: Pick<GateView, 'nodeId' | 'workflowUid' | 'evidenceDigest'>,
 
   onSaved?: () => void,
-): Decide<W> {
+): DecideMutation<W> {
   const ref = useWorkloadRef();
   const [, setGateInUrl] = useSearchParam('gate');
   const invalidate = useInvalidateWorkloads();
   const keys = useRef(new Map<string, string>());
   const { nodeId, evidenceDigest, workflowUid } = gate;
   return useServerMutation(async (api, input) => {
-    const same = JSON.stringify([workflowUid, nodeId, input]);
-    const idempotencyKey = keys.current.get(same) ?? newIdempotencyKey();
-    keys.current.set(same, idempotencyKey);
+    const fingerprint = JSON.stringify([workflowUid, nodeId, input]);
+    const idempotencyKey = keys.current.get(fingerprint) ?? newIdempotencyKey();
+    keys.current.set(fingerprint, idempotencyKey);
     try {
       const body = { ...input, evidenceDigest, onPage: true };
       const { id } = await api.decide(ref, nodeId, body, { idempotencyKey });
-      keys.current.delete(same);
+      keys.current.delete(fingerprint);
       onSaved?.();
 
       return { ...input, id };

@@ -2,10 +2,10 @@ import type {
   GateView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useMe } from '../../shared/hooks/usePeople';
-import type { JudgedAction } from '../proposal/proposal';
-import { draftName, dropDraft } from './keptDrafts';
-import { lastApproval } from './selection';
+import { useUserEntityRef } from '../../shared/hooks/usePeople';
+import type { EvaluatedAction } from '../proposal/proposal';
+import { getDraftKey, deleteDraft } from './draftStorage';
+import { findLastApproval } from './selection';
 import { useDecide } from './useDecide';
 import { useDraft } from './useDraft';
 
@@ -15,19 +15,19 @@ export type Decision = ReturnType<typeof useDecision>;
 export function useDecision(
   workload: WorkloadDetail,
   gate: GateView,
-  actions: readonly JudgedAction[],
+  actions: readonly EvaluatedAction[],
 ) {
-  const me = useMe();
-  const name = me && draftName(me, workload, gate);
-  const decide = useDecide(gate, () => name && dropDraft(name));
-  const last = lastApproval(gate.decisions);
-  const standing = gate.outcome?.sentBack ? gate.outcome : last;
+  const me = useUserEntityRef();
+  const name = me && getDraftKey(me, workload, gate);
+  const decide = useDecide(gate, () => name && deleteDraft(name));
+  const last = findLastApproval(gate.decisions);
+  const currentDecision = gate.outcome?.sentBack ? gate.outcome : last;
   const sent = decide.data;
   const isRecorded = gate.decisions.some(({ id }) => id === sent?.id);
   const draft = useDraft(
     gate.viewer.mayDecide ? name : undefined,
-    // The gate has the user's decision a moment later.
-    (sent && !isRecorded ? sent : standing)?.selection,
+    // Use the submitted decision until the gate has reloaded with it.
+    (sent && !isRecorded ? sent : currentDecision)?.selection,
     actions,
   );
   // Somebody may approve again after another approver changed the selection.

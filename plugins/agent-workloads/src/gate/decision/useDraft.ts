@@ -1,49 +1,57 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import { withLineComment } from '../../files/diff/lineComments';
 import type { Selection } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { keptText, watchTexts } from '../../shared/keptTexts';
-import { keepDraft, readDraft } from './keptDrafts';
+import { getStoredItem, subscribeToStorage } from '../../shared/browserStorage';
+import { saveDraft, parseDraft } from './draftStorage';
 import type { Parameters } from '../proposal/parameters';
-import type { JudgedAction } from '../proposal/proposal';
+import type { EvaluatedAction } from '../proposal/proposal';
 import {
   type Draft,
-  draftOf,
+  toDraft,
   withAnswer,
   withEdit,
-  withoutEarly,
-  withToggled,
+  omitEarlyActions,
+  toggleActions,
 } from './selection';
 
 /** Changes which actions run after an approval, and with which parameters. */
-export type OnSelect = {
+export type SelectionHandlers = {
   toggle(ids: readonly string[]): void;
   /** Without parameters, it undoes the change. */
-  edit(action: JudgedAction, parameters?: Parameters): void;
+  edit(action: EvaluatedAction, parameters?: Parameters): void;
 };
 
 /**
- * Starts with the selection of the last approver, so that the next one can confirm it. The browser keeps changes. The
- * functions to change it stay the same, so that rows don't render again.
+ * The user's draft decision, stored in the browser. It starts from the last
+ * approver's selection, so that the user can confirm it. The callbacks are
+ * stable, to avoid re-rendering rows.
  */
 export function useDraft(
   /** Undefined while the user is not known, or can't decide. */
   name: string | undefined,
   last: Selection | undefined,
-  proposed: readonly JudgedAction[],
+  proposed: readonly EvaluatedAction[],
 ) {
-  const start = useMemo(() => draftOf(last, proposed), [last, proposed]);
-  const text = useSyncExternalStore(watchTexts, () => name && keptText(name));
-  const own = useMemo(() => readDraft(text)?.draft, [text]);
+  const initialDraft = useMemo(() => toDraft(last, proposed), [last, proposed]);
+  const text = useSyncExternalStore(
+    subscribeToStorage,
+    () => name && getStoredItem(name),
+  );
+  const storedDraft = useMemo(() => parseDraft(text)?.draft, [text]);
   const actions = useMemo(() => {
     // Reads the newest draft, because another tab can have changed it.
     const change = (next: (draft: Draft) => Draft) =>
-      name && keepDraft(name, next(readDraft(keptText(name))?.draft ?? start));
+      name &&
+      saveDraft(
+        name,
+        next(parseDraft(getStoredItem(name))?.draft ?? initialDraft),
+      );
     return {
       onSelect: {
-        toggle: ids => change(draft => withToggled(draft, ids)),
+        toggle: ids => change(draft => toggleActions(draft, ids)),
         edit: (action, parameters) =>
           change(draft => withEdit(draft, action, parameters)),
-      } satisfies OnSelect,
+      } satisfies SelectionHandlers,
       onAnswer: (id: string, answer: string) =>
         change(draft => withAnswer(draft, id, answer)),
       onLineComment: (prefix: string, line: string) =>
@@ -53,10 +61,10 @@ export function useDraft(
         })),
       onComment: (comment: string) => change(draft => ({ ...draft, comment })),
     };
-  }, [name, start]);
+  }, [name, initialDraft]);
   const draft = useMemo(
-    () => withoutEarly(own ?? start, proposed),
-    [own, start, proposed],
+    () => omitEarlyActions(storedDraft ?? initialDraft, proposed),
+    [storedDraft, initialDraft, proposed],
   );
   return { draft, ...actions };
 }

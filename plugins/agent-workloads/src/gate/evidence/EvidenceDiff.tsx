@@ -1,8 +1,8 @@
 import { useContext, useEffect } from 'react';
 import {
   type Artifact,
-  artifactKey,
-  artifactTitle,
+  getArtifactKey,
+  getArtifactTitle,
 } from '../../files/artifacts';
 import { DiffView } from '../../files/diff/DiffView';
 import { LineComments } from '../../files/diff/LineCommentContext';
@@ -37,7 +37,7 @@ export const EvidenceDiff = (props: {
   const { data, error } = useArtifactText(diff);
   const canComment = useContext(LineComments) !== undefined;
   const origin = bound?.command ?? bound?.prompt;
-  const key = artifactKey(diff);
+  const key = getArtifactKey(diff);
   const loaded = data === null ? 'tooLarge' : data && 'shown';
   const state = error || diff.problem ? 'failed' : loaded;
   useEffect(() => onState(key, state), [onState, key, state]);
@@ -58,11 +58,14 @@ export const EvidenceDiff = (props: {
         </details>
       )}
       <div style={{ overflowWrap: 'anywhere' }}>
-        {artifactTitle(diff)} {data && <DownloadButton artifact={diff} />}
+        {getArtifactTitle(diff)} {data && <DownloadButton artifact={diff} />}
         {canComment && <Muted>{t('workload.diff.commentHint')}</Muted>}
       </div>
       {bound && !diff.problem ? (
-        <StoredText artifact={diff} failed={t('workload.artifacts.viewFailed')}>
+        <StoredText
+          artifact={diff}
+          errorTitle={t('workload.artifacts.viewFailed')}
+        >
           {text => (
             <DiffView text={text} marked={bound.paths} sha256={bound.sha256} />
           )}

@@ -1,6 +1,6 @@
 import { Fragment } from 'react';
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { type Artifact, artifactKey } from '../../files/artifacts';
+import { type Artifact, getArtifactKey } from '../../files/artifacts';
 import { LineComments } from '../../files/diff/LineCommentContext';
 import { Muted } from '../../shared/components/Muted';
 import { useText } from '../../shared/hooks/useText';
@@ -49,7 +49,7 @@ export const EvidenceDiffs = (props: {
         .filter(diff => !comparisons.some(one => one.diff === diff))
         .map(diff => (
           <EvidenceDiff
-            key={artifactKey(diff)}
+            key={getArtifactKey(diff)}
             diff={diff}
             bound={findBound(diff)}
             onState={onState}

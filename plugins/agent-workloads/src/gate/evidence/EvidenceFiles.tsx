@@ -5,8 +5,8 @@ import { makeStyles } from '@material-ui/core/styles';
 import ExpandMoreIcon from '@material-ui/icons/ExpandMore';
 import {
   type Artifact,
-  artifactKey,
-  artifactTitle,
+  getArtifactKey,
+  getArtifactTitle,
 } from '../../files/artifacts';
 import { StoredFile } from '../../files/StoredFile';
 
@@ -52,7 +52,7 @@ export const EvidenceFiles = (props: {
   if (only && files.length === 1 && isFirstOpen)
     return (
       <div className={classes.file}>
-        <div className={classes.name}>{artifactTitle(only)}</div>
+        <div className={classes.name}>{getArtifactTitle(only)}</div>
         <div className={classes.content}>
           <StoredFile artifact={only} artifacts={artifacts} />
         </div>
@@ -64,7 +64,7 @@ export const EvidenceFiles = (props: {
         <Accordion
           square
           // The proposal can load after the files.
-          key={`${artifactKey(file)} ${hasFailed(file)}`}
+          key={`${getArtifactKey(file)} ${hasFailed(file)}`}
           className={classes.file}
           defaultExpanded={
             (index === 0 && isFirstOpen) ||
@@ -78,7 +78,7 @@ export const EvidenceFiles = (props: {
             classes={{ content: classes.tight, expandIcon: classes.tight }}
             expandIcon={<ExpandMoreIcon />}
           >
-            {artifactTitle(file)}
+            {getArtifactTitle(file)}
           </AccordionSummary>
           <AccordionDetails className={classes.content}>
             <StoredFile artifact={file} artifacts={artifacts} />

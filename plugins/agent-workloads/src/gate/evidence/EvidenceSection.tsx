@@ -8,21 +8,21 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   type Artifact,
-  artifactKey,
-  artifactTitle,
-  imagesOf,
+  getArtifactKey,
+  getArtifactTitle,
+  listImages,
   isDiff,
-  textsOf,
+  groupDocuments,
 } from '../../files/artifacts';
 import { ArtifactViewer } from '../../files/ArtifactViewer';
 import { ImageGallery } from '../../files/ImageGallery';
 import type { OnMissing } from '../../files/MissingImage';
 import { ButtonRow } from '../../shared/components/ButtonRow';
 import { Definitions } from '../../shared/components/Definitions';
-import { Failure } from '../../shared/components/Failure';
+import { ErrorAlert } from '../../shared/components/ErrorAlert';
 import type { ServerQuery } from '../../shared/hooks/useServerQuery';
 import { useText } from '../../shared/hooks/useText';
-import { factsFrom } from '../gates';
+import { readPageCounts } from '../gates';
 import { formatPercent } from '../proposal/sharedFacts';
 import { listFailedChecks } from './boundEvidence';
 import { EvidenceDiffs } from './EvidenceDiffs';
@@ -65,8 +65,8 @@ export const EvidenceSection = (props: {
   const classes = useStyles();
   const id = useId();
   const [viewed, setViewed] = useState<Artifact>();
-  const images = imagesOf(artifacts);
-  const { evidence, others } = textsOf(artifacts);
+  const images = listImages(artifacts);
+  const { evidence, others } = groupDocuments(artifacts);
   const diffs = evidence.filter(isDiff);
   const files = evidence.filter(file => !isDiff(file));
   // Beside a diff, the files that steps pass to each other would only distract.
@@ -76,7 +76,7 @@ export const EvidenceSection = (props: {
     files.slice(SHOWN_FILES).length +
     relevant.slice(SHOWN_TEXTS).length +
     images.slice(SHOWN_IMAGES).length;
-  const { pagesTotal, pagesFailed } = factsFrom(attempt.data?.nodes ?? []);
+  const { pagesTotal, pagesFailed } = readPageCounts(attempt.data?.nodes ?? []);
   const facts = [
     [
       t('gate.fact.completeness'),
@@ -101,7 +101,7 @@ export const EvidenceSection = (props: {
         {t('gate.evidence.title')}
       </h3>
       {error && (
-        <Failure title={t('gate.evidence.factsFailed')} error={error} />
+        <ErrorAlert title={t('gate.evidence.factsFailed')} error={error} />
       )}
       {hasFacts && <Definitions items={facts} />}
       <EvidenceFiles
@@ -119,13 +119,13 @@ export const EvidenceSection = (props: {
         <ButtonRow style={{ overflowWrap: 'anywhere' }}>
           {shownOthers.map(text => (
             <Button
-              key={artifactKey(text)}
+              key={getArtifactKey(text)}
               size="small"
               color="primary"
               variant="outlined"
               onClick={() => setViewed(text)}
             >
-              {artifactTitle(text)}
+              {getArtifactTitle(text)}
             </Button>
           ))}
         </ButtonRow>

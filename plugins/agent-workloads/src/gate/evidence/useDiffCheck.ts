@@ -2,10 +2,10 @@ import { useCallback, useState } from 'react';
 import { MAX_PREVIOUS_DIFF_BYTES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   type Artifact,
-  artifactKey,
-  artifactTitle,
+  getArtifactKey,
+  getArtifactTitle,
   isDiff,
-  textsOf,
+  groupDocuments,
 } from '../../files/artifacts';
 import { useText } from '../../shared/hooks/useText';
 
@@ -32,16 +32,16 @@ export function useDiffCheck(
     (key, state) => setStates(before => ({ ...before, [key]: state })),
     [],
   );
-  const diffs = textsOf(artifacts ?? []).evidence.filter(isDiff);
+  const diffs = groupDocuments(artifacts ?? []).evidence.filter(isDiff);
   const problems: string[] = diffs.flatMap(diff => {
-    const state = states[artifactKey(diff)];
+    const state = states[getArtifactKey(diff)];
     return state && state !== 'shown'
-      ? t(`gate.decide.diff.${state}`, { name: artifactTitle(diff) })
+      ? t(`gate.decide.diff.${state}`, { name: getArtifactTitle(diff) })
       : [];
   });
   const isListed = artifacts?.every(({ file, problem }) => file || !problem);
   if (hasTarget && !isListed) problems.push(t('gate.decide.diff.unlisted'));
-  const isLoading = diffs.some(diff => !states[artifactKey(diff)]);
+  const isLoading = diffs.some(diff => !states[getArtifactKey(diff)]);
   const isLarge = diffs.some(
     ({ bytes = 0 }) => bytes > MAX_PREVIOUS_DIFF_BYTES,
   );

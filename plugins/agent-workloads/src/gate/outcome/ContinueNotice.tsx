@@ -3,7 +3,7 @@ import type {
   GateDossier,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Failure } from '../../shared/components/Failure';
+import { ErrorAlert } from '../../shared/components/ErrorAlert';
 import { Notice } from '../../shared/components/Notice';
 import { RefText } from '../../shared/components/RefText';
 import { useText } from '../../shared/hooks/useText';
@@ -48,7 +48,7 @@ export const ContinueNotice = (props: {
         </Button>
       )}
       {request.error && (
-        <Failure
+        <ErrorAlert
           title={t('gate.portal.continueFailed')}
           error={request.error}
         />

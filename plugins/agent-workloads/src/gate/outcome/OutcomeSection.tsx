@@ -14,16 +14,20 @@ import { Muted } from '../../shared/components/Muted';
 import { Notice } from '../../shared/components/Notice';
 import { ContinueNotice } from './ContinueNotice';
 import { isRequest } from '../request';
-import { isChanged, pairsOf, shownPart } from '../proposal/parameters';
+import {
+  isChanged,
+  pairParameters,
+  getParameterView,
+} from '../proposal/parameters';
 import { ParameterList } from '../proposal/ParameterList';
 import {
-  countedActions,
-  gatesToContinue,
+  listActionsForTotal,
+  listGatesToContinue,
   type Outcome,
-  outcomesOf,
+  getActionOutcomes,
 } from './results';
 import { formatTotal } from '../decision/formatSelection';
-import { Failure } from '../../shared/components/Failure';
+import { ErrorAlert } from '../../shared/components/ErrorAlert';
 import { RefText } from '../../shared/components/RefText';
 import { OUTCOME_TONES } from './outcomeTones';
 import { useResults } from '../../shared/hooks/useWorkload';
@@ -31,10 +35,10 @@ import { Section } from '../../shared/components/Section';
 import { StatusLabel } from '../../shared/components/StatusLabel';
 import { useText } from '../../shared/hooks/useText';
 import { WhenInView } from '../../shared/components/WhenInView';
-import { useApproved } from './useApproved';
+import { useApprovedGates } from './useApprovedGates';
 
-/** People look at the first ones. A proposal can have a thousand actions. */
-const SHOWN = 10;
+/** A proposal can have a thousand actions, so the rest is collapsed. */
+const INITIAL_COUNT = 10;
 
 /** What the steps of an attempt have done, compared with what was approved. Nothing if they report nothing. */
 export const OutcomeSection = (props: {
@@ -43,9 +47,9 @@ export const OutcomeSection = (props: {
 }) => {
   const { workload } = props;
   const results = useResults(workload, workload.attempt);
-  const approved = useApproved(workload);
+  const approved = useApprovedGates(workload);
   const t = useText();
-  const [all, setAll] = useState(false);
+  const [showAll, setShowAll] = useState(false);
   // Such an action can wait, or be dropped, before any step reports.
   const hasSharedAction = approved.data?.some(({ actions }) =>
     actions.some(({ portal }) => portal?.otherGates?.length),
@@ -56,7 +60,7 @@ export const OutcomeSection = (props: {
     const error = results.error ?? approved.error;
     return (
       error && (
-        <Failure
+        <ErrorAlert
           title={t('gate.outcome.loadFailed')}
           error={error}
           gutterBottom
@@ -66,13 +70,14 @@ export const OutcomeSection = (props: {
   }
   const unreadable = results.data.filter(({ problem }) => problem);
   const unsent = results.data.filter(one => one.notificationProblem);
-  const outcomes = outcomesOf(approved.data, results.data, {
+  const outcomes = getActionOutcomes(approved.data, results.data, {
     isRequest: isRequest(workload),
     isEnded: isFinalPhase(workload.phase),
   });
   if (unreadable.length + unsent.length + outcomes.length === 0) return null;
   const shown = outcomes.filter(
-    ({ staysVisible }, index) => all || index < SHOWN || staysVisible,
+    ({ staysVisible }, index) =>
+      showAll || index < INITIAL_COUNT || staysVisible,
   );
   const leftOut = outcomes.filter(({ state }) => state === 'leftOut').length;
   return (
@@ -83,7 +88,7 @@ export const OutcomeSection = (props: {
           {[
             leftOut > 0 &&
               t('gate.outcome.leftOutCount', { number: String(leftOut) }),
-            formatTotal(t, countedActions(outcomes)),
+            formatTotal(t, listActionsForTotal(outcomes)),
           ]
             .filter(Boolean)
             .join(' · ')}
@@ -100,7 +105,7 @@ export const OutcomeSection = (props: {
           {t('gate.outcome.invalidNotification', { step, problem })}
         </Notice>
       ))}
-      {gatesToContinue(approved.data ?? []).map(dossier => (
+      {listGatesToContinue(approved.data ?? []).map(dossier => (
         <ContinueNotice
           key={dossier.gate.nodeId}
           workload={workload}
@@ -114,7 +119,7 @@ export const OutcomeSection = (props: {
         ))}
       </DividedList>
       {shown.length < outcomes.length && (
-        <Button size="small" color="primary" onClick={() => setAll(true)}>
+        <Button size="small" color="primary" onClick={() => setShowAll(true)}>
           {t('gate.outcome.all', { number: String(outcomes.length) })}
         </Button>
       )}
@@ -136,10 +141,10 @@ function OutcomeItem({ outcome }: { outcome: Outcome }) {
   const message =
     state === 'waiting' ? '' : withoutTerminalCodes(outcome.message ?? '');
   const t = useText();
-  const shown = shownPart(proposed ?? {});
-  const changes = pairsOf(
-    shown.of(proposed?.parameters),
-    shown.of(runs?.parameters),
+  const shown = getParameterView(proposed ?? {});
+  const changes = pairParameters(
+    shown.select(proposed?.parameters),
+    shown.select(runs?.parameters),
   ).filter(isChanged);
   const runsAs =
     result?.by === 'policy'

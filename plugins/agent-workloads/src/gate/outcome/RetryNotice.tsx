@@ -7,12 +7,12 @@ import {
 import { Notice } from '../../shared/components/Notice';
 import { RefText } from '../../shared/components/RefText';
 import { useText } from '../../shared/hooks/useText';
-import { parametersOf } from '../request';
+import { getSpecParameters } from '../request';
 import { useTaskStatus } from './useTaskStatus';
 
-/** Says that the template that asked has not gone on by itself. Nothing for other workloads. */
+/** Shown if a request was approved, but the scaffolder task that made it hasn't resumed. */
 export const RetryNotice = ({ workload }: { workload: WorkloadDetail }) => {
-  const task = waitingTaskOf(parametersOf(workload));
+  const task = waitingTaskOf(getSpecParameters(workload));
   const isApproved = workload.gateHistory.some(
     ({ state }) => state === 'Approved',
   );
@@ -24,7 +24,7 @@ export const RetryNotice = ({ workload }: { workload: WorkloadDetail }) => {
 function TaskNotice({ task, person }: { task: string; person: string }) {
   const t = useText();
   const status = useTaskStatus(task);
-  // Backstage calls a task that waits for people failed.
+  // The scaffolder reports a task that is waiting for approval as failed.
   if (status !== 'failed' && status !== null) return null;
   return (
     <Notice severity="info" title={t('gate.retry.title')} gutterBottom>

@@ -1,5 +1,9 @@
 import { aDossier, aGate } from '../../../dev/examples';
-import { countedActions, gatesToContinue, outcomesOf } from './results';
+import {
+  listActionsForTotal,
+  listGatesToContinue,
+  getActionOutcomes,
+} from './results';
 
 const pay = (id: string) => ({ id, title: `Pay ${id}` });
 const approved = (id: string) => ({ proposed: pay(id), runs: pay(id) });
@@ -18,9 +22,9 @@ it('says what was done, what failed or is unknown, and what should not have been
     twice,
     twice,
   ];
-  const states = outcomesOf(GATES, [{ nodeId: 'a', step: 'pay', done }]).map(
-    ({ title, state }) => [title, state],
-  );
+  const states = getActionOutcomes(GATES, [
+    { nodeId: 'a', step: 'pay', done },
+  ]).map(({ title, state }) => [title, state]);
   expect(states).toEqual([
     ['T-9', 'notApproved'],
     ['Pay T-4', 'repeated'],
@@ -64,7 +68,9 @@ it('says what was only recorded, and who left something out', () => {
     { id: 'T-2', ok: true, recorded: true },
     { id: 'T-6', ok: true },
   ];
-  const outcomes = outcomesOf(gates, [{ nodeId: 'a', step: 'pay', done }]);
+  const outcomes = getActionOutcomes(gates, [
+    { nodeId: 'a', step: 'pay', done },
+  ]);
   expect(
     outcomes.map(({ id, state, because }) => [id, state, because]),
   ).toEqual([
@@ -75,13 +81,15 @@ it('says what was only recorded, and who left something out', () => {
     ['T-4', 'leftOut', { kind: 'denied' }],
     ['T-5', 'leftOut', { kind: 'earlier', attempt: '1' }],
   ]);
-  expect(countedActions(outcomes)).toEqual([pay('T-1'), pay('T-6')]);
+  expect(listActionsForTotal(outcomes)).toEqual([pay('T-1'), pay('T-6')]);
 });
 
 it('has no total if something ran that nobody approved', () => {
   const done = ['T-1', 'T-9'].map(id => ({ id, ok: true }));
   expect(
-    countedActions(outcomesOf(GATES, [{ nodeId: 'a', step: 'pay', done }])),
+    listActionsForTotal(
+      getActionOutcomes(GATES, [{ nodeId: 'a', step: 'pay', done }]),
+    ),
   ).toEqual([]);
 });
 
@@ -95,7 +103,7 @@ it('says how far the portal is, and what is left to the program that asked', () 
     own('T-2', 'waiting'),
     own('T-3', 'perhapsDone'),
   ];
-  const outcomes = outcomesOf([{ gate: NOBODY, actions }], [], {
+  const outcomes = getActionOutcomes([{ gate: NOBODY, actions }], [], {
     isRequest: true,
   });
   expect(outcomes.map(({ id, state }) => [id, state])).toEqual([
@@ -112,8 +120,8 @@ it('keeps the result of an action that several gates approved, in any order', ()
     gate: NOBODY,
     actions: [{ ...approved('T-1'), portal: each }],
   }));
-  expect(outcomesOf(gates, [])).toMatchObject([result]);
-  expect(outcomesOf(gates.reverse(), [])).toMatchObject([result]);
+  expect(getActionOutcomes(gates, [])).toMatchObject([result]);
+  expect(getActionOutcomes(gates.reverse(), [])).toMatchObject([result]);
 });
 
 it('offers Continue once for an action that several gates share', () => {
@@ -122,7 +130,7 @@ it('offers Continue once for an action that several gates share', () => {
       { portal: { title: 'Pay', result: { state: 'waiting' } } },
     ]);
   const [first, last, other] = [gate('a', '1'), gate('a', '2'), gate('b', '3')];
-  expect(gatesToContinue([last, first, other])).toEqual([last, other]);
+  expect(listGatesToContinue([last, first, other])).toEqual([last, other]);
   const own = { ...first, mayContinue: true };
-  expect(gatesToContinue([own, last])).toEqual([own]);
+  expect(listGatesToContinue([own, last])).toEqual([own]);
 });

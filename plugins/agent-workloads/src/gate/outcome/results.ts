@@ -6,7 +6,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { mustStayVisible } from '../proposal/proposal';
 
-/** What needs a look comes first. */
+/** States that need attention come first. */
 const ORDER = [
   'notApproved',
   'repeated',
@@ -32,7 +32,7 @@ export interface Outcome {
   message?: string;
   /** A link to what the step created. */
   url?: string;
-  /** Of an action that the backend runs. */
+  /** Set only for actions that the backend runs. */
   result?: PortalResult;
   /** The action as the agent proposed it, and as it was approved. */
   proposed?: ProposedAction;
@@ -52,12 +52,12 @@ type ApprovedGate = Pick<GateDossier, 'actions'> & {
 };
 
 /** Compares what steps report with what is approved. `gates` is null if there was nothing to approve. */
-export function outcomesOf(
+export function getActionOutcomes(
   gates: readonly ApprovedGate[] | null,
   results: readonly StepResult[],
   { isRequest = false, isEnded = false } = {},
 ): Outcome[] {
-  const approved = approvedAt(gates ?? []);
+  const approved = collectApprovedActions(gates ?? []);
   const reports = results.flatMap(({ done }) => done);
   const last = new Map(reports.map(report => [report.id, report]));
   const reported = [...last.values()].map(
@@ -74,35 +74,35 @@ export function outcomesOf(
       return { ...action, state: ok ? success : 'failed', ...report };
     },
   );
-  const unreportedState = ({ runs, otherGates }: ApprovedAction) => {
+  const getUnreportedState = ({ runs, otherGates }: ApprovedAction) => {
     if (otherGates?.length && !isEnded) return 'awaitsGates';
     // The client that asked does its own actions, and reports nothing.
     return isRequest && !runs?.use ? 'handedOver' : 'notReported';
   };
-  const silent = [...approved.values()]
+  const unreported = [...approved.values()]
     .filter(({ id }) => !last.has(id))
     .map(
       (action): Outcome => ({
         ...action,
-        state: action.result?.state ?? unreportedState(action),
+        state: action.result?.state ?? getUnreportedState(action),
         ...(action.result?.message && { message: action.result.message }),
       }),
     );
   // A later gate can approve what an earlier one left out.
   const leftOut = new Map(
     gates
-      ?.flatMap(leftOutAt)
+      ?.flatMap(listSkippedActions)
       .filter(({ id }) => !approved.has(id) && !last.has(id))
       .map(each => [each.id, each]),
   );
-  return [...reported, ...silent, ...leftOut.values()].sort(
+  return [...reported, ...unreported, ...leftOut.values()].sort(
     (a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state),
   );
 }
 
 type ApprovedAction = Omit<Outcome, 'state'>;
 
-function approvedAt(
+function collectApprovedActions(
   gates: readonly ApprovedGate[],
 ): Map<string, ApprovedAction> {
   const names = new Set(gates.map(({ gate }) => gate.name));
@@ -124,8 +124,9 @@ function approvedAt(
   return approved;
 }
 
-function leftOutAt({ gate, actions }: ApprovedGate): Outcome[] {
-  // Approvers confirm the selection of the one before. The first of such a row made it.
+function listSkippedActions({ gate, actions }: ApprovedGate): Outcome[] {
+  // Approvers inherit the previous selection, so credit an exclusion to the
+  // first of the consecutive approvers who had it.
   let excluders = new Map<string, string>();
   for (const { decision, by, selection } of gate.decisions) {
     if (decision !== 'approve') continue;
@@ -151,7 +152,9 @@ function leftOutAt({ gate, actions }: ApprovedGate): Outcome[] {
 }
 
 /** The gates with waiting actions. A shared action waits at each gate that shows it, but only the last one can continue it. */
-export function gatesToContinue(gates: readonly GateDossier[]): GateDossier[] {
+export function listGatesToContinue(
+  gates: readonly GateDossier[],
+): GateDossier[] {
   const ordered = [...gates].sort(
     (a, b) =>
       Number(a.mayContinue ?? false) - Number(b.mayContinue ?? false) ||
@@ -169,7 +172,9 @@ export function gatesToContinue(gates: readonly GateDossier[]): GateDossier[] {
 }
 
 /** The actions for the total. None if something ran whose amount nobody knows. */
-export function countedActions(outcomes: readonly Outcome[]): ProposedAction[] {
+export function listActionsForTotal(
+  outcomes: readonly Outcome[],
+): ProposedAction[] {
   return outcomes.some(
     ({ state }) => state === 'notApproved' || state === 'repeated',
   )

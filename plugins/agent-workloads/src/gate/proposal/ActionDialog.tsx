@@ -4,7 +4,7 @@ import DialogContent from '@material-ui/core/DialogContent';
 import DialogTitle from '@material-ui/core/DialogTitle';
 import Skeleton from '@material-ui/lab/Skeleton';
 import type { Parameters } from './parameters';
-import type { JudgedAction } from './proposal';
+import type { EvaluatedAction } from './proposal';
 import { useText } from '../../shared/hooks/useText';
 
 // The form library is large, and few people edit.
@@ -12,9 +12,9 @@ const ActionForm = lazy(() =>
   import('./ActionForm').then(module => ({ default: module.ActionForm })),
 );
 
-/** Asks for other parameters of an action. */
+/** A dialog for editing an action's parameters. */
 export const ActionDialog = (props: {
-  action: JudgedAction;
+  action: EvaluatedAction;
   /** The parameters after an earlier edit. */
   edited?: Parameters;
   onSave(parameters: Parameters): void;

@@ -16,17 +16,20 @@ import { FormField } from '../../form/FormField';
 import { keepLineEndings } from '../../form/keepLineEndings';
 import { Muted } from '../../shared/components/Muted';
 import { NumberField } from './NumberField';
-import { type Parameters, valueText } from './parameters';
-import type { JudgedAction } from './proposal';
+import { type Parameters, stringifyValue } from './parameters';
+import type { EvaluatedAction } from './proposal';
 import { gateMessages } from '../texts';
-import { numberProblem, typedNumber } from '../../form/typedNumber';
+import {
+  getNumberProblem,
+  parseNumberInput,
+} from '../../form/parseNumberInput';
 import { formatProblem } from '../../form/formatProblem';
 import { type Text, useText } from '../../shared/hooks/useText';
 
 type Templates = NonNullable<ComponentProps<typeof Form>['templates']>;
 
 /** The scaffolder shows descriptions as Markdown. These are from an agent, so they are only text. */
-const PLAIN: Templates = {
+const PLAIN_TEXT_TEMPLATES: Templates = {
   TitleFieldTemplate: ({ id, title }) => (
     <Typography id={id} variant="subtitle2">
       {title}
@@ -113,7 +116,7 @@ const isLimit = (
 
 /** A form for the parameters of an action, made from its schema. */
 export const ActionForm = (props: {
-  action: JudgedAction;
+  action: EvaluatedAction;
   edited?: Parameters;
   onSave(parameters: Parameters): void;
   onClose(): void;
@@ -124,16 +127,18 @@ export const ActionForm = (props: {
   // Without this, the form forgets what was typed when the page renders again.
   const [data, setData] = useState(edited ?? action.parameters ?? {});
   const [{ schema, fixed }] = useState(() => parametersForm(action.schema));
-  const [look] = useState(() => schema && lookOf(t, schema, action.parameters));
+  const [uiSchema] = useState(
+    () => schema && buildUiSchema(t, schema, action.parameters),
+  );
   /** Texts in the fields of numbers, by the id of the field. */
   const [typed] = useState(() => new Map<string, string>());
   const [context] = useState(() => ({
     read(id: string, text: string) {
       typed.set(id, text);
-      return typedNumber(text);
+      return parseNumberInput(text);
     },
   }));
-  const messageOf = (error: {
+  const getErrorMessage = (error: {
     name?: string;
     property?: string;
     params?: { type?: string; limit?: number; multipleOf?: number };
@@ -148,7 +153,7 @@ export const ActionForm = (props: {
     return name === 'type' && text !== undefined
       ? formatProblem(
           t,
-          numberProblem(text, { whole: params.type === 'integer' }),
+          getNumberProblem(text, { whole: params.type === 'integer' }),
         )
       : undefined;
   };
@@ -166,11 +171,11 @@ export const ActionForm = (props: {
   return (
     <Form
       schema={schema}
-      uiSchema={look}
+      uiSchema={uiSchema}
       formData={data}
       onChange={({ formData }) => setData(formData)}
       validator={validator}
-      templates={PLAIN}
+      templates={PLAIN_TEXT_TEMPLATES}
       fields={FIELDS}
       widgets={WIDGETS}
       formContext={context}
@@ -182,7 +187,7 @@ export const ActionForm = (props: {
       transformErrors={errors =>
         errors.map(error => ({
           ...error,
-          message: messageOf(error) ?? error.message,
+          message: getErrorMessage(error) ?? error.message,
         }))
       }
       // Each field shows its own problem. Without this, the library writes it to the console.
@@ -220,28 +225,30 @@ function FixedParameters({ fixed }: Pick<ParametersForm, 'fixed'>) {
  * Shows what the agent proposed below each field. If the agent allows null, an emptied field is null. If it proposed a
  * text, an emptied field is an empty text.
  */
-function lookOf(
+function buildUiSchema(
   t: Text,
   schema: FormSchema,
   proposed?: unknown,
 ): Record<string, unknown> {
-  const { type, nullable, default: preset } = schema;
+  const { type, nullable, default: defaultValue } = schema;
   const { enum: choices, items, properties } = schema;
   const values = new Map(Object.entries(Object(proposed)));
   const fields = Object.entries(properties ?? {})
     // An agent can't change the whole form with such a name.
     .filter(([name]) => !name.startsWith('ui:'))
-    .map(([name, field]) => [name, lookOf(t, field, values.get(name))]);
+    .map(([name, field]) => [name, buildUiSchema(t, field, values.get(name))]);
   return {
     ...(proposed !== undefined &&
       !properties && {
-        'ui:help': t('gate.proposal.proposed', { value: valueText(proposed) }),
+        'ui:help': t('gate.proposal.proposed', {
+          value: stringifyValue(proposed),
+        }),
       }),
     // The form does not fill it in, because the approver did not enter it.
     ...(proposed === undefined &&
-      preset !== undefined && {
+      defaultValue !== undefined && {
         'ui:help': t('launch.form.parameterDefault', {
-          value: valueText(preset),
+          value: stringifyValue(defaultValue),
         }),
       }),
     ...(type === 'string' &&
@@ -251,9 +258,11 @@ function lookOf(
       }),
     ...(nullable && {
       'ui:emptyValue': null,
-      'ui:enumNames': choices?.map(choice => valueText(choice ?? undefined)),
+      'ui:enumNames': choices?.map(choice =>
+        stringifyValue(choice ?? undefined),
+      ),
     }),
-    ...(items && { items: lookOf(t, items) }),
+    ...(items && { items: buildUiSchema(t, items) }),
     ...Object.fromEntries(fields),
   };
 }

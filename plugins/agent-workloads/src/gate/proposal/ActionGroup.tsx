@@ -1,7 +1,7 @@
 import { makeStyles } from '@material-ui/core/styles';
 import {
   isChangeable,
-  type JudgedAction,
+  type EvaluatedAction,
   type ProposalChanges,
 } from './proposal';
 import type { Draft } from '../decision/selection';
@@ -23,7 +23,7 @@ const useStyles = makeStyles(theme => ({
 
 type Props = {
   name?: string;
-  actions: readonly JudgedAction[];
+  actions: readonly EvaluatedAction[];
   context: RowContext;
   draft: Draft;
   changes?: ProposalChanges;
@@ -67,7 +67,7 @@ function Heading({ name, actions, draft, context }: Props & { name: string }) {
     size: String(actions.length),
   });
   const ids = actions.filter(isChangeable).map(({ id }) => id);
-  const left = ids.filter(id => draft.excluded.has(id)).length;
+  const excludedCount = ids.filter(id => draft.excluded.has(id)).length;
   return (
     <h3
       className={classes.heading}
@@ -79,10 +79,10 @@ function Heading({ name, actions, draft, context }: Props & { name: string }) {
           disabled={ids.length === 0}
           checked={
             ids.length > 0
-              ? left === 0
+              ? excludedCount === 0
               : actions.some(({ verdict }) => verdict !== 'deny')
           }
-          indeterminate={left > 0 && left < ids.length}
+          indeterminate={excludedCount > 0 && excludedCount < ids.length}
           onChange={() => select.toggle(ids)}
         />
       ) : (

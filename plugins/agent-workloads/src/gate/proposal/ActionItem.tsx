@@ -7,25 +7,34 @@ import { StatusLabel } from '../../shared/components/StatusLabel';
 import { formatSums } from '../../shared/format/formatSums';
 import { type Text, useText } from '../../shared/hooks/useText';
 import type { Tone } from '../../shared/theme/tone';
-import type { OnSelect } from '../decision/useDraft';
+import type { SelectionHandlers } from '../decision/useDraft';
 import { ActionCheckbox, CHECKBOX_WIDTH } from './ActionCheckbox';
 import { getAmount, getRepeatedNames } from './amounts';
 import { listDetailParameters } from '../evidence/boundEvidence';
 import { EarlyState } from './EarlyState';
 import { ObjectionNote } from './ObjectionNote';
 import { ParameterList } from './ParameterList';
-import { isChanged, pairsOf, shownPart, type Parameters } from './parameters';
+import {
+  isChanged,
+  pairParameters,
+  getParameterView,
+  type Parameters,
+} from './parameters';
 import {
   hasStarted,
   isChangeable,
   isEarly,
-  isLeftOut,
+  isExcludedByDefault,
   isSelectable,
-  type JudgedAction,
+  type EvaluatedAction,
   needsPermissions,
 } from './proposal';
 import { RequestedChange } from './RequestedChange';
-import { formatPercent, ownReason, type SharedFacts } from './sharedFacts';
+import {
+  formatPercent,
+  getUnsharedReason,
+  type SharedFacts,
+} from './sharedFacts';
 import { getUnstatedKind } from './unstatedKind';
 
 const useStyles = makeStyles(theme => ({
@@ -83,9 +92,9 @@ const useStyles = makeStyles(theme => ({
   facts: { display: 'flex', flexWrap: 'wrap', gap: theme.spacing(0, 2) },
 }));
 
-/** The same, with a form for the parameters. */
-export type SelectActions = OnSelect & {
-  startEdit(action: JudgedAction): void;
+/** The selection handlers, plus one that opens the edit dialog. */
+export type SelectActions = SelectionHandlers & {
+  startEdit(action: EvaluatedAction): void;
 };
 
 /** What is the same for all rows of a gate. */
@@ -101,7 +110,7 @@ export type RowContext = {
 };
 
 type Props = {
-  action: JudgedAction;
+  action: EvaluatedAction;
   context: RowContext;
   isOneOfMany: boolean;
   isExcluded: boolean;
@@ -124,13 +133,13 @@ export const ActionItem = memo((props: Props) => {
   const isDropped = isExcluded || action.verdict === 'deny';
   const amount = getAmount(edited ?? action.parameters);
   const kind = !action.use && getUnstatedKind(action);
-  const shown = shownPart(action);
+  const shown = getParameterView(action);
   // After a change, the list shows the old value beside the new one.
   const repeated = earlier || shown.isPart ? [] : getRepeatedNames(action);
   const hidden = [...(amount ? repeated : []), ...listDetailParameters(action)];
-  const pairs = pairsOf(
-    shown.of(action.parameters),
-    shown.of(edited ?? action.parameters),
+  const pairs = pairParameters(
+    shown.select(action.parameters),
+    shown.select(edited ?? action.parameters),
   ).filter(pair => isChanged(pair) || !hidden.includes(pair.name));
   const percent = confidence === undefined ? '' : formatPercent(confidence);
   const showsConfidence =
@@ -218,7 +227,7 @@ export const ActionItem = memo((props: Props) => {
             id={shared.titles.has(title) ? action.id : undefined}
             schema={shown.schema}
             pairs={pairs}
-            earlier={shown.of(earlier?.parameters)}
+            earlier={shown.select(earlier?.parameters)}
           />
           {kind && <Muted>{t('gate.actions.kind', { kind })}</Muted>}
           {showsConfidence && (
@@ -251,8 +260,8 @@ export const ActionItem = memo((props: Props) => {
 });
 
 /** The default policy starts its reason with what the action's chip already says. */
-function formatReason(action: JudgedAction, shared: SharedFacts): string {
-  const message = ownReason(action, shared)?.message ?? '';
+function formatReason(action: EvaluatedAction, shared: SharedFacts): string {
+  const message = getUnsharedReason(action, shared)?.message ?? '';
   return action.destructive
     ? message.replace(/^This can't be undone\. /, '')
     : message;
@@ -286,14 +295,14 @@ function listChips(t: Text, props: Props): Array<readonly [Tone, string]> {
     ],
     isExcluded &&
       verdict !== 'deny' &&
-      !isLeftOut(action) && ['skipped', t('gate.proposal.excluded')],
+      !isExcludedByDefault(action) && ['skipped', t('gate.proposal.excluded')],
     edited && ['stopped', t('gate.proposal.edited')],
     isNew && !before && ['idle', t('gate.proposal.new')],
   ];
   return chips.flatMap(chip => (chip ? [chip] : []));
 }
 
-/** Says what Backstage runs, in its own words. The agent's title can say anything. */
+/** Describes the action with its registered title, because the agent's title can't be trusted. */
 function formatPortalAction(t: Text, { action, context }: Props): string {
   const {
     title = '',

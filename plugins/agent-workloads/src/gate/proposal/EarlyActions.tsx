@@ -11,60 +11,63 @@ import { LazyDetails } from '../../shared/components/LazyDetails';
 import { Notice } from '../../shared/components/Notice';
 import { Section } from '../../shared/components/Section';
 import { useText } from '../../shared/hooks/useText';
-import { hasTrouble, formatEarly } from './early';
+import { hasProblem, formatEarlyActions } from './early';
 import { EarlyState } from './EarlyState';
 import {
   isEarly,
   isSelectable,
-  type JudgedAction,
+  type EvaluatedAction,
   mustStayVisible,
-  needsPerson,
+  needsReview,
 } from './proposal';
 
-/** People look at the first ones. A proposal can have a thousand actions. */
-const SHOWN = 10;
+/** A proposal can have a thousand actions, so the rest is collapsed. */
+const INITIAL_COUNT = 10;
 
-/** What the backend began before people decided. After an approval, the outcome of all actions says it. */
+/**
+ * The auto-approved actions that started before the gate was decided. After an
+ * approval, `OutcomeSection` shows them instead.
+ */
 export const EarlyActions = (props: {
   gate: GateView;
-  actions: readonly JudgedAction[];
+  actions: readonly EvaluatedAction[];
 }) => {
   const { gate, actions } = props;
   const t = useText();
   const early = actions.filter(isEarly);
   if (early.length === 0 || gate.state === 'Approved') return null;
-  const troubled = early.filter(hasTrouble);
+  const withProblems = early.filter(hasProblem);
   if (gate.state !== 'Waiting') {
     return (
       <Section title={t('gate.early.title')}>
         <div>
-          {formatEarly(t, actions)} {t('gate.early.stays')}
+          {formatEarlyActions(t, actions)} {t('gate.early.stays')}
         </div>
         <List
-          actions={[...troubled, ...early.filter(one => !hasTrouble(one))]}
+          actions={[...withProblems, ...early.filter(one => !hasProblem(one))]}
         />
       </Section>
     );
   }
   // A gate can also wait although the policy allows each of its actions.
   const count =
-    actions.filter(needsPerson).length || actions.filter(isSelectable).length;
+    actions.filter(needsReview).length || actions.filter(isSelectable).length;
   return (
     <Notice
       role="status"
-      severity={troubled.length > 0 ? 'warning' : 'info'}
+      severity={withProblems.length > 0 ? 'warning' : 'info'}
       gutterBottom
     >
-      {formatEarly(t, actions)}{' '}
+      {formatEarlyActions(t, actions)}{' '}
       {count > 0 && t('gate.early.needsApproval', { count })}
-      {troubled.length > 0 && <List actions={troubled} />}
+      {withProblems.length > 0 && <List actions={withProblems} />}
     </Notice>
   );
 };
 
-function List({ actions }: { actions: readonly JudgedAction[] }) {
+function List({ actions }: { actions: readonly EvaluatedAction[] }) {
   const t = useText();
-  const list = (part: readonly JudgedAction[]) => (
+  const renderList = (part: readonly EvaluatedAction[]) => (
     <DividedList>
       {part.map(action => {
         const { message = '', task } = action.portal?.result ?? {};
@@ -86,17 +89,17 @@ function List({ actions }: { actions: readonly JudgedAction[] }) {
       })}
     </DividedList>
   );
-  const isShown = (action: JudgedAction, index: number) =>
-    index < SHOWN || mustStayVisible(action);
+  const isShown = (action: EvaluatedAction, index: number) =>
+    index < INITIAL_COUNT || mustStayVisible(action);
   const rest = actions.filter((action, index) => !isShown(action, index));
   return (
     <>
-      {list(actions.filter(isShown))}
+      {renderList(actions.filter(isShown))}
       {rest.length > 0 && (
         <LazyDetails
           summary={t('gate.fold.more', { number: String(rest.length) })}
         >
-          {list(rest)}
+          {renderList(rest)}
         </LazyDetails>
       )}
     </>

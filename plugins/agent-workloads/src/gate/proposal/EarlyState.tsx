@@ -1,13 +1,13 @@
 import { StatusLabel } from '../../shared/components/StatusLabel';
 import { useText } from '../../shared/hooks/useText';
-import { stateOf } from './early';
+import { getActionState } from './early';
 import { OUTCOME_TONES } from '../outcome/outcomeTones';
-import type { JudgedAction } from './proposal';
+import type { EvaluatedAction } from './proposal';
 
-/** How far the backend is with an action that it began before people decided. */
-export const EarlyState = ({ action }: { action: JudgedAction }) => {
+/** The status of an action that started before the gate was decided. */
+export const EarlyState = ({ action }: { action: EvaluatedAction }) => {
   const t = useText();
-  const state = stateOf(action);
+  const state = getActionState(action);
   return (
     <StatusLabel tone={OUTCOME_TONES[state]}>
       {t(`gate.outcome.${state}`)}

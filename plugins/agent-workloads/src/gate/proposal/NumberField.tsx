@@ -6,9 +6,9 @@ type Fields = NonNullable<ComponentProps<typeof Form>['fields']>;
 type Props = ComponentProps<NonNullable<Fields[string]>>;
 
 /**
- * A number in the form of an action's parameters. The browser's own field drops characters that it does not like, so that
- * `12,50` becomes 1250. This one takes the numbers of all languages. The form gets other texts as they are, and refuses
- * them.
+ * A number input that accepts any locale's format. The native one drops
+ * unexpected characters, which turns `12,50` into 1250. Invalid input is passed
+ * on as a string, so that validation rejects it.
  */
 export const NumberField = (props: Props) => {
   const { schema, name, formData, required, onChange, uiSchema } = props;

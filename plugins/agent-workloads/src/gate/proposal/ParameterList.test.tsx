@@ -1,15 +1,15 @@
 import { screen } from '@testing-library/react';
 import { renderInTestApp } from '@backstage/frontend-test-utils';
 import { ParameterList } from './ParameterList';
-import { pairsOf } from './parameters';
+import { pairParameters } from './parameters';
 
-async function show(
+async function renderList(
   before: Record<string, unknown>,
   after = before,
   schema?: Record<string, unknown>,
 ) {
   const { container } = await renderInTestApp(
-    <ParameterList pairs={pairsOf(before, after)} schema={schema} />,
+    <ParameterList pairs={pairParameters(before, after)} schema={schema} />,
   );
   await screen.findAllByRole('term');
   return [...container.querySelectorAll('dl > div')].map(pair =>
@@ -27,7 +27,7 @@ it('has labels, and no signs of JSON', async () => {
     to: { firstName: 'Sam' },
     due: null,
   };
-  expect(await show(values, values, schema)).toEqual([
+  expect(await renderList(values, values, schema)).toEqual([
     'Refund in EUR: 45.5',
     'Notify customer: Yes',
     'Note: empty',
@@ -43,7 +43,7 @@ it('makes links only of plain addresses on the web', async () => {
     'https://bank.example@evil.example/',
     'see https://a.example',
   ];
-  await show({ sites: ['https://shop.example/a?b=1', ...others] });
+  await renderList({ sites: ['https://shop.example/a?b=1', ...others] });
   expect(
     screen.getAllByRole('link').map(link => link.getAttribute('href')),
   ).toEqual(['https://shop.example/a?b=1']);
@@ -63,14 +63,14 @@ it.each<[unknown, unknown, string]>([
   [undefined, 'a', '– → a'],
   [45.5, 30, '45.5 → 30'],
 ])('shows what is different between %j and %j', async (one, other, text) => {
-  expect(await show({ x: one }, { x: other })).toEqual([`X: ${text}`]);
+  expect(await renderList({ x: one }, { x: other })).toEqual([`X: ${text}`]);
 });
 
 it('keeps parameters apart that the schema gives one title', async () => {
   const schema = {
     properties: { from: { title: 'Account' }, to: { title: 'Account' } },
   };
-  expect(await show({ from: 'A', to: 'B' }, undefined, schema)).toEqual([
+  expect(await renderList({ from: 'A', to: 'B' }, undefined, schema)).toEqual([
     'From: A',
     'To: B',
   ]);

@@ -6,8 +6,8 @@ import {
   type ParameterPair,
   type Parameters,
   looksAlike,
-  parameterLabels,
-  valueText,
+  createParameterLabeler,
+  stringifyValue,
 } from './parameters';
 import { ParameterValue } from './ParameterValue';
 import { useText } from '../../shared/hooks/useText';
@@ -52,7 +52,7 @@ export const ParameterList = (props: {
   const { id, pairs, schema, earlier } = props;
   const t = useText();
   const classes = useStyles();
-  const labelOf = parameterLabels(
+  const getLabel = createParameterLabeler(
     pairs.map(({ name }) => name),
     schema,
   );
@@ -69,8 +69,12 @@ export const ParameterList = (props: {
       )}
       {pairs.map(pair => {
         const { name, before, after } = pair;
-        const was = earlier ? earlier[name] : before;
-        const isOther = isChanged({ name, before: was, after: before });
+        const earlierValue = earlier ? earlier[name] : before;
+        const differsFromEarlier = isChanged({
+          name,
+          before: earlierValue,
+          after: before,
+        });
         const isMultiline = typeof after === 'string' && after.includes('\n');
         return (
           <div
@@ -80,7 +84,7 @@ export const ParameterList = (props: {
             }`}
           >
             <Muted as="dt" className={classes.name} title={name}>
-              {labelOf(name)}
+              {getLabel(name)}
             </Muted>
             <dd className={classes.value}>
               {isChanged(pair) ? (
@@ -94,13 +98,13 @@ export const ParameterList = (props: {
                   </ins>
                 </>
               ) : (
-                <Value value={after} beside={was} />
+                <Value value={after} beside={earlierValue} />
               )}
-              {isOther && (
+              {differsFromEarlier && (
                 <Muted>
                   {' '}
                   {t('gate.proposal.earlier', {
-                    value: <Value value={was} beside={before} />,
+                    value: <Value value={earlierValue} beside={before} />,
                   })}
                 </Muted>
               )}
@@ -115,7 +119,7 @@ export const ParameterList = (props: {
 /** JSON if people would otherwise see no difference to the value beside it. */
 function Value({ value, beside }: { value: unknown; beside: unknown }) {
   return looksAlike(value, beside) ? (
-    <>{JSON.stringify(value) ?? valueText(value)}</>
+    <>{JSON.stringify(value) ?? stringifyValue(value)}</>
   ) : (
     <ParameterValue value={value} />
   );

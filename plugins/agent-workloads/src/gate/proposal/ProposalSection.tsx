@@ -7,29 +7,29 @@ import {
   labelsOf,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Notice } from '../../shared/components/Notice';
-import type { OnSelect } from '../decision/useDraft';
+import type { SelectionHandlers } from '../decision/useDraft';
 import {
   findActions,
   groupActions,
   isChangeable,
-  isLeftOut,
-  type JudgedAction,
-  needsPerson,
-  type Order,
-  ordersOf,
+  isExcludedByDefault,
+  type EvaluatedAction,
+  needsReview,
+  type SortOrder,
+  listSortOrders,
   type ProposalChanges,
   sortActions,
 } from './proposal';
-import { type Draft, selectedActions } from '../decision/selection';
+import { type Draft, getSelectedActions } from '../decision/selection';
 import { ActionDialog } from './ActionDialog';
 import { ActionGroup } from './ActionGroup';
 import type { RowContext } from './ActionItem';
 import { RequiredActionsNote } from './RequiredActionsNote';
 import { foldActions, formatFold } from './folds';
 import type { RequestedChanges } from '../decision/sendBack';
-import { useNoteworthy } from './useNoteworthy';
+import { usePinnedActions } from './usePinnedActions';
 import { LazyDetails } from '../../shared/components/LazyDetails';
-import { Choice } from '../../shared/components/Choice';
+import { CompactSelect } from '../../shared/components/CompactSelect';
 import { SearchField } from '../../shared/components/SearchField';
 import { formatTotal } from '../decision/formatSelection';
 import { omitFailedChecks } from '../evidence/boundEvidence';
@@ -37,8 +37,8 @@ import { getActionReason } from '../explainGate';
 import { getSharedFacts } from './sharedFacts';
 import { type Text, useText } from '../../shared/hooks/useText';
 
-/** People find their way in fewer actions without a search. */
-const MANY = 10;
+/** Longer lists get search and sorting. */
+const LONG_LIST_THRESHOLD = 10;
 
 const useStyles = makeStyles(theme => ({
   root: { marginTop: theme.spacing(1.5) },
@@ -75,7 +75,7 @@ export const ProposalSection = (props: {
   gate: GateView;
   dossier: GateDossier;
   isRequest: boolean;
-  actions: readonly JudgedAction[];
+  actions: readonly EvaluatedAction[];
   draft: Draft;
   /** False while the page can't know the draft that the browser has kept. */
   isDraftKnown: boolean;
@@ -83,7 +83,7 @@ export const ProposalSection = (props: {
   changes?: ProposalChanges;
   requested?: RequestedChanges['byAction'];
   /** Undefined if the user can't select actions. */
-  onSelect?: OnSelect;
+  onSelect?: SelectionHandlers;
   ruleForm: RowContext['ruleForm'];
   /** Moves to the evidence, if there is any. */
   onEvidence?(): void;
@@ -106,31 +106,31 @@ export const ProposalSection = (props: {
     [t, props.actions, state, mode],
   );
   const [text, setText] = useState('');
-  const [place, setPlace] = useState(0);
-  const [editing, setEditing] = useState<JudgedAction>();
-  const orders = useMemo(() => ordersOf(actions), [actions]);
+  const [orderIndex, setOrderIndex] = useState(0);
+  const [editing, setEditing] = useState<EvaluatedAction>();
+  const orders = useMemo(() => listSortOrders(actions), [actions]);
   const matches = useMemo(() => findActions(actions, text), [actions, text]);
   const shared = useMemo(
     () => getSharedFacts(actions, confidence, confidenceBasis),
     [actions, confidence, confidenceBasis],
   );
-  const order = orders[place];
-  const noteworthy = useNoteworthy(actions, draft, props.isDraftKnown);
-  const isFolded = actions.length > MANY && !text.trim() && place === 0;
+  const order = orders[orderIndex];
+  const pinned = usePinnedActions(actions, draft, props.isDraftKnown);
+  const isFolded =
+    actions.length > LONG_LIST_THRESHOLD && !text.trim() && orderIndex === 0;
   const { shown, folds } = useMemo(() => {
     const sorted = order ? sortActions(matches, order) : matches;
     return isFolded
-      ? foldActions(
-          sorted,
-          id => noteworthy.has(id) || Boolean(requested?.has(id)),
-        )
+      ? foldActions(sorted, id => pinned.has(id) || Boolean(requested?.has(id)))
       : { shown: sorted, folds: [] };
-  }, [matches, order, isFolded, noteworthy, requested]);
+  }, [matches, order, isFolded, pinned, requested]);
   // A request without its only action is nothing to approve.
   const hasCheckboxes =
     !props.isRequest ||
     (actions.length > 1 && actions.some(({ isRequired }) => !isRequired)) ||
-    actions.some(action => isLeftOut(action) || draft.excluded.has(action.id));
+    actions.some(
+      action => isExcludedByDefault(action) || draft.excluded.has(action.id),
+    );
   const marksReview =
     mode !== 'Manual' && actions.some(({ verdict }) => verdict === 'allow');
   const context = useMemo(
@@ -146,12 +146,12 @@ export const ProposalSection = (props: {
   );
   // What the policy denies never runs.
   const allowed = matches.filter(({ verdict }) => verdict !== 'deny');
-  const total = formatTotal(t, selectedActions(allowed, draft));
-  const forPeople = actions
-    .filter(action => needsPerson(action) && isChangeable(action))
+  const total = formatTotal(t, getSelectedActions(allowed, draft));
+  const reviewIds = actions
+    .filter(action => needsReview(action) && isChangeable(action))
     .map(({ id }) => id);
-  const toExclude = forPeople.filter(id => !draft.excluded.has(id));
-  const list = (part: readonly JudgedAction[]) => (
+  const toExclude = reviewIds.filter(id => !draft.excluded.has(id));
+  const renderList = (part: readonly EvaluatedAction[]) => (
     <>
       {[...shared.reasons]
         .filter(([verdict]) => part.some(one => one.verdict === verdict))
@@ -183,7 +183,7 @@ export const ProposalSection = (props: {
           draft={draft}
           changes={changes}
           requested={requested}
-          isOneOfMany={part.length > MANY}
+          isOneOfMany={part.length > LONG_LIST_THRESHOLD}
         />
       ))}
     </>
@@ -196,23 +196,23 @@ export const ProposalSection = (props: {
       {summary && (
         <p className={classes.text}>{omitFailedChecks(summary, actions)}</p>
       )}
-      {actions.length > MANY && (
+      {actions.length > LONG_LIST_THRESHOLD && (
         <div className={classes.tools}>
           <SearchField
             label={t('gate.proposal.search')}
             value={text}
             onChange={setText}
           />
-          <Choice
+          <CompactSelect
             label={t('gate.proposal.order')}
-            value={String(place)}
+            value={String(orderIndex)}
             options={orders.map((one, at) => ({
               value: String(at),
               label: formatOrder(t, one),
             }))}
-            onChange={value => setPlace(Number(value))}
+            onChange={value => setOrderIndex(Number(value))}
           />
-          {onSelect && folds.length > 0 && forPeople.length > 0 && (
+          {onSelect && folds.length > 0 && reviewIds.length > 0 && (
             <Button
               size="small"
               color="primary"
@@ -242,14 +242,14 @@ export const ProposalSection = (props: {
         canSelect={onSelect !== undefined}
         className={classes.text}
       />
-      {list(shown)}
+      {renderList(shown)}
       {folds.map(fold => (
         <LazyDetails
           key={fold.verdict}
           className={classes.fold}
           summary={formatFold(t, fold, draft, mode === 'Manual')}
         >
-          {list(fold.actions)}
+          {renderList(fold.actions)}
         </LazyDetails>
       ))}
       <div role="status" className={classes.total}>
@@ -290,7 +290,7 @@ export const ProposalSection = (props: {
   );
 };
 
-function formatOrder(t: Text, order: Order): string {
+function formatOrder(t: Text, order: SortOrder): string {
   return 'name' in order
     ? t(`gate.proposal.orders.${order.by}`, { name: labelsOf([])(order.name) })
     : t(`gate.proposal.orders.${order.by}`);

@@ -5,10 +5,10 @@ import {
   parameterField,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  answerProblem,
-  answerText,
+  getAnswerProblem,
+  getAnswerText,
   type Draft,
-  questionField,
+  toQuestionParameter,
 } from '../decision/selection';
 import { SchemaField } from '../../form/SchemaField';
 import { formatProblem } from '../../form/formatProblem';
@@ -51,8 +51,8 @@ export const QuestionFields = forwardRef<
   return (
     <div ref={ref}>
       {questions.map(question => {
-        const parameter = questionField(question);
-        const value = answerText(draft, question);
+        const parameter = toQuestionParameter(question);
+        const value = getAnswerText(draft, question);
         return (
           <div key={question.id} className={classes.question}>
             <SchemaField
@@ -61,7 +61,7 @@ export const QuestionFields = forwardRef<
               value={value}
               problem={
                 value || showMissing
-                  ? formatProblem(t, answerProblem(question, value))
+                  ? formatProblem(t, getAnswerProblem(question, value))
                   : undefined
               }
               onChange={text => onAnswer(question.id, text)}
@@ -74,7 +74,7 @@ export const QuestionFields = forwardRef<
 });
 
 /** Moves the focus to the field in an element. */
-export function focusIn(element: Element | undefined): void {
+export function focusFirstInput(element: Element | undefined): void {
   element
     ?.querySelector<HTMLElement>('input:not([aria-hidden]), [role=button]')
     ?.focus();

@@ -2,7 +2,12 @@ import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-wor
 import { ButtonRow } from '../../shared/components/ButtonRow';
 import { useText } from '../../shared/hooks/useText';
 import { ParameterList } from './ParameterList';
-import { isChanged, pairsOf, type Parameters, shownPart } from './parameters';
+import {
+  isChanged,
+  pairParameters,
+  type Parameters,
+  getParameterView,
+} from './parameters';
 
 /** What an approver asked for earlier, where it differs from the action as it is proposed now. */
 export const RequestedChange = (props: {
@@ -17,8 +22,11 @@ export const RequestedChange = (props: {
         <strong>{t('gate.requested.excluded')}</strong>
       </div>
     );
-  const shown = shownPart(action);
-  const differences = pairsOf(shown.of(action.parameters), shown.of(requested))
+  const shown = getParameterView(action);
+  const differences = pairParameters(
+    shown.select(action.parameters),
+    shown.select(requested),
+  )
     .filter(isChanged)
     // Without the arrow of an edit, because approving does not apply these values.
     .map(pair => ({ ...pair, before: pair.after }));

@@ -1,11 +1,11 @@
 import { Muted } from '../../shared/components/Muted';
 import { Notice } from '../../shared/components/Notice';
 import { useText } from '../../shared/hooks/useText';
-import type { JudgedAction } from './proposal';
+import type { EvaluatedAction } from './proposal';
 
 /** Explains the actions that a template runs whatever is selected. */
 export const RequiredActionsNote = (props: {
-  actions: readonly JudgedAction[];
+  actions: readonly EvaluatedAction[];
   canSelect: boolean;
   className: string;
 }) => {

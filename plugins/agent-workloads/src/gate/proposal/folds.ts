@@ -1,18 +1,18 @@
 import { addAmounts } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Text } from '../../shared/hooks/useText';
-import { type JudgedAction, mustStayVisible } from './proposal';
+import { type EvaluatedAction, mustStayVisible } from './proposal';
 import { formatSums } from '../../shared/format/formatSums';
-import { type Draft, selectedActions } from '../decision/selection';
+import { type Draft, getSelectedActions } from '../decision/selection';
 
-/** Actions about which the policy has decided, behind one line. */
+/** A collapsed group of actions that the policy allowed or denied. */
 export type Fold = {
   verdict: 'allow' | 'deny';
-  actions: readonly JudgedAction[];
+  actions: readonly EvaluatedAction[];
 };
 
 /** Ids of actions that people should see whatever their verdict: changed and excluded ones, and those of earlier attempts. */
-export function noteworthyIds(
-  actions: readonly JudgedAction[],
+export function getPinnedIds(
+  actions: readonly EvaluatedAction[],
   draft: Draft,
 ): ReadonlySet<string> {
   return new Set(
@@ -25,11 +25,11 @@ export function noteworthyIds(
   );
 }
 
-/** Folds what needs no person. If all actions have the same verdict, there is nothing to make room for. */
+/** Collapses the actions that need no review, unless all actions have the same verdict. */
 export function foldActions(
-  actions: readonly JudgedAction[],
-  isNoteworthy: (id: string) => boolean,
-): { shown: readonly JudgedAction[]; folds: readonly Fold[] } {
+  actions: readonly EvaluatedAction[],
+  isPinned: (id: string) => boolean,
+): { shown: readonly EvaluatedAction[]; folds: readonly Fold[] } {
   if (new Set(actions.map(({ verdict }) => verdict)).size < 2)
     return { shown: actions, folds: [] };
   const folds = (['allow', 'deny'] as const)
@@ -37,9 +37,7 @@ export function foldActions(
       verdict,
       actions: actions.filter(
         one =>
-          one.verdict === verdict &&
-          !isNoteworthy(one.id) &&
-          !mustStayVisible(one),
+          one.verdict === verdict && !isPinned(one.id) && !mustStayVisible(one),
       ),
     }))
     .filter(fold => fold.actions.length > 0);
@@ -47,14 +45,17 @@ export function foldActions(
   return { shown: actions.filter(action => !folded.has(action)), folds };
 }
 
-/** E.g. "55 allowed by policy · 2,300.00 EUR". It also tells what people changed behind the line. */
+/**
+ * E.g. "55 allowed by policy · 2,300.00 EUR", followed by the numbers of
+ * excluded and edited actions in the group.
+ */
 export function formatFold(
   t: Text,
   { verdict, actions }: Fold,
   draft: Draft,
   isManual: boolean,
 ): string {
-  const selected = selectedActions(actions, draft);
+  const selected = getSelectedActions(actions, draft);
   const { sums, unreadable } = addAmounts(selected);
   const counts = {
     excluded: actions.length - selected.length,

@@ -7,11 +7,11 @@ import { isEqual } from '../../shared/isEqual';
 /** The parameters of an action by name. */
 export type Parameters = NonNullable<ProposedAction['parameters']>;
 
-/** The value of a parameter in two places. Undefined where it does not exist. */
+/** A parameter's value before and after a change. Undefined where it is absent. */
 export type ParameterPair = { name: string; before: unknown; after: unknown };
 
-/** All parameters that at least one of both places has. */
-export function pairsOf(
+/** Pairs the old and new value of every parameter in either set. */
+export function pairParameters(
   before: Parameters = {},
   after: Parameters = {},
 ): readonly ParameterPair[] {
@@ -23,20 +23,26 @@ export function pairsOf(
   }));
 }
 
-/** The part of parameters that a list shows, with its schema. Of a template, people read the values of its form. */
-export function shownPart({
+/**
+ * Selects the parameters to display, and their schema. For a software template,
+ * these are its form values.
+ */
+export function getParameterView({
   use,
   schema,
 }: Pick<ProposedAction, 'use' | 'schema'>): {
-  of(parameters: Parameters | undefined): Parameters | undefined;
+  select(parameters: Parameters | undefined): Parameters | undefined;
   schema: ProposedAction['schema'];
   isPart?: true;
 } {
-  if (use !== 'scaffolder:execute-template') return { of: all => all, schema };
+  if (use !== 'scaffolder:execute-template')
+    return { select: all => all, schema };
   return {
     isPart: true,
-    of: all => all && Object(all.values),
-    schema: Object(['properties', 'values'].reduce<unknown>(partOf, schema)),
+    select: all => all && Object(all.values),
+    schema: Object(
+      ['properties', 'values'].reduce<unknown>(getOwnProperty, schema),
+    ),
   };
 }
 
@@ -46,47 +52,48 @@ export function isChanged({ before, after }: ParameterPair): boolean {
 
 /** True for different values that differ only in their kind, e.g. `7` and `"7"`. */
 export function looksAlike(one: unknown, other: unknown): boolean {
-  const signsOf = (value: unknown) => valueText(value).replace(/["\s]/g, '');
-  return !isEqual(one, other) && signsOf(one) === signsOf(other);
+  const normalize = (value: unknown) =>
+    stringifyValue(value).replace(/["\s]/g, '');
+  return !isEqual(one, other) && normalize(one) === normalize(other);
 }
 
 /** The label of each parameter: its title in the schema, or else its name in words. */
-export function parameterLabels(
+export function createParameterLabeler(
   names: readonly string[],
   schema: ProposedAction['schema'],
 ): (name: string) => string {
-  const inWords = labelsOf(names);
+  const humanize = labelsOf(names);
   const labels = new Map(
     names.map(name => {
       const title = ['properties', name, 'title'].reduce<unknown>(
-        partOf,
+        getOwnProperty,
         schema,
       );
       return [
         name,
-        typeof title === 'string' && title.trim() ? title : inWords(name),
+        typeof title === 'string' && title.trim() ? title : humanize(name),
       ];
     }),
   );
   const areDistinct = new Set(labels.values()).size === labels.size;
-  return name => (areDistinct && labels.get(name)) || inWords(name);
+  return name => (areDistinct && labels.get(name)) || humanize(name);
 }
 
-function partOf(whole: unknown, name: string): unknown {
-  return typeof whole === 'object' &&
-    whole !== null &&
-    Object.hasOwn(whole, name)
-    ? Reflect.get(whole, name)
+function getOwnProperty(parent: unknown, name: string): unknown {
+  return typeof parent === 'object' &&
+    parent !== null &&
+    Object.hasOwn(parent, name)
+    ? Reflect.get(parent, name)
     : undefined;
 }
 
 /** Longer values get several lines. */
-const LINE = 80;
+const MAX_LINE_LENGTH = 80;
 
 /** Texts stay as they are. Everything else is JSON. */
-export function valueText(value: unknown): string {
+export function stringifyValue(value: unknown): string {
   if (value === undefined) return '–';
   if (typeof value === 'string') return value;
   const line = JSON.stringify(value);
-  return line.length <= LINE ? line : JSON.stringify(value, null, 2);
+  return line.length <= MAX_LINE_LENGTH ? line : JSON.stringify(value, null, 2);
 }

@@ -1,13 +1,13 @@
 import {
   compareProposals,
   groupActions,
-  type JudgedAction,
-  type Order,
+  type EvaluatedAction,
+  type SortOrder,
   sortActions,
 } from './proposal';
 
 const action = (id: string, more: object = {}) => ({ id, title: id, ...more });
-const idsOf = (actions: ReadonlyArray<{ id: string }>) =>
+const getIds = (actions: ReadonlyArray<{ id: string }>) =>
   actions.map(({ id }) => id).join(' ');
 
 it('keeps the actions of a group together, after those without a group', () => {
@@ -19,7 +19,7 @@ it('keeps the actions of a group together, after those without a group', () => {
   ];
   const ids = groupActions<{ id: string; title: string; group?: string }>(
     actions,
-  ).map(({ name, actions: members }) => [name, idsOf(members)]);
+  ).map(({ name, actions: members }) => [name, getIds(members)]);
   expect(ids).toEqual([
     [undefined, 'c'],
     ['Noor', 'a d'],
@@ -27,20 +27,20 @@ it('keeps the actions of a group together, after those without a group', () => {
   ]);
 });
 
-it.each<[Order, string]>([
+it.each<[SortOrder, string]>([
   [{ by: 'proposed' }, '10 9 x 2'],
   [{ by: 'title' }, '2 9 10 x'],
   [{ by: 'verdict' }, '9 x 10 2'],
   [{ by: 'most', name: 'amount' }, '9 10 2 x'],
   [{ by: 'least', name: 'amount' }, '2 10 9 x'],
 ])('sorts by %j', (order, ids) => {
-  const judged: JudgedAction[] = [
+  const judged: EvaluatedAction[] = [
     action('10', { verdict: 'allow', parameters: { amount: 5 } }),
     action('9', { verdict: 'review', parameters: { amount: '50.00' } }),
     action('x', { verdict: 'deny', parameters: { amount: 'much' } }),
     action('2', { verdict: 'allow', parameters: { amount: 0 } }),
   ];
-  expect(idsOf(sortActions(judged, order))).toBe(ids);
+  expect(getIds(sortActions(judged, order))).toBe(ids);
 });
 
 it('says which actions are new, changed and gone since the last attempt', () => {
@@ -55,7 +55,7 @@ it('says which actions are new, changed and gone since the last attempt', () => 
     ['c', expect.objectContaining({ parameters: { amount: 1 } })],
     ['e', expect.objectContaining({ title: 'Ann' })],
   ]);
-  expect(idsOf(changes.gone)).toBe('a');
+  expect(getIds(changes.gone)).toBe('a');
 });
 
 it('does not take the same action with another id for a new one', () => {
@@ -66,7 +66,7 @@ it('does not take the same action with another id for a new one', () => {
     [pay('call_3', 20), pay('call_4', 20)],
   );
   expect([...isNew]).toEqual(['call_4']);
-  expect(idsOf(gone)).toBe('call_2');
+  expect(getIds(gone)).toBe('call_2');
 });
 
 it('sees that the kind of an action changed since the last attempt', () => {

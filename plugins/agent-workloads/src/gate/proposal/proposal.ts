@@ -3,81 +3,90 @@ import {
   type GateDossier,
   type ProposedAction,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isChanged, pairsOf } from './parameters';
+import { isChanged, pairParameters } from './parameters';
 
-type JudgedFacts = Omit<GateDossier['actions'][number], 'proposed' | 'runs'>;
+type ActionEvaluation = Omit<
+  GateDossier['actions'][number],
+  'proposed' | 'runs'
+>;
 
 /** An action with what the backend knows about it. */
-export type JudgedAction = ProposedAction & JudgedFacts;
+export type EvaluatedAction = ProposedAction & ActionEvaluation;
 
-export const judgedActions = ({
+export const getEvaluatedActions = ({
   actions,
-}: Pick<GateDossier, 'actions'>): readonly JudgedAction[] =>
+}: Pick<GateDossier, 'actions'>): readonly EvaluatedAction[] =>
   actions.map(({ proposed, runs: _runs, ...facts }) => ({
     ...proposed,
     ...facts,
   }));
 
 /** True if an earlier attempt did the action, or may have done it. Then it only runs again if somebody includes it. */
-export const isLeftOut = ({ before }: JudgedFacts): boolean =>
+export const isExcludedByDefault = ({ before }: ActionEvaluation): boolean =>
   before !== undefined && before.kind !== 'changed';
 
 /** True if the backend began the action before people decided. Nobody can exclude or edit it. */
-export const isEarly = ({ portal }: JudgedFacts): boolean =>
+export const isEarly = ({ portal }: ActionEvaluation): boolean =>
   portal?.isEarly === true;
 
 /** True if an approver decides whether the action runs. */
-export const isSelectable = (action: JudgedFacts): boolean =>
+export const isSelectable = (action: ActionEvaluation): boolean =>
   action.verdict !== 'deny' && !isEarly(action);
 
 /** True if an approver can exclude or edit the action. */
-export const isChangeable = (action: JudgedFacts): boolean =>
+export const isChangeable = (action: ActionEvaluation): boolean =>
   isSelectable(action) && !action.isRequired;
 
 /** True if the policy has left the action to people. */
-export const needsPerson = (action: JudgedFacts): boolean =>
+export const needsReview = (action: ActionEvaluation): boolean =>
   isSelectable(action) && action.verdict !== 'allow';
 
 /** True if an earlier gate of the run has started the same action. */
-export const hasStarted = ({ portal }: JudgedFacts): boolean =>
+export const hasStarted = ({ portal }: ActionEvaluation): boolean =>
   (portal?.result?.state ?? 'notDone') !== 'notDone';
 
 /** True if an approval runs the action with the permissions of the last approver. */
-export const needsPermissions = (action: JudgedFacts): boolean =>
+export const needsPermissions = (action: ActionEvaluation): boolean =>
   action.portal !== undefined && !isEarly(action) && !hasStarted(action);
 
 /** True if no list may hide the action: it is destructive, runs with an approver's permissions, or somebody objected. */
-export const mustStayVisible = (action: JudgedAction): boolean =>
+export const mustStayVisible = (action: EvaluatedAction): boolean =>
   action.destructive === true ||
   action.objection !== undefined ||
   (action.portal !== undefined && !isEarly(action));
 
-const VERDICTS: readonly JudgedFacts['verdict'][] = ['review', 'deny', 'allow'];
+const VERDICTS: readonly ActionEvaluation['verdict'][] = [
+  'review',
+  'deny',
+  'allow',
+];
 
 /** An order of the actions. `most` and `least` sort by a parameter. */
-export type Order =
+export type SortOrder =
   | { by: 'verdict' | 'proposed' | 'title' }
   | { by: 'most' | 'least'; name: string };
 
-/** So many orders are still quick to read. */
+/** Limits the numeric parameters in the sort menu. */
 const MAX_NUMBERS = 3;
-/** The order of ids says nothing. */
+/** Sorting by an ID isn't useful. */
 const IS_ID = /(^|[^a-zA-Z])id$|Id$|ID$/;
 
 /** Some clients write decimals as texts. */
-function numberOf(value: unknown): number {
+function toNumber(value: unknown): number {
   return typeof value === 'number' ||
     (typeof value === 'string' && /^-?\d/.test(value))
     ? Number(value)
     : NaN;
 }
 
-/** Names of numbers that most actions have. */
-function numberNames(actions: readonly ProposedAction[]): readonly string[] {
+/** The numeric parameters that more than half of the actions have. */
+function listNumericParameters(
+  actions: readonly ProposedAction[],
+): readonly string[] {
   const counts = new Map<string, number>();
   for (const { parameters = {} } of actions) {
     for (const [name, value] of Object.entries(parameters)) {
-      if (!Number.isNaN(numberOf(value)) && !IS_ID.test(name)) {
+      if (!Number.isNaN(toNumber(value)) && !IS_ID.test(name)) {
         counts.set(name, (counts.get(name) ?? 0) + 1);
       }
     }
@@ -88,12 +97,14 @@ function numberNames(actions: readonly ProposedAction[]): readonly string[] {
     .slice(0, MAX_NUMBERS);
 }
 
-export function ordersOf(actions: readonly ProposedAction[]): readonly Order[] {
+export function listSortOrders(
+  actions: readonly ProposedAction[],
+): readonly SortOrder[] {
   return [
     { by: 'verdict' },
     { by: 'proposed' },
     { by: 'title' },
-    ...numberNames(actions).flatMap((name): Order[] => [
+    ...listNumericParameters(actions).flatMap((name): SortOrder[] => [
       { by: 'most', name },
       { by: 'least', name },
     ]),
@@ -102,9 +113,9 @@ export function ordersOf(actions: readonly ProposedAction[]): readonly Order[] {
 
 /** By verdict, actions that run with the approver's permissions come first, and then those that need approval. */
 export function sortActions(
-  actions: readonly JudgedAction[],
-  order: Order,
-): readonly JudgedAction[] {
+  actions: readonly EvaluatedAction[],
+  order: SortOrder,
+): readonly EvaluatedAction[] {
   switch (order.by) {
     case 'proposed':
       return actions;
@@ -113,7 +124,7 @@ export function sortActions(
         a.title.localeCompare(b.title, undefined, { numeric: true }),
       );
     case 'verdict': {
-      const rank = (action: JudgedAction) =>
+      const rank = (action: EvaluatedAction) =>
         needsPermissions(action) && isSelectable(action)
           ? -1
           : VERDICTS.indexOf(action.verdict ?? 'review');
@@ -122,8 +133,8 @@ export function sortActions(
     default: {
       const sign = order.by === 'most' ? -1 : 1;
       // Actions without the number come last.
-      const rank = ({ parameters }: JudgedAction) => {
-        const value = numberOf(parameters?.[order.name]);
+      const rank = ({ parameters }: EvaluatedAction) => {
+        const value = toNumber(parameters?.[order.name]);
         return Number.isNaN(value) ? Number.MAX_VALUE : sign * value;
       };
       return [...actions].sort((a, b) => rank(a) - rank(b));
@@ -174,33 +185,35 @@ export function compareProposals(
 ): ProposalChanges {
   const old = new Map(before.map(action => [action.id, action]));
   const ids = new Set(now.map(({ id }) => id));
-  // Some agents take new ids in each run. The same content is not new, and not gone.
+  // Some agents generate new IDs in each run, so also match actions by content.
   const gone = new Map<string, ProposedAction[]>();
   for (const action of before.filter(({ id }) => !ids.has(id))) {
-    const content = contentOf(action);
+    const content = getContentKey(action);
     gone.set(content, [...(gone.get(content) ?? []), action]);
   }
   const isNew = now.filter(
-    action => !old.has(action.id) && !gone.get(contentOf(action))?.pop(),
+    action => !old.has(action.id) && !gone.get(getContentKey(action))?.pop(),
   );
   return {
     isNew: new Set(isNew.map(({ id }) => id)),
     before: new Map(
       now.flatMap(action => {
         const other = old.get(action.id);
-        const isOther =
+        const hasChanged =
           other &&
           (other.title !== action.title ||
             other.kind !== action.kind ||
             other.description !== action.description ||
-            pairsOf(other.parameters, action.parameters).some(isChanged));
-        return isOther ? [[action.id, other] as const] : [];
+            pairParameters(other.parameters, action.parameters).some(
+              isChanged,
+            ));
+        return hasChanged ? [[action.id, other] as const] : [];
       }),
     ),
     gone: [...gone.values()].flat(),
   };
 }
 
-function contentOf({ title, kind, parameters }: ProposedAction): string {
+function getContentKey({ title, kind, parameters }: ProposedAction): string {
   return JSON.stringify([title, kind, parameters]);
 }

@@ -1,4 +1,8 @@
-import { ownReason, formatPercent, getSharedFacts } from './sharedFacts';
+import {
+  getUnsharedReason,
+  formatPercent,
+  getSharedFacts,
+} from './sharedFacts';
 
 const action = (
   title: string,
@@ -24,7 +28,9 @@ it('says the most common reason of a verdict once, and the others at their actio
     allow: { reason: { message: 'Small' }, count: 2, hasExceptions: false },
     review: { reason: { message: 'Large' }, count: 2, hasExceptions: true },
   });
-  expect(actions.filter(each => ownReason(each, shared))).toEqual([actions[4]]);
+  expect(actions.filter(each => getUnsharedReason(each, shared))).toEqual([
+    actions[4],
+  ]);
   expect([...shared.titles]).toEqual(['D']);
 });
 

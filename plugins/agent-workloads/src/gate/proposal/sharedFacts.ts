@@ -1,8 +1,8 @@
 import type { GateDossier } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { JudgedAction } from './proposal';
+import type { EvaluatedAction } from './proposal';
 
-type Reason = NonNullable<JudgedAction['reason']>;
-type Verdict = NonNullable<JudgedAction['verdict']>;
+type Reason = NonNullable<EvaluatedAction['reason']>;
+type Verdict = NonNullable<EvaluatedAction['verdict']>;
 
 type SharedReason = { reason: Reason; count: number; hasExceptions: boolean };
 
@@ -18,7 +18,7 @@ export interface SharedFacts {
 }
 
 export function getSharedFacts(
-  actions: readonly JudgedAction[],
+  actions: readonly EvaluatedAction[],
   confidence: number | undefined,
   confidenceBasis?: GateDossier['confidenceBasis'],
 ): SharedFacts {
@@ -27,7 +27,7 @@ export function getSharedFacts(
   for (const { title } of actions) (seen.has(title) ? titles : seen).add(title);
   const reasons = [...new Set(actions.map(({ verdict }) => verdict))].flatMap(
     verdict => {
-      const shared = commonReason(
+      const shared = findCommonReason(
         actions.filter(action => action.verdict === verdict),
       );
       return shared ? [[verdict, shared] as const] : [];
@@ -41,27 +41,27 @@ export function getSharedFacts(
   };
 }
 
-function commonReason(
-  actions: readonly JudgedAction[],
+function findCommonReason(
+  actions: readonly EvaluatedAction[],
 ): SharedReason | undefined {
   const counts = new Map<string, { reason: Reason; count: number }>();
   for (const { reason } of actions) {
-    // People would take the common reason for that of this action.
+    // A shared reason would wrongly appear to apply to this action too.
     if (!reason) return undefined;
     counts.set(reason.message, {
       reason,
       count: (counts.get(reason.message)?.count ?? 0) + 1,
     });
   }
-  const [most] = [...counts.values()].sort((a, b) => b.count - a.count);
-  return most && most.count > 1
-    ? { ...most, hasExceptions: counts.size > 1 }
+  const [mostCommon] = [...counts.values()].sort((a, b) => b.count - a.count);
+  return mostCommon && mostCommon.count > 1
+    ? { ...mostCommon, hasExceptions: counts.size > 1 }
     : undefined;
 }
 
-/** The reason of an action, unless it stands above all actions. */
-export function ownReason(
-  { verdict, reason }: JudgedAction,
+/** An action's reason, unless it is already shown above the list. */
+export function getUnsharedReason(
+  { verdict, reason }: EvaluatedAction,
   { reasons }: SharedFacts,
 ): Reason | undefined {
   return reason?.message === reasons.get(verdict)?.reason.message

@@ -16,14 +16,14 @@ import { Muted } from '../../shared/components/Muted';
 import { useLinks } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
 import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
-import { pipelineOf } from '../../shared/pipelineOf';
+import { getPipelineRef } from '../../shared/getPipelineRef';
 import { TermsList } from '../decision/TermsList';
-import type { JudgedAction } from '../proposal/proposal';
+import type { EvaluatedAction } from '../proposal/proposal';
 import { formatPercent } from '../proposal/sharedFacts';
 import { getLaunchParameters } from '../request';
 import { listDetailParameters } from '../evidence/boundEvidence';
 import { ParameterList } from '../proposal/ParameterList';
-import { pairsOf } from '../proposal/parameters';
+import { pairParameters } from '../proposal/parameters';
 import { formatStopped, withGateReasons } from './formatStopped';
 import { hasDeadline } from '../../shared/format/time';
 import { isPlainGate } from '../context/plainGate';
@@ -47,7 +47,7 @@ type Props = {
   gate: GateView;
   dossier?: GateDossier;
   artifactsLink: string;
-  actions: readonly JudgedAction[];
+  actions: readonly EvaluatedAction[];
 };
 
 /** What few approvers need: the gate's terms, the policy's result and rules, exact times and digests. */
@@ -92,9 +92,10 @@ function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
       </Muted>
       {actions.map(action => {
         const names = listDetailParameters(action);
-        const pairs = pairsOf(action.parameters, action.parameters).filter(
-          ({ name }) => names.includes(name),
-        );
+        const pairs = pairParameters(
+          action.parameters,
+          action.parameters,
+        ).filter(({ name }) => names.includes(name));
         return (
           pairs.length > 0 && (
             <Fragment key={action.id}>
@@ -164,7 +165,7 @@ function CurrentRules({
   actions,
 }: Pick<Props, 'workload' | 'gate' | 'actions'>) {
   const t = useText();
-  const pipeline = pipelineOf(workload);
+  const pipeline = getPipelineRef(workload);
   const policyLink = useLinks().pipeline(pipeline);
   const rules = useRules(pipeline);
   const { policy, terms } = gate;
@@ -178,7 +179,7 @@ function CurrentRules({
           {t('gate.offer.openPolicy')}
         </Link>
       </Muted>
-      <Await query={rules} failed={t('policy.rules.failed')} skeleton={120}>
+      <Await query={rules} errorTitle={t('policy.rules.failed')} skeleton={120}>
         {loaded => (
           <RuleList
             environment={pipeline}

@@ -4,12 +4,12 @@ import { LeftOverPolicies } from '../../policies/LeftOverPolicies';
 import { usePolicy } from '../../policies/usePolicy';
 import { Notice } from '../../shared/components/Notice';
 import { useText } from '../../shared/hooks/useText';
-import { pipelineOf } from '../../shared/pipelineOf';
+import { getPipelineRef } from '../../shared/getPipelineRef';
 
-/** Asks at the gate whether the policy of a pipeline that is gone is for this one. */
+/** Asks whether this pipeline should adopt the policy of a removed pipeline. */
 export const LeftOverPolicyNotice = (props: { workload: WorkloadDetail }) => {
   const t = useText();
-  const ref = pipelineOf(props.workload);
+  const ref = getPipelineRef(props.workload);
   const policy = usePolicy(ref).data;
   const [isSaved, setSaved] = useState(false);
   if (isSaved)

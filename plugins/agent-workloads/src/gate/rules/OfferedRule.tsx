@@ -9,9 +9,9 @@ import { RuleDialog } from '../../policies/RuleDialog';
 import { Notice } from '../../shared/components/Notice';
 import { useLinks } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
-import { pipelineOf } from '../../shared/pipelineOf';
+import { getPipelineRef } from '../../shared/getPipelineRef';
 import { useFocusOnMount } from '../decision/useFocusOnMount';
-import type { GateOffer } from './useOffer';
+import type { GateOffer } from './useRuleOffer';
 
 const choices = { suggested: true };
 
@@ -48,7 +48,7 @@ export const OfferedRule = (props: Props & GateOffer) => {
       )}
       {action && (
         <RuleDialog
-          pipeline={pipelineOf(workload)}
+          pipeline={getPipelineRef(workload)}
           action={action}
           onSaved={result => {
             setSaved(result);
@@ -65,7 +65,7 @@ export const OfferedRule = (props: Props & GateOffer) => {
 function SavedRule({ workload, request }: Props & Saved) {
   const t = useText();
   const links = useLinks();
-  const policyLink = links.pipeline(pipelineOf(workload));
+  const policyLink = links.pipeline(getPipelineRef(workload));
   return (
     <Notice ref={useFocusOnMount()} tabIndex={-1} severity="success">
       {t(request ? 'gate.offer.requested' : 'gate.offer.taken')}{' '}

@@ -3,7 +3,7 @@ import type {
   PipelineRules,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Text } from '../../shared/hooks/useText';
-import type { JudgedAction } from '../proposal/proposal';
+import type { EvaluatedAction } from '../proposal/proposal';
 
 /** More titles are hard to read in one line. */
 const MAX_NAMED = 3;
@@ -13,7 +13,7 @@ export function formatStopped(
   t: Text,
   codes: readonly string[],
   policy: GateView['policy'],
-  actions: readonly JudgedAction[],
+  actions: readonly EvaluatedAction[],
 ): string | undefined {
   const judged = actions.filter(
     ({ reason }) => reason && codes.includes(reason.code),

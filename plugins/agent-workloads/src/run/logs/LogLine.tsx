@@ -1,13 +1,18 @@
 import { memo } from 'react';
 import { Link } from 'react-router-dom';
 import { makeStyles, useTheme } from '@material-ui/core/styles';
-import { type LogRecord, readRecord, readSpans, splitFound } from './logRecord';
+import {
+  type LogRecord,
+  readRecord,
+  readSpans,
+  splitAtMatches,
+} from './logRecord';
 import { toneColor, toneTint } from '../../shared/theme/toneColors';
 import { useText } from '../../shared/hooks/useText';
 
 /** The smallest size that WCAG allows for a link, which each line's number is. */
 export const LINE_HEIGHT = 24;
-/** Browsers need long to draw longer lines. The download has them. */
+/** Longer lines are slow to render, so they are truncated. The download has them in full. */
 const MAX_SHOWN = 5_000;
 
 const useStyles = makeStyles(theme => ({
@@ -96,7 +101,7 @@ export const LogLine = memo(
                 fontWeight: span.bold ? 700 : undefined,
               }}
             >
-              <Found text={span.text} search={search} />
+              <HighlightedText text={span.text} search={search} />
             </span>
           ))}
           {!record && text.length > MAX_SHOWN && '…'}
@@ -111,7 +116,7 @@ function JsonLine({ record, search }: { record: LogRecord; search: string }) {
   const theme = useTheme();
   const t = useText();
   const { time, level, tone, message, rest } = record;
-  const foundInRest = rest && splitFound(rest, search).length > 1;
+  const foundInRest = rest && splitAtMatches(rest, search).length > 1;
   return (
     <>
       {time && <span className={classes.quiet}>{time} </span>}
@@ -122,12 +127,12 @@ function JsonLine({ record, search }: { record: LogRecord; search: string }) {
           {level.toUpperCase()}{' '}
         </span>
       )}
-      <Found text={message} search={search} />
+      <HighlightedText text={message} search={search} />
       {rest && (
         <details className={classes.rest} open={foundInRest || undefined}>
           <summary aria-label={t('workload.logs.fields')}> {'{…}'}</summary>
           <pre>
-            <Found text={rest} search={search} />
+            <HighlightedText text={rest} search={search} />
           </pre>
         </details>
       )}
@@ -135,11 +140,11 @@ function JsonLine({ record, search }: { record: LogRecord; search: string }) {
   );
 }
 
-function Found({ text, search }: { text: string; search: string }) {
+function HighlightedText({ text, search }: { text: string; search: string }) {
   const classes = useStyles();
   return (
     <>
-      {splitFound(text, search).map((part, index) =>
+      {splitAtMatches(text, search).map((part, index) =>
         index % 2 === 1 ? (
           <mark key={index} className={classes.found}>
             {part}

@@ -13,7 +13,7 @@ import { Muted } from '../../shared/components/Muted';
 import { Notice } from '../../shared/components/Notice';
 import { useNumberedLog } from './useNumberedLog';
 import { useDownload } from '../../files/useDownload';
-import { lineCount, type LogBlock } from './logText';
+import { countLines, type LogBlock } from './logText';
 import { ControlBar } from '../../shared/components/ControlBar';
 import { LogView } from './LogView';
 import { SearchField } from '../../shared/components/SearchField';
@@ -35,7 +35,7 @@ export const LogPanel = (props: {
   linked?: number;
   /** The URL of a line, without its number. */
   lineUrl: string;
-  /** Whether the step is at work. */
+  /** Whether the step is still running. */
   follow: boolean;
   choices: ReactNode;
 }) => {
@@ -56,14 +56,14 @@ export const LogPanel = (props: {
   const [wrap, setWrap] = useState(false);
   const [search, setSearch] = useState('');
   const [chosen, setChosen] = useState(0);
-  const find = useMemo(() => finder(search), [search]);
+  const find = useMemo(() => createLineFinder(search), [search]);
   const matches = log.blocks.flatMap(find);
   const line = matches[Math.min(chosen, matches.length - 1)];
-  const step = (by: number) => {
+  const moveToMatch = (by: number) => {
     setAtEnd(false);
     setChosen((chosen + by + matches.length) % matches.length);
   };
-  const count = lineCount(log);
+  const count = countLines(log);
   const skipped = log.blocks[0]?.first ?? 0;
   const format = (value: number) => value.toLocaleString(t('common.locale'));
   const showEnd = () => {
@@ -97,7 +97,7 @@ export const LogPanel = (props: {
               size="small"
               disabled={matches.length < 2}
               aria-label={t('workload.logs.previous')}
-              onClick={() => step(-1)}
+              onClick={() => moveToMatch(-1)}
             >
               <UpIcon fontSize="small" />
             </IconButton>
@@ -105,7 +105,7 @@ export const LogPanel = (props: {
               size="small"
               disabled={matches.length < 2}
               aria-label={t('workload.logs.next')}
-              onClick={() => step(1)}
+              onClick={() => moveToMatch(1)}
             >
               <DownIcon fontSize="small" />
             </IconButton>
@@ -196,18 +196,21 @@ export const LogPanel = (props: {
   );
 };
 
-/** Returns the numbers of a block's lines with a text. Remembers them, because most blocks never change. */
-function finder(search: string): (block: LogBlock) => number[] {
-  const numbersOf = new WeakMap<LogBlock, number[]>();
-  const wanted = toSearchText(search);
+/**
+ * Returns a function that finds a block's matching line numbers. Results are
+ * cached, because most blocks never change.
+ */
+function createLineFinder(search: string): (block: LogBlock) => number[] {
+  const cache = new WeakMap<LogBlock, number[]>();
+  const term = toSearchText(search);
   return block => {
-    if (!wanted) return [];
-    const before = numbersOf.get(block);
+    if (!term) return [];
+    const before = cache.get(block);
     if (before) return before;
     const matches = block.lines.flatMap((text, index) =>
-      toSearchText(text).includes(wanted) ? [block.first + index] : [],
+      toSearchText(text).includes(term) ? [block.first + index] : [],
     );
-    numbersOf.set(block, matches);
+    cache.set(block, matches);
     return matches;
   };
 }

@@ -6,7 +6,7 @@ import {
 import { Muted } from '../../shared/components/Muted';
 import { Notice } from '../../shared/components/Notice';
 import { useLog } from './useLog';
-import { lineCount } from './logText';
+import { countLines } from './logText';
 import { ButtonLink } from '../../shared/components/ButtonLink';
 import { LogView } from './LogView';
 import { useText } from '../../shared/hooks/useText';
@@ -28,7 +28,7 @@ export const LogTail = (props: {
   });
   const lines = log.blocks.flatMap(block => block.lines);
   const cause = errorCause(lines.join('\n'));
-  const empty = state === 'ended' && lineCount(log) === 0;
+  const empty = state === 'ended' && countLines(log) === 0;
   return (
     <div style={{ marginTop: 16 }}>
       <div style={{ display: 'flex', alignItems: 'center', gap: 8 }}>

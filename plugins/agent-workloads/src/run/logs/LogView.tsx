@@ -1,6 +1,6 @@
 import { memo, useEffect, useRef, useState } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
-import { lineCount, type LogBlock, type LogText } from './logText';
+import { countLines, type LogBlock, type LogText } from './logText';
 import { LINE_HEIGHT, LogLine } from './LogLine';
 
 /** Renders blocks before they come into view. */
@@ -40,7 +40,8 @@ const Block = memo(
         return undefined;
       const observer = new IntersectionObserver(
         ([entry]) => {
-          // Lines can be higher than usual. Without their place, the log would jump.
+          // Wrapped lines are taller. Keep the measured height, so that the log
+          // doesn't jump.
           if (entry && !entry.isIntersecting)
             height.current = entry.boundingClientRect.height;
           setNear(entry?.isIntersecting ?? false);
@@ -55,11 +56,13 @@ const Block = memo(
       if (line !== undefined)
         element.current?.children[line]?.scrollIntoView?.({ block: 'center' });
     }, [line]);
-    const usual = block.lines.length * LINE_HEIGHT;
+    const estimatedHeight = block.lines.length * LINE_HEIGHT;
     return (
       <div
         ref={element}
-        style={shown ? undefined : { height: height.current ?? usual }}
+        style={
+          shown ? undefined : { height: height.current ?? estimatedHeight }
+        }
       >
         {shown &&
           block.lines.map((text, index) => (
@@ -112,7 +115,7 @@ export const LogView = (props: Props) => {
     observer.observe(content.current);
     return () => observer.disconnect();
   }, [follow, root]);
-  const lastNumber = (log.blocks[0]?.first ?? 0) + lineCount(log);
+  const lastNumber = (log.blocks[0]?.first ?? 0) + countLines(log);
   const style = {
     maxHeight: props.maxHeight,
     '--line-number-width': `${String(lastNumber).length}ch`,
@@ -128,10 +131,11 @@ export const LogView = (props: Props) => {
       aria-live="off"
       // eslint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- keyboards scroll it
       tabIndex={0}
-      onScroll={({ currentTarget: now }) => {
-        const toEnd = now.scrollHeight - now.clientHeight - now.scrollTop;
-        if (now.scrollTop < top.current && toEnd > LINE_HEIGHT) onLeave?.();
-        top.current = now.scrollTop;
+      onScroll={({ currentTarget: target }) => {
+        const toEnd =
+          target.scrollHeight - target.clientHeight - target.scrollTop;
+        if (target.scrollTop < top.current && toEnd > LINE_HEIGHT) onLeave?.();
+        top.current = target.scrollTop;
       }}
     >
       <div ref={content} className={wrap ? undefined : classes.wide}>

@@ -27,7 +27,7 @@ const aStep = (id: string, change: Partial<NodeView> = {}): NodeView => ({
 });
 
 /** The steps of the run, and what each of them wrote. */
-function given(nodes: NodeView[], logs: Record<string, string>) {
+function mockLogs(nodes: NodeView[], logs: Record<string, string>) {
   jest
     .spyOn(RecordedPortal.prototype, 'getAttempt')
     .mockResolvedValue(anAttempt(Date.now(), { nodes }));
@@ -46,7 +46,7 @@ afterEach(() => jest.restoreAllMocks());
 
 it('shows the log of the step that failed, with readable JSON', async () => {
   const failed = aStep('broken', { phase: 'Failed' });
-  given([aStep('good'), failed], {
+  mockLogs([aStep('good'), failed], {
     broken:
       'start\n{"time":"12:00","level":"error","msg":"no answer","code":7}\n',
   });
@@ -58,7 +58,7 @@ it('shows the log of the step that failed, with readable JSON', async () => {
 });
 
 it('finds text, and counts the lines with it', async () => {
-  given([aStep('talks')], { talks: 'a page\nnothing\nanother PAGE\n' });
+  mockLogs([aStep('talks')], { talks: 'a page\nnothing\nanother PAGE\n' });
   await renderPages(`${RUN}/logs`);
   await screen.findByText('a page');
   await userEvent.type(
@@ -76,7 +76,7 @@ it('lets people choose the step and the try', async () => {
     { id: 'first', phase: 'Failed' as const },
     { id: 'second', phase: 'Succeeded' as const },
   ];
-  given([aStep('other'), aStep('retried', { tries })], {
+  mockLogs([aStep('other'), aStep('retried', { tries })], {
     other: 'from the other\n',
     first: 'from the first try\n',
     second: 'from the second try\n',
@@ -97,7 +97,7 @@ it('lets people choose the step and the try', async () => {
 
 it('follows a step at work, and does not load its log again when it ends', async () => {
   let write = (_: string) => {};
-  const read = given([aStep('works', { phase: 'Running' })], {});
+  const read = mockLogs([aStep('works', { phase: 'Running' })], {});
   read.mockImplementation(async function* endless() {
     yield 'first\n';
     yield await new Promise<string>(resolve => {
@@ -124,7 +124,7 @@ it('links to a line of one attempt, try and container', async () => {
     { id: 'first', phase: 'Failed' as const },
     { id: 'second', phase: 'Succeeded' as const },
   ];
-  const read = given([aStep('dom', { tries, title: 'Extract prices' })], {
+  const read = mockLogs([aStep('dom', { tries, title: 'Extract prices' })], {
     first: 'one\ntwo\nthree\n',
   });
   await renderPages(`${RUN}/logs?node=dom&try=first&container=wait&line=2`);
@@ -150,7 +150,7 @@ it('links to a line of one attempt, try and container', async () => {
 });
 
 it('shows the end of a huge log without numbers, because they would be wrong', async () => {
-  given([aStep('talks')], {}).mockImplementation(async function* read(
+  mockLogs([aStep('talks')], {}).mockImplementation(async function* read(
     _,
     { tail },
   ) {
@@ -167,14 +167,14 @@ it('shows the end of a huge log without numbers, because they would be wrong', a
 });
 
 it('says why there is no log', async () => {
-  given([aStep('lost')], {});
+  mockLogs([aStep('lost')], {});
   await renderPages(`${RUN}/logs`);
   expect(await screen.findByText('no log of lost')).toBeInTheDocument();
   expect(screen.getByRole('button', { name: 'Try again' })).toBeEnabled();
 });
 
 it('shows the last lines beside a failed step, and first the cause', async () => {
-  const read = given([aStep('broken', { phase: 'Failed' })], {
+  const read = mockLogs([aStep('broken', { phase: 'Failed' })], {
     broken: `Traceback (most recent call last):
   File "/app/agent.py", line 4, in main
 ValueError: the shop does not answer

@@ -6,7 +6,7 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Await } from '../../shared/components/Await';
-import { Choice } from '../../shared/components/Choice';
+import { CompactSelect } from '../../shared/components/CompactSelect';
 import type { AttemptProps } from '../AttemptProps';
 import { LogPanel } from './LogPanel';
 import { EmptyState } from '../../shared/components/EmptyState';
@@ -14,7 +14,7 @@ import { Section } from '../../shared/components/Section';
 import { useText } from '../../shared/hooks/useText';
 import { useSearchParam } from '../../shared/hooks/useSearchParam';
 import { useAttempt } from '../../shared/hooks/useWorkload';
-import { isAtWork, mainStep, stepsWithLogs } from './logSteps';
+import { isStepActive, findDefaultStep, listStepsWithLogs } from './logSteps';
 import { getStepTitle } from '../../shared/format/stepTitle';
 
 /** Argo runs these beside each step: `init` prepares its files, and `wait` stores its results. */
@@ -28,7 +28,7 @@ export const LogsTab = ({ workload, attempt }: AttemptProps) => {
   return (
     <Await
       query={useAttempt(workload, attempt)}
-      failed={t('workload.graph.failed')}
+      errorTitle={t('workload.graph.failed')}
       skeleton={360}
     >
       {view => <Logs workload={workload} view={view} />}
@@ -40,10 +40,10 @@ function Logs(props: { workload: WorkloadDetail; view: AttemptView }) {
   const { workload, view } = props;
   const t = useText();
   const [id] = useSearchParam('node');
-  const steps = stepsWithLogs(view.nodes);
+  const steps = listStepsWithLogs(view.nodes);
   const [first, setFirst] = useState<string>();
   // Other steps start and fail, but the reader stays with this one.
-  const main = steps.find(step => step.id === first) ?? mainStep(steps);
+  const main = steps.find(step => step.id === first) ?? findDefaultStep(steps);
   if (main && main.id !== first) setFirst(main.id);
   const step = steps.find(each => each.id === id) ?? main;
   return step ? (
@@ -100,7 +100,7 @@ function StepLog(props: {
   const title = t('workload.logs.title', { step: getStepTitle(step) });
   const choices = (
     <>
-      <Choice
+      <CompactSelect
         label={t('workload.logs.step')}
         value={step.id}
         options={steps.map(({ id, phase, ...each }) => ({
@@ -112,7 +112,7 @@ function StepLog(props: {
         }
       />
       {tries.length > 1 && (
-        <Choice
+        <CompactSelect
           label={t('workload.logs.try')}
           value={shown.id}
           options={tries.map(({ id, phase }, index) => ({
@@ -122,7 +122,7 @@ function StepLog(props: {
           onChange={id => choose({ try: id })}
         />
       )}
-      <Choice
+      <CompactSelect
         label={t('workload.logs.container')}
         value={container}
         options={CONTAINERS.map(name => ({
@@ -142,7 +142,7 @@ function StepLog(props: {
         label={title}
         linked={/^[1-9]\d{0,9}$/.test(line) ? Number(line) - 1 : undefined}
         lineUrl={`?${lineQuery}&line=`}
-        follow={isAtWork(shown)}
+        follow={isStepActive(shown)}
         choices={choices}
       />
     </Section>

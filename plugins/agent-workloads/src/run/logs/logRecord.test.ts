@@ -1,5 +1,5 @@
 import { withoutTerminalCodes } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { readRecord, readSpans, splitFound } from './logRecord';
+import { readRecord, readSpans, splitAtMatches } from './logRecord';
 
 it.each([
   [
@@ -33,8 +33,8 @@ it('shows the colours of a terminal, and no other codes', () => {
 });
 
 it('finds text in any case, and takes it literally', () => {
-  expect(splitFound('A.b a.B', 'a.b')).toEqual(['', 'A.b', ' ', 'a.B', '']);
-  expect(splitFound('axb', 'a.b')).toEqual(['axb']);
+  expect(splitAtMatches('A.b a.B', 'a.b')).toEqual(['', 'A.b', ' ', 'a.B', '']);
+  expect(splitAtMatches('axb', 'a.b')).toEqual(['axb']);
 });
 
 it.each([
@@ -42,7 +42,7 @@ it.each([
   ['🍰 cafe\u0301s', 'caf\u00e9', ['🍰 ', 'cafe\u0301', 's']],
   ['\u0301e', 'e', ['\u0301', 'e', '']],
 ])('finds accents in %s, and keeps the text', (text, search, parts) => {
-  expect(splitFound(text, search)).toEqual(parts);
+  expect(splitAtMatches(text, search)).toEqual(parts);
 });
 
 it('reads a stored log without its colours, and keeps each state of a line', () => {
@@ -51,7 +51,11 @@ it('reads a stored log without its colours, and keeps each state of a line', () 
 });
 
 it('marks words between which a log has more than one space', () => {
-  expect(splitFound('a  Straße', 'a strasse')).toEqual(['', 'a  Straße', '']);
+  expect(splitAtMatches('a  Straße', 'a strasse')).toEqual([
+    '',
+    'a  Straße',
+    '',
+  ]);
 });
 
 it('keeps the digits of long numbers in every field', () => {

@@ -31,7 +31,7 @@ export function readRecord(line: string): LogRecord | undefined {
   if (!line.startsWith('{') || !line.trimEnd().endsWith('}')) return undefined;
   // Values stay text, because JSON.parse would round long numbers.
   const fields = splitJsonFields(line) ?? [];
-  const take = (names: readonly string[]): string | undefined => {
+  const extractField = (names: readonly string[]): string | undefined => {
     const [field] = names.flatMap(name =>
       fields.filter(each => each.name === name),
     );
@@ -39,28 +39,28 @@ export function readRecord(line: string): LogRecord | undefined {
     fields.splice(fields.indexOf(field), 1);
     return field.json.startsWith('"') ? JSON.parse(field.json) : field.json;
   };
-  const message = take(MESSAGES);
+  const message = extractField(MESSAGES);
   if (message === undefined) return undefined;
-  const level = take(LEVELS);
-  const time = take(TIMES);
+  const level = extractField(LEVELS);
+  const time = extractField(TIMES);
   const rest = fields.map(
     ({ name, json }) => `  ${JSON.stringify(name)}: ${json}`,
   );
   return {
     time,
     level,
-    tone: toneOfLevel(level),
+    tone: getLevelTone(level),
     message,
     ...(rest.length > 0 && { rest: `{\n${rest.join(',\n')}\n}` }),
   };
 }
 
-function toneOfLevel(level = ''): Tone | undefined {
+function getLevelTone(level = ''): Tone | undefined {
   if (/^(err|fatal|crit|panic|alert|emerg)/i.test(level)) return 'failed';
   return /^warn/i.test(level) ? 'waiting' : undefined;
 }
 
-/** The colours of terminals, as far as the page has them. */
+/** Maps ANSI colors to the closest tones. */
 const TONES: Record<string, Tone> = {
   1: 'failed',
   2: 'ok',
@@ -98,27 +98,28 @@ function applyCode(
   return color === undefined ? style : { ...style, tone: TONES[color] };
 }
 
-/** Splits a text so that every second part is what somebody searches. Ignores case and accents. */
-export function splitFound(text: string, search: string): string[] {
-  const wanted = toSearchText(search);
-  if (!wanted) return [text];
-  const signs = text.match(/\s+|.[\u0300-\u036f]*/gsu) ?? [];
-  // The searched text can have fewer or more characters, so this tells the sign of each.
-  const places = signs.flatMap((sign, index) =>
-    Array.from({ length: toSearchText(sign).length }, () => index),
+/** Splits a text so that the matches are at the odd indexes. Ignores case and accents. */
+export function splitAtMatches(text: string, search: string): string[] {
+  const term = toSearchText(search);
+  if (!term) return [text];
+  const characters = text.match(/\s+|.[\u0300-\u036f]*/gsu) ?? [];
+  // Normalizing can change the length, so map each normalized character back to
+  // its source.
+  const sourceIndexes = characters.flatMap((character, index) =>
+    Array.from({ length: toSearchText(character).length }, () => index),
   );
   const parts: string[] = [];
   let start = 0;
   let end = 0;
-  for (const other of toSearchText(text).split(wanted).slice(0, -1)) {
-    const from = places[end + other.length] ?? 0;
-    end += other.length + wanted.length;
-    const to = (places[end - 1] ?? 0) + 1;
+  for (const other of toSearchText(text).split(term).slice(0, -1)) {
+    const from = sourceIndexes[end + other.length] ?? 0;
+    end += other.length + term.length;
+    const to = (sourceIndexes[end - 1] ?? 0) + 1;
     parts.push(
-      signs.slice(start, from).join(''),
-      signs.slice(from, to).join(''),
+      characters.slice(start, from).join(''),
+      characters.slice(from, to).join(''),
     );
     start = to;
   }
-  return [...parts, signs.slice(start).join('')];
+  return [...parts, characters.slice(start).join('')];
 }

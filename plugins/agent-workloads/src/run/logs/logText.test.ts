@@ -1,6 +1,12 @@
-import { addText, endText, lineCount, NO_LOG, type LogText } from './logText';
+import {
+  addText,
+  flushLastLine,
+  countLines,
+  NO_LOG,
+  type LogText,
+} from './logText';
 
-const linesOf = ({ blocks }: LogText) => blocks.flatMap(({ lines }) => lines);
+const getLines = ({ blocks }: LogText) => blocks.flatMap(({ lines }) => lines);
 const numbers = (from: number, to: number) =>
   Array.from({ length: to - from }, (_, n) => `${from + n}\n`).join('');
 
@@ -9,8 +15,8 @@ it('joins lines that arrive in parts', () => {
     (before, text) => addText(before, text),
     NO_LOG,
   );
-  expect(linesOf(log)).toEqual(['a', 'bc', '']);
-  expect(linesOf(endText(log))).toEqual(['a', 'bc', '', 'd']);
+  expect(getLines(log)).toEqual(['a', 'bc', '']);
+  expect(getLines(flushLastLine(log))).toEqual(['a', 'bc', '', 'd']);
 });
 
 it.each([
@@ -28,7 +34,7 @@ it.each([
   ['Windows line ends', ['a\r\n\r\nb\r\n'], ['a', '', 'b']],
 ])('shows the last state of %s', (_, parts, lines) => {
   expect(
-    linesOf(parts.reduce((log, part) => addText(log, part), NO_LOG)),
+    getLines(parts.reduce((log, part) => addText(log, part), NO_LOG)),
   ).toEqual(lines);
 });
 
@@ -41,7 +47,7 @@ it('keeps little of a progress bar without an end', () => {
 it('keeps full blocks as they are, and numbers them', () => {
   const before = addText(NO_LOG, numbers(0, 250));
   const after = addText(before, numbers(250, 999));
-  expect(linesOf(after)).toEqual(numbers(0, 999).trim().split('\n'));
+  expect(getLines(after)).toEqual(numbers(0, 999).trim().split('\n'));
   expect(after.blocks[1]).toBe(before.blocks[1]);
   expect(
     after.blocks.every(({ first, lines }) => lines[0] === `${first}`),
@@ -54,9 +60,9 @@ it('keeps the newest 100,000 lines, and says so', () => {
     numbers(99_999, 150_050),
   );
   expect(log.cut).toBe(true);
-  expect(lineCount(log)).toBeGreaterThanOrEqual(100_000);
-  expect(lineCount(log)).toBeLessThan(100_200);
-  expect(linesOf(log).at(-1)).toBe('150049');
+  expect(countLines(log)).toBeGreaterThanOrEqual(100_000);
+  expect(countLines(log)).toBeLessThan(100_200);
+  expect(getLines(log).at(-1)).toBe('150049');
 });
 
 it('keeps little of a log with enormous lines', () => {

@@ -1,5 +1,5 @@
 /** Lines per block. Pages render whole blocks. */
-const BLOCK = 100;
+const BLOCK_LINES = 100;
 const MAX_LINES = 100_000;
 const MAX_CHARS = 50_000_000;
 
@@ -35,32 +35,33 @@ export function addText(
   const parts = (log.open + text).split(/\r?\n/);
   // The next part can begin with the end of this line.
   const open = (parts.pop() ?? '').replace(/^.*\r(?=.)/s, '');
-  const lines = parts.map(lastState);
+  const lines = parts.map(applyCarriageReturns);
   const blocks = [...log.blocks];
   const last = blocks.at(-1);
   let at = 0;
-  if (last && last.lines.length < BLOCK) {
-    at = BLOCK - last.lines.length;
+  if (last && last.lines.length < BLOCK_LINES) {
+    at = BLOCK_LINES - last.lines.length;
     const more = lines.slice(0, at);
     blocks[blocks.length - 1] = { ...last, lines: [...last.lines, ...more] };
   }
-  let first = last ? last.first + BLOCK : 0;
-  for (; at < lines.length; at += BLOCK, first += BLOCK)
-    blocks.push({ first, lines: lines.slice(at, at + BLOCK) });
-  let chars = log.chars + charsIn(lines);
+  let first = last ? last.first + BLOCK_LINES : 0;
+  for (; at < lines.length; at += BLOCK_LINES, first += BLOCK_LINES)
+    blocks.push({ first, lines: lines.slice(at, at + BLOCK_LINES) });
+  let chars = log.chars + countChars(lines);
   let dropped = 0;
   let isFull = false;
   while (
     blocks.length - dropped > 1 &&
-    (chars > MAX_CHARS || (blocks.length - dropped - 1) * BLOCK > maxLines)
+    (chars > MAX_CHARS ||
+      (blocks.length - dropped - 1) * BLOCK_LINES > maxLines)
   ) {
     // The block before the pinned line stays too, as its context.
-    const isNeeded = (blocks[dropped]?.first ?? 0) + 2 * BLOCK > pinned;
+    const isNeeded = (blocks[dropped]?.first ?? 0) + 2 * BLOCK_LINES > pinned;
     if (isNeeded && (blocks.at(-1)?.first ?? 0) > pinned) {
-      chars -= charsIn(blocks.pop()?.lines ?? []);
+      chars -= countChars(blocks.pop()?.lines ?? []);
       isFull = true;
     } else {
-      chars -= charsIn(blocks[dropped]?.lines ?? []);
+      chars -= countChars(blocks[dropped]?.lines ?? []);
       dropped += 1;
     }
   }
@@ -74,20 +75,20 @@ export function addText(
 }
 
 /** A progress bar goes back to the start of its line and writes it again. People need its last state. */
-function lastState(line: string): string {
+function applyCarriageReturns(line: string): string {
   return line.split('\r').filter(Boolean).pop() ?? '';
 }
 
 /** Adds the end of a log whose last line has no newline. */
-export function endText(log: LogText): LogText {
+export function flushLastLine(log: LogText): LogText {
   return log.open === '' ? log : addText(log, '\n');
 }
 
-export function lineCount({ blocks }: LogText): number {
+export function countLines({ blocks }: LogText): number {
   const last = blocks.at(-1);
   return last ? last.first + last.lines.length - (blocks[0]?.first ?? 0) : 0;
 }
 
-function charsIn(lines: readonly string[]): number {
+function countChars(lines: readonly string[]): number {
   return lines.reduce((sum, line) => sum + line.length, 0);
 }

@@ -5,14 +5,14 @@ import {
   type LogRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { agentWorkloadsApiRef } from '../../api';
-import { addText, endText, type LogText, NO_LOG } from './logText';
+import { addText, flushLastLine, type LogText, NO_LOG } from './logText';
 import { asError } from '../../shared/format/errors';
 
-/** Each update renders, and people can't read faster. */
+/** Throttles rendering while a log streams. */
 const UPDATE_MS = 200;
 const RETRY_MS = 3_000;
 
-export type LogLoad = {
+export type LogResult = {
   log: LogText;
   state: 'loading' | 'following' | 'ended' | 'failed';
   /** How many characters have come, including those of dropped lines. */
@@ -21,7 +21,7 @@ export type LogLoad = {
   retry(): void;
 };
 
-const START: Omit<LogLoad, 'retry'> = {
+const INITIAL_STATE: Omit<LogResult, 'retry'> = {
   log: NO_LOG,
   state: 'loading',
   received: 0,
@@ -34,10 +34,10 @@ const START: Omit<LogLoad, 'retry'> = {
 export function useLog(
   ref: LogRef,
   options: { tail?: number; follow: boolean; keep?: number; pinned?: number },
-): LogLoad {
+): LogResult {
   const api = useApi(agentWorkloadsApiRef);
-  const [load, setLoad] = useState<Omit<LogLoad, 'retry'>>(START);
-  const [round, setRound] = useState(0);
+  const [load, setLoad] = useState<Omit<LogResult, 'retry'>>(INITIAL_STATE);
+  const [retryCount, setRetryCount] = useState(0);
   const { cluster, namespace, name, uid } = ref.workload;
   const { attempt, nodeId, container } = ref;
   const key = JSON.stringify({
@@ -51,8 +51,8 @@ export function useLog(
   const follow = useRef(options.follow);
   follow.current = options.follow;
   useEffect(() => {
-    const leaving = new AbortController();
-    const { signal } = leaving;
+    const controller = new AbortController();
+    const { signal } = controller;
     const log: LogRef = JSON.parse(key);
     const read = async () => {
       const following = follow.current;
@@ -61,7 +61,7 @@ export function useLog(
       const state = following ? 'following' : 'loading';
       let lines = NO_LOG;
       let received = 0;
-      await eachUpdate(parts, text => {
+      await readThrottled(parts, text => {
         if (signal.aborted) return;
         lines = addText(lines, text, keep, pinned);
         received += text.length;
@@ -70,65 +70,65 @@ export function useLog(
           received,
           state: lines.isFull ? 'ended' : state,
         });
-        if (lines.isFull) leaving.abort();
+        if (lines.isFull) controller.abort();
       });
       signal.throwIfAborted();
-      setLoad({ log: endText(lines), received, state: 'ended' });
+      setLoad({ log: flushLastLine(lines), received, state: 'ended' });
     };
-    const readAgain = async (): Promise<void> => {
+    const readWithRetry = async (): Promise<void> => {
       try {
         await read();
       } catch (cause) {
         if (signal.aborted) return;
-        if (follow.current && isPassing(cause)) {
+        if (follow.current && isTransientError(cause)) {
           await new Promise(resolve => setTimeout(resolve, RETRY_MS));
-          if (!signal.aborted) await readAgain();
+          if (!signal.aborted) await readWithRetry();
           return;
         }
         setLoad(({ log: seen, received }) => ({
           received,
-          log: endText(seen),
+          log: flushLastLine(seen),
           state: 'failed',
           error: asError(cause),
         }));
       }
     };
-    setLoad(START);
-    void readAgain();
-    return () => leaving.abort();
-  }, [api, key, tail, keep, pinned, round]);
-  const retry = useCallback(() => setRound(before => before + 1), []);
+    setLoad(INITIAL_STATE);
+    void readWithRetry();
+    return () => controller.abort();
+  }, [api, key, tail, keep, pinned, retryCount]);
+  const retry = useCallback(() => setRetryCount(before => before + 1), []);
   return { ...load, retry };
 }
 
-/** Whether it helps to ask again: the connection was cut, or the step has not started. */
-function isPassing(cause: unknown): boolean {
+/** Whether a retry may succeed: the connection dropped, or the step hasn't started yet. */
+function isTransientError(cause: unknown): boolean {
   return !(cause instanceof ApiError) || [0, 404, 503].includes(cause.status);
 }
 
-/** Passes on the text, but not each part of it alone. */
-async function eachUpdate(
+/** Buffers the stream's chunks, and passes them to `onText` in batches. */
+async function readThrottled(
   parts: AsyncIterable<string>,
   onText: (text: string) => void,
 ): Promise<void> {
-  let waiting = '';
+  let buffer = '';
   let first = true;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const update = () => {
+  const flush = () => {
     clearTimeout(timer);
     timer = undefined;
-    if (waiting || first) onText(waiting);
-    waiting = '';
+    if (buffer || first) onText(buffer);
+    buffer = '';
     first = false;
   };
   try {
     for await (const part of parts) {
-      waiting += part;
+      buffer += part;
       // The first part only says that the log is open.
-      if (first) update();
-      else timer ??= setTimeout(update, UPDATE_MS);
+      if (first) flush();
+      else timer ??= setTimeout(flush, UPDATE_MS);
     }
   } finally {
-    if (!first) update();
+    if (!first) flush();
   }
 }

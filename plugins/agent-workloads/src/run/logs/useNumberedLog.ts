@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { LogRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { type LogLoad, useLog } from './useLog';
+import { type LogResult, useLog } from './useLog';
 
 /** The newest lines that the page loads of a huge log. */
 const TAIL = 100_000;
@@ -9,7 +9,7 @@ const MAX_COUNTED_CHARS = 20_000_000;
 
 type Reading = { part: 'start' | 'end' | 'all'; pinned?: number };
 
-type NumberedLog = LogLoad & {
+type NumberedLog = LogResult & {
   /** False if only the end was read, so that nobody knows how many lines came before. */
   isNumbered: boolean;
   readAll(): void;

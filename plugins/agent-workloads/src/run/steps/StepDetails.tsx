@@ -5,10 +5,10 @@ import type {
   NodeView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { attemptIn, useLinks } from '../../shared/hooks/useLinks';
+import { getAttemptParam, useLinks } from '../../shared/hooks/useLinks';
 import type { StepBox } from './stepBoxes';
 import { isGate } from './stepGraph';
-import { byUrgency, type GateStates } from './stepStates';
+import { sortByUrgency, type GateStates } from './stepStates';
 import { LogTail } from '../logs/LogTail';
 import { Section } from '../../shared/components/Section';
 import { StepList } from './StepList';
@@ -62,7 +62,7 @@ function Members({ chosen, gates, onChoose }: Props) {
     >
       <div style={{ maxHeight: 360, overflow: 'auto', marginTop: 12 }}>
         <StepList
-          steps={byUrgency(box.steps, gates)}
+          steps={sortByUrgency(box.steps, gates)}
           gates={gates}
           label={box.name}
           chosen={step?.id}
@@ -76,7 +76,7 @@ function Members({ chosen, gates, onChoose }: Props) {
 function OneStep(props: Props & { step: NodeView }) {
   const { workload, attempt, step, chosen, gates, onChoose } = props;
   const links = useLinks();
-  const inUrl = attemptIn(workload, attempt);
+  const inUrl = getAttemptParam(workload, attempt);
   const gate = isGate(step) ? gates.get(step.id) : undefined;
   const answers = useGateAnswers(workload, attempt).get(step.id);
   const failed = step.phase === 'Failed' || step.phase === 'Error';

@@ -5,7 +5,7 @@ import Autocomplete, {
 } from '@material-ui/lab/Autocomplete';
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { GateStates } from './stepStates';
-import { stateOfStep } from '../../shared/theme/tone';
+import { getStepState } from '../../shared/theme/tone';
 import { ToneIcon } from '../../shared/components/ToneIcon';
 import { useText } from '../../shared/hooks/useText';
 import { getStepTitle } from '../../shared/format/stepTitle';
@@ -40,7 +40,7 @@ export const StepFinder = ({ steps, gates, onChoose }: Props) => {
       }}
       noOptionsText={t('workload.graph.notFound')}
       renderOption={step => {
-        const state = stateOfStep(step, gates.get(step.id));
+        const state = getStepState(step, gates.get(step.id));
         return (
           <span
             style={{

@@ -6,23 +6,23 @@ import {
   useRef,
 } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
-import { useKept } from '../../shared/hooks/useKept';
+import { useStableValue } from '../../shared/hooks/useStableValue';
 import { isEqual } from '../../shared/isEqual';
-import { useMouseMoves } from './useMouseMoves';
+import { usePanAndZoom } from './usePanAndZoom';
 import { useViewport, type Viewport } from './useViewport';
 import { layOut } from './layeredLayout';
 import type { StepBox, StepBoxes } from './stepBoxes';
 import {
-  boxAt,
+  getBoxArea,
   type Direction,
   draw,
   type Drawing,
-  type Drawn,
+  type DrawnLine,
   isGate,
-  touches,
+  intersects,
 } from './stepGraph';
 import { countStates, type GateStates, URGENT } from './stepStates';
-import { stateOfStep } from '../../shared/theme/tone';
+import { getStepState } from '../../shared/theme/tone';
 import { formatRetry } from './formatRetry';
 import { StepLines } from './StepLines';
 import { StepNode } from './StepNode';
@@ -66,19 +66,22 @@ export const StepGraphView = (props: Props) => {
   const scroller = useRef<HTMLDivElement>(null);
   const viewport = useViewport(scroller, drawing);
   const { zoom, area } = viewport;
-  useMouseMoves(scroller, viewport.zoomBy);
+  usePanAndZoom(scroller, viewport.zoomBy);
   useReveal(props, drawing, viewport);
   const lines = useMemo(
-    () => drawing.lines.filter(line => touches(line.area, area)),
+    () => drawing.lines.filter(line => intersects(line.area, area)),
     [drawing, area],
   );
-  const live = useKept(
+  const live = useStableValue(
     steps.boxes.map(({ steps: all }) =>
       all.some(({ phase }) => phase === 'Running'),
     ),
     isEqual,
   );
-  const isLive = useCallback((line: Drawn) => live[line.to] ?? false, [live]);
+  const isLive = useCallback(
+    (line: DrawnLine) => live[line.to] ?? false,
+    [live],
+  );
   const { width, height } = drawing;
   return (
     <div className={classes.frame}>
@@ -105,7 +108,7 @@ export const StepGraphView = (props: Props) => {
             />
             {steps.boxes.map((box, i) => {
               const corner = drawing.corners[i];
-              return corner && touches(boxAt(corner), area) ? (
+              return corner && intersects(getBoxArea(corner), area) ? (
                 <StepNode
                   key={box.id}
                   {...corner}
@@ -125,7 +128,7 @@ export const StepGraphView = (props: Props) => {
 
 /** Positions of all boxes. They change only if the steps or lines change, not with each new state. */
 function useDrawing(steps: StepBoxes, direction: Direction): Drawing {
-  const lines = useKept(steps.lines, isEqual);
+  const lines = useStableValue(steps.lines, isEqual);
   const count = steps.boxes.length;
   const layout = useMemo(() => layOut(count, lines), [count, lines]);
   return useMemo(() => draw(layout, direction), [layout, direction]);
@@ -137,19 +140,19 @@ function useReveal(props: Props, drawing: Drawing, viewport: Viewport): void {
   const show = (id: string | undefined) => {
     const corner = drawing.corners[steps.boxes.findIndex(b => b.id === id)];
     if (corner) {
-      viewport.reveal(boxAt(corner));
+      viewport.reveal(getBoxArea(corner));
     }
   };
   const latest = useRef({ show, steps, gates });
   latest.current = { show, steps, gates };
   useLayoutEffect(() => {
     const now = latest.current;
-    now.show(mostUrgent(now.steps.boxes, now.gates)?.id);
+    now.show(findMostUrgentBox(now.steps.boxes, now.gates)?.id);
   }, [direction]);
   useEffect(() => latest.current.show(chosen), [chosen, direction]);
 }
 
-function mostUrgent(boxes: readonly StepBox[], gates: GateStates) {
+function findMostUrgentBox(boxes: readonly StepBox[], gates: GateStates) {
   const tones = boxes.map(box => countStates(box.steps, gates)[0]?.tone);
   const tone = URGENT.find(each => tones.includes(each));
   return boxes[tone ? tones.indexOf(tone) : 0];
@@ -158,11 +161,11 @@ function mostUrgent(boxes: readonly StepBox[], gates: GateStates) {
 function formatBox(t: Text, box: StepBox, gates: GateStates) {
   const [step] = box.steps;
   if (step && box.steps.length === 1) {
-    const state = stateOfStep(step, gates.get(step.id));
+    const state = getStepState(step, gates.get(step.id));
     return {
       id: step.id,
       name: box.name,
-      look: isGate(step) ? ('gate' as const) : undefined,
+      variant: isGate(step) ? ('gate' as const) : undefined,
       tone: state.tone,
       state: t(state.text),
       startedAt: step.startedAt,
@@ -182,7 +185,7 @@ function formatBox(t: Text, box: StepBox, gates: GateStates) {
       name: box.name,
       number: String(box.steps.length),
     }),
-    look: 'many' as const,
+    variant: 'many' as const,
     tone: first?.tone ?? ('idle' as const),
     state: first?.words ?? '',
     rest: others.map(({ words }) => words).join(', '),

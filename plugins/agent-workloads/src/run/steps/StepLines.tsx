@@ -1,18 +1,18 @@
 import { memo } from 'react';
 import { useTheme } from '@material-ui/core/styles';
-import type { Drawn } from './stepGraph';
+import type { DrawnLine } from './stepGraph';
 import { toneColor } from '../../shared/theme/toneColors';
 
-type Props = { width: number; height: number; lines: readonly Drawn[] };
+type Props = { width: number; height: number; lines: readonly DrawnLine[] };
 
 /**
  * Lines between the steps. They are only a few SVG paths, however many lines there are. Hidden from screen readers,
  * which read the steps in order.
  */
 export const StepLines = memo(
-  (props: Props & { isLive(line: Drawn): boolean }) => {
+  (props: Props & { isLive(line: DrawnLine): boolean }) => {
     const theme = useTheme();
-    const rest = theme.palette.type === 'dark' ? '#7a8089' : '#9aa0a6';
+    const idleColor = theme.palette.type === 'dark' ? '#7a8089' : '#9aa0a6';
     const live = props.lines.filter(props.isLive);
     const others = props.lines.filter(line => !props.isLive(line));
     return (
@@ -22,7 +22,7 @@ export const StepLines = memo(
         height={props.height}
         style={{ position: 'absolute', pointerEvents: 'none' }}
       >
-        <Lines lines={others} color={rest} />
+        <Lines lines={others} color={idleColor} />
         <Lines lines={live} color={toneColor(theme, 'running')} dashes="6 4" />
       </svg>
     );
@@ -30,7 +30,7 @@ export const StepLines = memo(
 );
 
 function Lines(props: {
-  lines: readonly Drawn[];
+  lines: readonly DrawnLine[];
   color: string;
   dashes?: string;
 }) {

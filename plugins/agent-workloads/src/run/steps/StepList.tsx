@@ -15,9 +15,9 @@ import { Elapsed } from '../../shared/components/Times';
 import { useText } from '../../shared/hooks/useText';
 import { getStepTitle } from '../../shared/format/stepTitle';
 
-/** `PAGE` steps are shown at first. A list of up to `SHORT` steps needs no search. */
-const PAGE = 100;
-const SHORT = 10;
+/** The number of steps that are shown at first, and added by each "show more". */
+const PAGE_SIZE = 100;
+const SEARCH_THRESHOLD = 10;
 
 const useStyles = makeStyles(theme => ({
   head: { padding: theme.spacing(1, 2), '& > *': { width: '100%' } },
@@ -82,18 +82,18 @@ export const StepList = (props: Props) => {
   const t = useText();
   const classes = useStyles();
   const [text, setText] = useState('');
-  const [limit, setLimit] = useState(PAGE);
+  const [limit, setLimit] = useState(PAGE_SIZE);
   const matches = useMemo(() => {
-    const wanted = toSearchText(text);
+    const term = toSearchText(text);
     return steps.filter(step =>
       [getStepTitle(step), step.displayName].some(name =>
-        toSearchText(name).includes(wanted),
+        toSearchText(name).includes(term),
       ),
     );
   }, [steps, text]);
   return (
     <>
-      {steps.length > SHORT && (
+      {steps.length > SEARCH_THRESHOLD && (
         <div className={classes.head}>
           <SearchField
             label={t('workload.graph.search')}
@@ -135,7 +135,10 @@ export const StepList = (props: Props) => {
         </Typography>
       )}
       {matches.length > limit && (
-        <Button className={classes.more} onClick={() => setLimit(limit + PAGE)}>
+        <Button
+          className={classes.more}
+          onClick={() => setLimit(limit + PAGE_SIZE)}
+        >
           {t('workload.graph.more', { number: String(matches.length - limit) })}
         </Button>
       )}

@@ -63,7 +63,7 @@ type Props = {
   x: number;
   y: number;
   /** Style besides the colour. */
-  look?: 'gate' | 'many';
+  variant?: 'gate' | 'many';
   tone: Tone;
   name: string;
   state: string;
@@ -77,14 +77,17 @@ type Props = {
 
 /** One box of the drawing. Its props are primitive values, so that `memo` renders only changed boxes. */
 export const StepNode = memo((props: Props) => {
-  const { tone, look, name, startedAt } = props;
+  const { tone, variant, name, startedAt } = props;
   const classes = useStyles();
-  const looks = [look && classes[look], tone === 'idle' && classes.idle];
+  const variantClasses = [
+    variant && classes[variant],
+    tone === 'idle' && classes.idle,
+  ];
   const theme = useTheme();
   return (
     <button
       type="button"
-      className={[classes.box, ...looks].filter(Boolean).join(' ')}
+      className={[classes.box, ...variantClasses].filter(Boolean).join(' ')}
       style={
         {
           left: props.x,

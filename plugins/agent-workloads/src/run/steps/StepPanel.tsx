@@ -9,7 +9,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Muted } from '../../shared/components/Muted';
 import { Notice } from '../../shared/components/Notice';
-import { stateOfStep, type Tone } from '../../shared/theme/tone';
+import { getStepState, type Tone } from '../../shared/theme/tone';
 import { BlockedText } from './BlockedText';
 import { formatRetry } from './formatRetry';
 import { ButtonLink } from '../../shared/components/ButtonLink';
@@ -76,7 +76,7 @@ export const StepPanel = ({
 }: Props) => {
   const t = useText();
   const classes = useStyles();
-  const { tone } = stateOfStep(step);
+  const { tone } = getStepState(step);
   // While a step waits for its next try, Argo only says for how long.
   const retry = formatRetry(t, step);
   const message = retry ?? answers ?? step.message;

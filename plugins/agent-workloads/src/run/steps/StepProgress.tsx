@@ -2,12 +2,12 @@ import { useState } from 'react';
 import Typography from '@material-ui/core/Typography';
 import type { LogRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLog } from '../logs/useLog';
-import { newestProgress } from './newestProgress';
+import { findLatestProgress } from './findLatestProgress';
 
-/** What a step at work last wrote about its progress. Nothing if it writes none. */
+/** The latest progress message in a running step's log, if any. */
 export const StepProgress = (props: { name: string; logRef: LogRef }) => {
   const { log } = useLog(props.logRef, { tail: 100, follow: true, keep: 1000 });
-  const newest = newestProgress(log);
+  const newest = findLatestProgress(log);
   // Other lines can push it out of the log.
   const [shown, setShown] = useState<string>();
   if (newest && newest !== shown) setShown(newest);

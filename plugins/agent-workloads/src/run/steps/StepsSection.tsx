@@ -14,7 +14,7 @@ import type {
 import { Section } from '../../shared/components/Section';
 import { useSearchParam } from '../../shared/hooks/useSearchParam';
 import { useText } from '../../shared/hooks/useText';
-import { lastTry, stepAtWork } from '../logs/logSteps';
+import { getLastTryId, findActiveStep } from '../logs/logSteps';
 import { findChosen, toStepBoxes } from './stepBoxes';
 import { StepDetails } from './StepDetails';
 import { StepFinder } from './StepFinder';
@@ -27,7 +27,7 @@ import { useStepsView } from './useStepsView';
 import { getStepTitle } from '../../shared/format/stepTitle';
 
 /** With fewer steps, people need no search. */
-const SEARCH_FROM = 12;
+const SEARCH_THRESHOLD = 12;
 
 /** The steps of a run as a drawing or a list, with details of the chosen one. */
 export const StepsSection = (props: {
@@ -38,7 +38,7 @@ export const StepsSection = (props: {
   const { nodes, attempt } = view;
   const t = useText();
   const [isFull, setFull] = useState(false);
-  const [look, setLook] = useStepsView();
+  const [viewMode, setViewMode] = useStepsView();
   const steps = useMemo(() => toStepBoxes(nodes), [nodes]);
   const gates = useGateStates(workload, attempt);
   const [id, setId] = useSearchParam('node');
@@ -53,7 +53,7 @@ export const StepsSection = (props: {
     const now = latest.current;
     now.setId(next === now.chosenId ? undefined : next);
   }, []);
-  const working = stepAtWork(view, chosenId);
+  const activeStep = findActiveStep(view, chosenId);
   const details = chosen && (
     <StepDetails
       workload={workload}
@@ -63,16 +63,16 @@ export const StepsSection = (props: {
       onChoose={setId}
     />
   );
-  const contentOf = (maxHeight: string) => (
+  const renderContent = (maxHeight: string) => (
     <>
-      {working && (
+      {activeStep && (
         <StepProgress
-          key={lastTry(working)}
-          name={getStepTitle(working)}
-          logRef={{ workload, attempt, nodeId: lastTry(working) }}
+          key={getLastTryId(activeStep)}
+          name={getStepTitle(activeStep)}
+          logRef={{ workload, attempt, nodeId: getLastTryId(activeStep) }}
         />
       )}
-      {look === 'list' ? (
+      {viewMode === 'list' ? (
         <div style={{ maxHeight, overflow: 'auto', marginTop: 12 }}>
           <StepList
             steps={nodes}
@@ -84,7 +84,7 @@ export const StepsSection = (props: {
         </div>
       ) : (
         <>
-          {nodes.length > SEARCH_FROM && (
+          {nodes.length > SEARCH_THRESHOLD && (
             <div style={{ maxWidth: 360, padding: '8px 16px' }}>
               <StepFinder steps={nodes} gates={gates} onChoose={setId} />
             </div>
@@ -92,7 +92,7 @@ export const StepsSection = (props: {
           <StepGraphView
             steps={steps}
             gates={gates}
-            direction={look}
+            direction={viewMode}
             chosen={chosen?.box.id}
             maxHeight={maxHeight}
             onChoose={toggle}
@@ -101,7 +101,7 @@ export const StepsSection = (props: {
       )}
     </>
   );
-  const sectionOf = (full: boolean, content: ReactNode) => (
+  const renderSection = (full: boolean, content: ReactNode) => (
     <Section
       title={t('workload.graph.title')}
       flush
@@ -109,8 +109,8 @@ export const StepsSection = (props: {
         <>
           {view.archived && t('workload.graph.archived')}
           <StepsToolbar
-            view={look}
-            onView={setLook}
+            view={viewMode}
+            onView={setViewMode}
             full={full}
             onFull={setFull}
           />
@@ -123,7 +123,7 @@ export const StepsSection = (props: {
   return (
     <>
       {/* Its button gets the focus back after the full screen. */}
-      {sectionOf(false, !isFull && contentOf('60vh'))}
+      {renderSection(false, !isFull && renderContent('60vh'))}
       {!isFull && details}
       <Dialog
         fullScreen
@@ -131,7 +131,10 @@ export const StepsSection = (props: {
         onClose={() => setFull(false)}
         PaperProps={{ 'aria-label': t('workload.graph.title') }}
       >
-        {sectionOf(true, contentOf(details ? '50vh' : 'calc(100vh - 130px)'))}
+        {renderSection(
+          true,
+          renderContent(details ? '50vh' : 'calc(100vh - 130px)'),
+        )}
         {details}
       </Dialog>
     </>

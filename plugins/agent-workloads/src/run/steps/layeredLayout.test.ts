@@ -1,7 +1,7 @@
 import { type Layout, layOut, type Line } from './layeredLayout';
 
-const ranksOf = (layout: Layout) => layout.places.map(({ rank }) => rank);
-const rowsOf = (layout: Layout) => layout.places.map(({ row }) => row);
+const getRanks = (layout: Layout) => layout.positions.map(({ rank }) => rank);
+const getRows = (layout: Layout) => layout.positions.map(({ row }) => row);
 
 /** Layers of 20 boxes. Each box leads to two boxes of the next layer. */
 const layers = (count: number): Line[] =>
@@ -51,12 +51,12 @@ describe('layOut', () => {
     ],
   ])('places %s', (_, boxes, lines, ranks, rows) => {
     const layout = layOut(boxes, lines);
-    expect(ranksOf(layout)).toEqual(ranks);
-    expect(rowsOf(layout).map(row => Math.round(row * 10) / 10)).toEqual(rows);
+    expect(getRanks(layout)).toEqual(ranks);
+    expect(getRows(layout).map(row => Math.round(row * 10) / 10)).toEqual(rows);
   });
 
   it('untangles lines that would cross', () => {
-    const rows = rowsOf(
+    const rows = getRows(
       layOut(4, [
         [0, 3],
         [1, 2],
@@ -66,7 +66,7 @@ describe('layOut', () => {
   });
 
   it('leads a long line round the boxes that it passes', () => {
-    const { routes, places } = layOut(3, [
+    const { routes, positions } = layOut(3, [
       [0, 1],
       [1, 2],
       [0, 2],
@@ -74,14 +74,14 @@ describe('layOut', () => {
     const long = routes.find(({ line: [from, to] }) => from === 0 && to === 2);
     expect(long?.via).toHaveLength(1);
     expect(
-      Math.abs((long?.via[0]?.row ?? 0) - (places[1]?.row ?? 0)),
+      Math.abs((long?.via[0]?.row ?? 0) - (positions[1]?.row ?? 0)),
     ).toBeGreaterThan(0.5);
   });
 
   it('never lets two boxes overlap', () => {
-    const { places } = layOut(400, layers(400));
+    const { positions } = layOut(400, layers(400));
     const byRank = new Map<number, number[]>();
-    for (const { rank, row } of places) {
+    for (const { rank, row } of positions) {
       byRank.set(rank, [...(byRank.get(rank) ?? []), row]);
     }
     for (const rows of byRank.values()) {
@@ -92,13 +92,15 @@ describe('layOut', () => {
   });
 
   it('draws steps that wait for each other, without the lines back', () => {
-    const { places, routes } = layOut(3, [
+    const { positions, routes } = layOut(3, [
       [0, 1],
       [1, 2],
       [2, 1],
     ]);
-    expect(places).toHaveLength(3);
-    expect(places.every(({ rank, row }) => rank >= 0 && row >= 0)).toBe(true);
+    expect(positions).toHaveLength(3);
+    expect(positions.every(({ rank, row }) => rank >= 0 && row >= 0)).toBe(
+      true,
+    );
     expect(routes.length).toBeLessThan(3);
   });
 });

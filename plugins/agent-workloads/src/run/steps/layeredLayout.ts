@@ -2,26 +2,30 @@
 export type Line = readonly [from: number, to: number];
 
 /** A position in the drawing, in units of boxes. `rank` follows the direction of the lines, `row` is across it. */
-export type Place = { rank: number; row: number };
+export type GridPosition = { rank: number; row: number };
 
 export type Layout = {
   /** Position of each box. */
-  places: readonly Place[];
+  positions: readonly GridPosition[];
   /** Route of each line around the boxes between its ends. */
-  routes: ReadonlyArray<{ line: Line; via: readonly Place[] }>;
+  routes: ReadonlyArray<{ line: Line; via: readonly GridPosition[] }>;
   ranks: number;
   rows: number;
 };
 
 /** A box, or a bend of a line that passes a rank. */
-type Spot = Place & { size: number; before: Spot[]; after: Spot[] };
+type LayoutNode = GridPosition & {
+  size: number;
+  before: LayoutNode[];
+  after: LayoutNode[];
+};
 
 const BEND_SIZE = 0.3;
 /** Further lines are straight. With so many lines, nobody can follow a single one. */
 const MAX_BENDS = 5000;
 const SWEEPS = 4;
 
-const spotAt = (rank: number, size: number): Spot => ({
+const createNode = (rank: number, size: number): LayoutNode => ({
   rank,
   row: 0,
   size,
@@ -29,7 +33,7 @@ const spotAt = (rank: number, size: number): Spot => ({
   after: [],
 });
 
-const least = (numbers: readonly number[]): number =>
+const findMin = (numbers: readonly number[]): number =>
   numbers.reduce((a, b) => Math.min(a, b), Infinity);
 
 /**
@@ -39,47 +43,50 @@ const least = (numbers: readonly number[]): number =>
  * Backstage's `DependencyGraph` lays out with dagre, which needs several seconds for 1,000 boxes and blocks the page.
  */
 export function layOut(boxes: number, lines: readonly Line[]): Layout {
-  const ranks = ranksOf(boxes, lines);
-  const spots = ranks.map(rank => spotAt(rank, 1));
-  const routes = connect(spots, lines);
-  const layers = layersOf([...spots, ...routes.flatMap(({ via }) => via)]);
+  const ranks = computeRanks(boxes, lines);
+  const nodes = ranks.map(rank => createNode(rank, 1));
+  const routes = connect(nodes, lines);
+  const layers = groupByRank([...nodes, ...routes.flatMap(({ via }) => via)]);
   for (let sweep = 0; sweep < SWEEPS; sweep += 1) {
     sortTowards(layers, 'before');
     sortTowards([...layers].reverse(), 'after');
   }
-  layers.forEach(layer => place(layer, () => 0));
+  layers.forEach(layer => positionLayer(layer, () => 0));
   for (let sweep = 0; sweep < SWEEPS; sweep += 1) {
     moveTowards([...layers].reverse(), 'after');
     moveTowards(layers, 'before');
   }
   const all = layers.flat();
-  const top = least(all.map(({ row, size }) => row - size / 2));
-  const bottom = -least(all.map(({ row, size }) => -row - size / 2));
-  const placeOf = ({ rank, row }: Spot) => ({ rank, row: row - top - 0.5 });
+  const top = findMin(all.map(({ row, size }) => row - size / 2));
+  const bottom = -findMin(all.map(({ row, size }) => -row - size / 2));
+  const toPosition = ({ rank, row }: LayoutNode) => ({
+    rank,
+    row: row - top - 0.5,
+  });
   return {
-    places: spots.map(placeOf),
-    routes: routes.map(({ line, via }) => ({ line, via: via.map(placeOf) })),
+    positions: nodes.map(toPosition),
+    routes: routes.map(({ line, via }) => ({ line, via: via.map(toPosition) })),
     ranks: layers.length,
     rows: Math.max(0, bottom - top),
   };
 }
 
 /** The rank of a box is the length of the longest path to it. */
-function ranksOf(boxes: number, lines: readonly Line[]): number[] {
+function computeRanks(boxes: number, lines: readonly Line[]): number[] {
   const next: number[][] = Array.from({ length: boxes }, () => []);
-  const open = new Array<number>(boxes).fill(0);
+  const inDegrees = new Array<number>(boxes).fill(0);
   for (const [from, to] of lines) {
     next[from]?.push(to);
-    open[to] = (open[to] ?? 0) + 1;
+    inDegrees[to] = (inDegrees[to] ?? 0) + 1;
   }
   const ranks = new Array<number>(boxes).fill(0);
-  const first = open.flatMap((count, box) => (count === 0 ? [box] : []));
+  const first = inDegrees.flatMap((count, box) => (count === 0 ? [box] : []));
   const ready = [...first];
   for (let box = ready.pop(); box !== undefined; box = ready.pop()) {
     for (const to of next[box] ?? []) {
       ranks[to] = Math.max(ranks[to] ?? 0, (ranks[box] ?? 0) + 1);
-      open[to] = (open[to] ?? 0) - 1;
-      if (open[to] === 0) {
+      inDegrees[to] = (inDegrees[to] ?? 0) - 1;
+      if (inDegrees[to] === 0) {
         ready.push(to);
       }
     }
@@ -87,38 +94,38 @@ function ranksOf(boxes: number, lines: readonly Line[]): number[] {
   // Move a box without predecessors next to the first box that needs it.
   for (const box of first) {
     const after = (next[box] ?? []).map(to => ranks[to] ?? 0);
-    ranks[box] = after.length > 0 ? least(after) - 1 : 0;
+    ranks[box] = after.length > 0 ? findMin(after) - 1 : 0;
   }
   return ranks;
 }
 
-function connect(spots: readonly Spot[], lines: readonly Line[]) {
-  let room = MAX_BENDS;
+function connect(nodes: readonly LayoutNode[], lines: readonly Line[]) {
+  let remainingBends = MAX_BENDS;
   return lines.flatMap(line => {
-    const [from, to] = [spots[line[0]], spots[line[1]]];
+    const [from, to] = [nodes[line[0]], nodes[line[1]]];
     if (!from || !to || to.rank <= from.rank) {
       return [];
     }
     const passed = to.rank - from.rank - 1;
-    const bends = passed <= room ? passed : 0;
-    room -= bends;
+    const bends = passed <= remainingBends ? passed : 0;
+    remainingBends -= bends;
     const via = Array.from({ length: bends }, (_, i) =>
-      spotAt(from.rank + 1 + i, BEND_SIZE),
+      createNode(from.rank + 1 + i, BEND_SIZE),
     );
-    const way = [from, ...via, to];
-    way.slice(1).forEach((spot, i) => {
-      const last = way[i];
-      last?.after.push(spot);
-      spot.before.push(...(last ? [last] : []));
+    const path = [from, ...via, to];
+    path.slice(1).forEach((node, i) => {
+      const last = path[i];
+      last?.after.push(node);
+      node.before.push(...(last ? [last] : []));
     });
     return [{ line, via }];
   });
 }
 
-function layersOf(spots: readonly Spot[]): Spot[][] {
-  const layers: Spot[][] = [];
-  for (const spot of spots) {
-    (layers[spot.rank] ??= []).push(spot);
+function groupByRank(nodes: readonly LayoutNode[]): LayoutNode[][] {
+  const layers: LayoutNode[][] = [];
+  for (const node of nodes) {
+    (layers[node.rank] ??= []).push(node);
   }
   return Array.from(layers, layer => layer ?? []);
 }
@@ -126,60 +133,64 @@ function layersOf(spots: readonly Spot[]): Spot[][] {
 type Side = 'before' | 'after';
 
 /** Sorts each layer by the mean position of the neighbours on one side. */
-function sortTowards(layers: readonly Spot[][], side: Side): void {
+function sortTowards(layers: readonly LayoutNode[][], side: Side): void {
   for (const layer of layers) {
-    const wish = new Map(
-      layer.map((spot, i) => [spot, meanRow(spot[side]) ?? i]),
+    const targetRows = new Map(
+      layer.map((node, i) => [node, getMeanRow(node[side]) ?? i]),
     );
-    layer.sort((a, b) => (wish.get(a) ?? 0) - (wish.get(b) ?? 0));
-    layer.forEach((spot, i) => {
-      spot.row = i - (layer.length - 1) / 2;
+    layer.sort((a, b) => (targetRows.get(a) ?? 0) - (targetRows.get(b) ?? 0));
+    layer.forEach((node, i) => {
+      node.row = i - (layer.length - 1) / 2;
     });
   }
 }
 
-function moveTowards(layers: readonly Spot[][], side: Side): void {
+function moveTowards(layers: readonly LayoutNode[][], side: Side): void {
   for (const layer of layers) {
-    place(layer, spot => meanRow(spot[side]) ?? spot.row);
+    positionLayer(layer, node => getMeanRow(node[side]) ?? node.row);
   }
 }
 
 /**
- * Moves the spots of a layer as near to their wanted positions as order and sizes allow. Spots that would overlap form
- * a block. The block is placed at the mean of their wanted positions.
+ * Moves a layer's nodes as close to their target rows as their order and sizes
+ * allow. Nodes that would overlap form a block, which is centered on the mean
+ * of their targets.
  */
-function place(layer: readonly Spot[], wishOf: (spot: Spot) => number): void {
-  type Block = { spots: number; sum: number };
+function positionLayer(
+  layer: readonly LayoutNode[],
+  getTargetRow: (node: LayoutNode) => number,
+): void {
+  type Block = { count: number; sum: number };
   const blocks: Block[] = [];
   const shifts: number[] = [];
   let end = 0;
-  for (const spot of layer) {
-    shifts.push(end + spot.size / 2);
-    end += spot.size;
+  for (const node of layer) {
+    shifts.push(end + node.size / 2);
+    end += node.size;
   }
-  const mean = ({ sum, spots }: Block) => sum / spots;
-  layer.forEach((spot, i) => {
-    let block: Block = { spots: 1, sum: wishOf(spot) - (shifts[i] ?? 0) };
+  const mean = ({ sum, count }: Block) => sum / count;
+  layer.forEach((node, i) => {
+    let block: Block = { count: 1, sum: getTargetRow(node) - (shifts[i] ?? 0) };
     for (
       let last = blocks.at(-1);
       last && mean(last) > mean(block);
       last = blocks.at(-1)
     ) {
       blocks.pop();
-      block = { spots: last.spots + block.spots, sum: last.sum + block.sum };
+      block = { count: last.count + block.count, sum: last.sum + block.sum };
     }
     blocks.push(block);
   });
   const starts = blocks.flatMap(block =>
-    new Array<number>(block.spots).fill(mean(block)),
+    new Array<number>(block.count).fill(mean(block)),
   );
-  layer.forEach((spot, i) => {
-    spot.row = (starts[i] ?? 0) + (shifts[i] ?? 0);
+  layer.forEach((node, i) => {
+    node.row = (starts[i] ?? 0) + (shifts[i] ?? 0);
   });
 }
 
-function meanRow(spots: readonly Spot[]): number | undefined {
-  return spots.length > 0
-    ? spots.reduce((sum, { row }) => sum + row, 0) / spots.length
+function getMeanRow(nodes: readonly LayoutNode[]): number | undefined {
+  return nodes.length > 0
+    ? nodes.reduce((sum, { row }) => sum + row, 0) / nodes.length
     : undefined;
 }

@@ -27,21 +27,21 @@ export const FOLD_FROM = 10;
  * template and the same neighbours.
  */
 export function toStepBoxes(nodes: readonly NodeView[]): StepBoxes {
-  const boxes = [...groupsOf(nodes)].flatMap(([key, steps]) =>
+  const boxes = [...groupSimilarSteps(nodes)].flatMap(([key, steps]) =>
     steps.length >= FOLD_FROM
-      ? [folded(key, steps)]
+      ? [toGroupBox(key, steps)]
       : steps.map(step => ({
           id: step.name,
           name: getStepTitle(step),
           steps: [step],
         })),
   );
-  return { boxes, lines: linesOf(boxes) };
+  return { boxes, lines: connectBoxes(boxes) };
 }
 
-function folded(key: string, steps: readonly NodeView[]): StepBox {
+function toGroupBox(key: string, steps: readonly NodeView[]): StepBox {
   const [first] = steps;
-  const loop = first && loopOf(first);
+  const loop = first && parseLoop(first);
   return {
     id: `all:${loop?.path ?? first?.name ?? key}`,
     name: loop?.name ?? first?.templateName ?? first?.displayName ?? key,
@@ -49,7 +49,9 @@ function folded(key: string, steps: readonly NodeView[]): StepBox {
   };
 }
 
-function groupsOf(nodes: readonly NodeView[]): Map<string, NodeView[]> {
+function groupSimilarSteps(
+  nodes: readonly NodeView[],
+): Map<string, NodeView[]> {
   const parents = new Map<string, number[]>();
   nodes.forEach(({ children }, i) => {
     for (const child of children) {
@@ -62,7 +64,7 @@ function groupsOf(nodes: readonly NodeView[]): Map<string, NodeView[]> {
   for (const step of nodes) {
     const neighbours = () =>
       `${parents.get(step.id)?.join() ?? ''}>${step.children.join()}`;
-    const where = loopOf(step)?.path ?? neighbours();
+    const where = parseLoop(step)?.path ?? neighbours();
     const key = [step.type, step.templateName, where].join('|');
     const group = groups.get(key) ?? [];
     group.push(step);
@@ -72,20 +74,20 @@ function groupsOf(nodes: readonly NodeView[]): Map<string, NodeView[]> {
 }
 
 /** Argo names the items of a loop `path(0:value)`. */
-function loopOf(step: NodeView): { path: string; name: string } | undefined {
+function parseLoop(step: NodeView): { path: string; name: string } | undefined {
   const path = /^(.+?)\(\d+:/s.exec(step.name)?.[1];
   return path === undefined
     ? undefined
     : { path, name: path.slice(path.lastIndexOf('.') + 1) };
 }
 
-function linesOf(boxes: readonly StepBox[]): Line[] {
-  const places = new Map(
+function connectBoxes(boxes: readonly StepBox[]): Line[] {
+  const boxIndexes = new Map(
     boxes.flatMap(({ steps }, i) => steps.map(({ id }) => [id, i] as const)),
   );
   return boxes.flatMap(({ steps }, from) => {
     const next = new Set(
-      steps.flatMap(({ children }) => children.map(id => places.get(id))),
+      steps.flatMap(({ children }) => children.map(id => boxIndexes.get(id))),
     );
     return [...next].flatMap(to =>
       to === undefined || to === from ? [] : [[from, to] as const],

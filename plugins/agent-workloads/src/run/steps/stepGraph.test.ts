@@ -4,7 +4,7 @@ import {
   BOX_WIDTH,
   type Direction,
   draw,
-  touches,
+  intersects,
 } from './stepGraph';
 
 const DIAMOND = layOut(4, [
@@ -42,7 +42,7 @@ describe('draw', () => {
   );
 });
 
-describe('touches', () => {
+describe('intersects', () => {
   const area = { left: 10, top: 10, right: 20, bottom: 20 };
   it.each([
     ['beside it', { ...area, left: 21, right: 30 }, false],
@@ -50,6 +50,6 @@ describe('touches', () => {
     ['in it', { left: 12, top: 12, right: 13, bottom: 13 }, true],
     ['round it', { left: 0, top: 0, right: 99, bottom: 99 }, true],
   ])('tells whether an area is %s', (_, other, expected) => {
-    expect(touches(area, other)).toBe(expected);
+    expect(intersects(area, other)).toBe(expected);
   });
 });

@@ -1,5 +1,5 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Layout, Place } from './layeredLayout';
+import type { Layout, GridPosition } from './layeredLayout';
 
 /** Direction of the lines in a drawing. */
 export type Direction = 'right' | 'down';
@@ -7,7 +7,7 @@ export type Point = { x: number; y: number };
 /** A part of the drawing, in pixels of the drawing. */
 export type Area = { left: number; top: number; right: number; bottom: number };
 /** A line as an SVG path, with its arrow head. */
-export type Drawn = {
+export type DrawnLine = {
   from: number;
   to: number;
   line: string;
@@ -20,13 +20,13 @@ export type Drawing = {
   height: number;
   /** The upper left corner of each box. */
   corners: readonly Point[];
-  lines: readonly Drawn[];
+  lines: readonly DrawnLine[];
 };
 
 export const BOX_WIDTH = 196;
 export const BOX_HEIGHT = 72;
 const MARGIN = 24;
-const HEAD = 6;
+const ARROW_SIZE = 6;
 /** Space between ranks, where lines bend, and between boxes of one rank. */
 const GAPS: Record<Direction, { ranks: number; rows: number }> = {
   right: { ranks: 56, rows: 24 },
@@ -39,25 +39,25 @@ export function draw(layout: Layout, direction: Direction): Drawing {
   const gaps = GAPS[direction];
   const along = (right ? BOX_WIDTH : BOX_HEIGHT) + gaps.ranks;
   const across = (right ? BOX_HEIGHT : BOX_WIDTH) + gaps.rows;
-  const pointOf = (rank: number, row: number): Point => {
+  const toPoint = (rank: number, row: number): Point => {
     const [a, b] = [MARGIN + rank * along, MARGIN + row * across];
     return right ? { x: a, y: b } : { x: b, y: a };
   };
-  const size = pointOf(layout.ranks, layout.rows);
-  const corners = layout.places.map(({ rank, row }) => pointOf(rank, row));
+  const size = toPoint(layout.ranks, layout.rows);
+  const corners = layout.positions.map(({ rank, row }) => toPoint(rank, row));
   const lines = layout.routes.map(({ line: [from, to], via }) => {
     const stops = [
-      sideOf(corners[from], direction, 'end'),
-      ...via.flatMap(place => passing(place)),
-      sideOf(corners[to], direction, 'start'),
+      getAnchorPoint(corners[from], direction, 'end'),
+      ...via.flatMap(position => getWaypoints(position)),
+      getAnchorPoint(corners[to], direction, 'start'),
     ];
-    return { from, to, ...pathThrough(stops, direction) };
+    return { from, to, ...buildPath(stops, direction) };
   });
-  function passing({ rank, row }: Place): Point[] {
-    const corner = pointOf(rank, row);
+  function getWaypoints({ rank, row }: GridPosition): Point[] {
+    const corner = toPoint(rank, row);
     return [
-      sideOf(corner, direction, 'start'),
-      sideOf(corner, direction, 'end'),
+      getAnchorPoint(corner, direction, 'start'),
+      getAnchorPoint(corner, direction, 'end'),
     ];
   }
   return {
@@ -69,7 +69,7 @@ export function draw(layout: Layout, direction: Direction): Drawing {
 }
 
 /** The middle of the side where lines start or end. */
-function sideOf(
+function getAnchorPoint(
   { x, y }: Point = { x: 0, y: 0 },
   direction: Direction,
   side: 'start' | 'end',
@@ -80,7 +80,7 @@ function sideOf(
     : { x: x + BOX_WIDTH / 2, y: y + far * BOX_HEIGHT };
 }
 
-function pathThrough(stops: readonly Point[], direction: Direction) {
+function buildPath(stops: readonly Point[], direction: Direction) {
   const right = direction === 'right';
   const [first = { x: 0, y: 0 }, ...rest] = stops.map(({ x, y }) => ({
     x: Math.round(x),
@@ -100,8 +100,8 @@ function pathThrough(stops: readonly Point[], direction: Direction) {
   return {
     line: `M${first.x} ${first.y}${curves.join('')}`,
     head: right
-      ? `M${end.x} ${end.y}l${-HEAD} ${-HEAD / 2}v${HEAD}z`
-      : `M${end.x} ${end.y}l${-HEAD / 2} ${-HEAD}h${HEAD}z`,
+      ? `M${end.x} ${end.y}l${-ARROW_SIZE} ${-ARROW_SIZE / 2}v${ARROW_SIZE}z`
+      : `M${end.x} ${end.y}l${-ARROW_SIZE / 2} ${-ARROW_SIZE}h${ARROW_SIZE}z`,
     area: {
       left: Math.min(...xs),
       top: Math.min(...ys),
@@ -116,14 +116,14 @@ export function isGate(step: Pick<NodeView, 'type' | 'suspend'>): boolean {
   return step.type === 'Suspend' && step.suspend?.isGate !== false;
 }
 
-export const boxAt = ({ x, y }: Point): Area => ({
+export const getBoxArea = ({ x, y }: Point): Area => ({
   left: x,
   top: y,
   right: x + BOX_WIDTH,
   bottom: y + BOX_HEIGHT,
 });
 
-export const touches = (a: Area, b: Area): boolean =>
+export const intersects = (a: Area, b: Area): boolean =>
   a.left <= b.right &&
   b.left <= a.right &&
   a.top <= b.bottom &&

@@ -1,5 +1,5 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { byUrgency, countStates } from './stepStates';
+import { sortByUrgency, countStates } from './stepStates';
 
 const step = (id: string, phase: NodeView['phase']): NodeView => ({
   id,
@@ -32,7 +32,7 @@ describe('the states of many steps', () => {
 
   it('sort them with the failed first, else in their order', () => {
     expect(
-      byUrgency(STEPS, GATES)
+      sortByUrgency(STEPS, GATES)
         .map(({ id }) => id)
         .join(),
     ).toBe('c,e,d,b,a,gate');

@@ -2,7 +2,7 @@ import type {
   GateState,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { stateOfStep, type StepTone } from '../../shared/theme/tone';
+import { getStepState, type StepTone } from '../../shared/theme/tone';
 
 /** States of gates, by node id. */
 export type GateStates = ReadonlyMap<string, GateState>;
@@ -27,8 +27,8 @@ const URGENCY: readonly StepTone[] = [
   'ok',
 ];
 
-const toneOf = (step: NodeView, gates: GateStates): StepTone =>
-  stateOfStep(step, gates.get(step.id)).tone;
+const getStepTone = (step: NodeView, gates: GateStates): StepTone =>
+  getStepState(step, gates.get(step.id)).tone;
 
 /** Number of steps per state, the most urgent first. */
 export function countStates(
@@ -37,7 +37,7 @@ export function countStates(
 ): Array<{ tone: StepTone; count: number }> {
   const counts = new Map<StepTone, number>();
   for (const step of steps) {
-    const tone = toneOf(step, gates);
+    const tone = getStepTone(step, gates);
     counts.set(tone, (counts.get(tone) ?? 0) + 1);
   }
   return URGENCY.flatMap(tone => {
@@ -47,12 +47,12 @@ export function countStates(
 }
 
 /** Sorts steps, the most urgent first. */
-export function byUrgency(
+export function sortByUrgency(
   steps: readonly NodeView[],
   gates: GateStates,
 ): NodeView[] {
   const rank = new Map(
-    steps.map(step => [step, URGENCY.indexOf(toneOf(step, gates))]),
+    steps.map(step => [step, URGENCY.indexOf(getStepTone(step, gates))]),
   );
   return [...steps].sort((a, b) => (rank.get(a) ?? 0) - (rank.get(b) ?? 0));
 }

@@ -4,7 +4,7 @@ import {
   getSuppliedAnswers,
 } from '../../gate/decision/suppliedAnswers';
 import { useText } from '../../shared/hooks/useText';
-import { useRecord } from '../../shared/hooks/useWorkload';
+import { useWorkloadAtAttempt } from '../../shared/hooks/useWorkload';
 
 /** The supplied outputs that each gate of an attempt ended with, as a line of text by node ID. */
 export function useGateAnswers(
@@ -12,7 +12,7 @@ export function useGateAnswers(
   attempt: number,
 ): ReadonlyMap<string, string> {
   const t = useText();
-  const gates = useRecord(workload, attempt).data?.gateHistory ?? [];
+  const gates = useWorkloadAtAttempt(workload, attempt).data?.gateHistory ?? [];
   return new Map(
     gates.flatMap(gate => {
       const answers = getSuppliedAnswers(gate, gate.outcome);

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useRecord } from '../../shared/hooks/useWorkload';
+import { useWorkloadAtAttempt } from '../../shared/hooks/useWorkload';
 import type { GateStates } from './stepStates';
 
 /** How the gates of an attempt ended. Argo's steps only say succeeded or failed. */
@@ -8,7 +8,7 @@ export function useGateStates(
   workload: WorkloadDetail,
   attempt: number,
 ): GateStates {
-  const gates = useRecord(workload, attempt).data?.gateHistory;
+  const gates = useWorkloadAtAttempt(workload, attempt).data?.gateHistory;
   return useMemo(
     () => new Map(gates?.map(({ nodeId, state }) => [nodeId, state])),
     [gates],

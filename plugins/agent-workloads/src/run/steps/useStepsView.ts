@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import useMediaQuery from '@material-ui/core/useMediaQuery';
 import type { Theme } from '@material-ui/core/styles';
-import { keepText, keptText } from '../../shared/keptTexts';
+import { setStoredItem, getStoredItem } from '../../shared/browserStorage';
 import type { Direction } from './stepGraph';
 
 /** A drawing to the right or down, or a list. */
@@ -15,10 +15,10 @@ export function useStepsView(): [StepsView, (view: StepsView) => void] {
   const narrow = useMediaQuery<Theme>(theme => theme.breakpoints.down('xs'), {
     noSsr: true,
   });
-  const [chosen, setChosen] = useState(() => keptText(KEY));
+  const [chosen, setChosen] = useState(() => getStoredItem(KEY));
   const choose = (view: StepsView) => {
     setChosen(view);
-    keepText(KEY, view);
+    setStoredItem(KEY, view);
   };
   const stored = STEPS_VIEWS.find(view => view === chosen);
   return [stored ?? (narrow ? 'list' : 'right'), choose];

@@ -26,10 +26,10 @@ export type Viewport = {
   /** Zooms out until the whole drawing is visible. */
   fit(): void;
   /** Scrolls to a place if it is not visible. */
-  reveal(place: Area): void;
+  reveal(target: Area): void;
 };
 
-const within = (value: number, min: number, max: number) =>
+const clamp = (value: number, min: number, max: number) =>
   Math.min(max, Math.max(min, value));
 
 /** Zoom and visible area of a drawing in a scrolling element. */
@@ -37,16 +37,18 @@ export function useViewport(
   element: RefObject<HTMLElement>,
   size: { width: number; height: number },
 ): Viewport {
-  const [room, setRoom] = useState({ width: 0, height: 0 });
-  const [wanted, setWanted] = useState<number>();
-  const whole = room.width ? room.width / size.width : 1;
-  const zoom = wanted ?? within(whole, LEGIBLE_ZOOM, 1);
-  const [area, setArea] = useState(() => areaOf(null, zoom));
+  const [containerSize, setContainerSize] = useState({ width: 0, height: 0 });
+  const [userZoom, setUserZoom] = useState<number>();
+  const fitWidthZoom = containerSize.width
+    ? containerSize.width / size.width
+    : 1;
+  const zoom = userZoom ?? clamp(fitWidthZoom, LEGIBLE_ZOOM, 1);
+  const [area, setArea] = useState(() => getRenderArea(null, zoom));
 
-  const look = useCallback(
+  const updateArea = useCallback(
     () =>
       setArea(before => {
-        const now = areaOf(element.current, zoom);
+        const now = getRenderArea(element.current, zoom);
         return isEqual(before, now) ? before : now;
       }),
     [element, zoom],
@@ -58,7 +60,7 @@ export function useViewport(
       return undefined;
     }
     const measure = () =>
-      setRoom({ width: box.clientWidth, height: box.clientHeight });
+      setContainerSize({ width: box.clientWidth, height: box.clientHeight });
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(box);
@@ -75,40 +77,40 @@ export function useViewport(
       box.scrollLeft += (box.scrollLeft + box.clientWidth / 2) * (factor - 1);
       box.scrollTop += (box.scrollTop + box.clientHeight / 2) * (factor - 1);
     }
-    look();
-  }, [element, zoom, look, room]);
+    updateArea();
+  }, [element, zoom, updateArea, containerSize]);
 
   useEffect(() => {
     const box = element.current;
-    box?.addEventListener('scroll', look, { passive: true });
-    return () => box?.removeEventListener('scroll', look);
-  }, [element, look]);
+    box?.addEventListener('scroll', updateArea, { passive: true });
+    return () => box?.removeEventListener('scroll', updateArea);
+  }, [element, updateArea]);
 
   const zoomBy = useCallback(
-    (factor: number) => setWanted(within(zoom * factor, MIN_ZOOM, MAX_ZOOM)),
+    (factor: number) => setUserZoom(clamp(zoom * factor, MIN_ZOOM, MAX_ZOOM)),
     [zoom],
   );
   const fit = () => {
-    const tall = room.height / size.height;
-    setWanted(within(Math.min(whole, tall), MIN_ZOOM, 1));
+    const fitHeightZoom = containerSize.height / size.height;
+    setUserZoom(clamp(Math.min(fitWidthZoom, fitHeightZoom), MIN_ZOOM, 1));
   };
-  const reveal = (place: Area) => {
+  const reveal = (target: Area) => {
     const box = element.current;
-    if (box?.clientWidth && !isInSight(box, place, zoom)) {
+    if (box?.clientWidth && !isVisible(box, target, zoom)) {
       box.scrollLeft =
-        ((place.left + place.right) * zoom - box.clientWidth) / 2;
+        ((target.left + target.right) * zoom - box.clientWidth) / 2;
       box.scrollTop =
-        ((place.top + place.bottom) * zoom - box.clientHeight) / 2;
+        ((target.top + target.bottom) * zoom - box.clientHeight) / 2;
     }
   };
   const scrolls =
-    wanted !== undefined ||
-    size.width > room.width ||
-    size.height * zoom > room.height;
+    userZoom !== undefined ||
+    size.width > containerSize.width ||
+    size.height * zoom > containerSize.height;
   return { zoom, scrolls, area, zoomBy, fit, reveal };
 }
 
-function areaOf(box: HTMLElement | null, zoom: number): Area {
+function getRenderArea(box: HTMLElement | null, zoom: number): Area {
   const left = box?.scrollLeft ?? 0;
   const top = box?.scrollTop ?? 0;
   const right = left + (box?.clientWidth || window.innerWidth);
@@ -123,12 +125,12 @@ function areaOf(box: HTMLElement | null, zoom: number): Area {
   };
 }
 
-function isInSight(box: HTMLElement, place: Area, zoom: number): boolean {
+function isVisible(box: HTMLElement, target: Area, zoom: number): boolean {
   const [left, top] = [box.scrollLeft, box.scrollTop];
   return (
-    place.left * zoom >= left &&
-    place.top * zoom >= top &&
-    place.right * zoom <= left + box.clientWidth &&
-    place.bottom * zoom <= top + box.clientHeight
+    target.left * zoom >= left &&
+    target.top * zoom >= top &&
+    target.right * zoom <= left + box.clientWidth &&
+    target.bottom * zoom <= top + box.clientHeight
   );
 }

@@ -5,19 +5,19 @@ import type {
   NodeView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useKeptParts } from '../../shared/hooks/useKept';
+import { useStructuralMemo } from '../../shared/hooks/useStableValue';
 import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
 import {
   type Change,
-  changedValues,
+  diffValues,
   compareAttempts,
   type Difference,
-  differenceOf,
+  compareDurations,
   type StepPair,
 } from './compareAttempts';
 import type { GateStates } from '../steps/stepStates';
 import { useGateStates } from '../steps/useGateStates';
-import { Clipped } from '../../shared/components/Clipped';
+import { TruncatedText } from '../../shared/components/TruncatedText';
 import { StateLabel } from '../../shared/components/PhaseLabel';
 import { PlainState } from './PlainState';
 import { StepDuration } from './StepDuration';
@@ -50,7 +50,7 @@ const PairRow = memo(
     difference: string;
   }) => {
     const { pair, gates, otherGates, difference } = props;
-    const cellOf = (step: NodeView | undefined, states: GateStates) =>
+    const renderCell = (step: NodeView | undefined, states: GateStates) =>
       step && (
         <>
           <PlainState step={step} gate={states.get(step.id)} />{' '}
@@ -60,8 +60,8 @@ const PairRow = memo(
     return (
       <Row
         name={pair.displayName}
-        shown={cellOf(pair.shown, gates)}
-        other={cellOf(pair.other, otherGates)}
+        shown={renderCell(pair.shown, gates)}
+        other={renderCell(pair.other, otherGates)}
         difference={difference}
       />
     );
@@ -80,21 +80,21 @@ export const AttemptComparison = (props: {
   const t = useText();
   const rows = useRowStyles();
   const both = useMemo(() => [shown, other] as const, [shown, other]);
-  const { inputs, outputs, pairs } = useKeptParts(both, compareAttempts);
+  const { inputs, outputs, pairs } = useStructuralMemo(both, compareAttempts);
   const values = useRunValues(workload, shown.attempt);
   const others = useRunValues(workload, other.attempt);
-  const entered = changedValues(values.inputs, others.inputs);
-  // Steps get as inputs what people entered.
-  const isNews = (change: Change) =>
+  const entered = diffValues(values.inputs, others.inputs);
+  // Launch inputs are passed on to steps, so don't list the same change twice.
+  const isNotYetListed = (change: Change) =>
     !entered.some(
       each => each.shown === change.shown && each.other === change.other,
     );
   const formatDifference = useDifference(shown.attempt, other.attempt);
-  const nameOf = ({ attempt }: AttemptView) =>
+  const formatAttempt = ({ attempt }: AttemptView) =>
     t('list.attempt', { attempt: String(attempt) });
-  const totalOf = (attempt: AttemptView) => (
+  const renderTotal = (attempt: AttemptView) => (
     <>
-      <StateLabel of={attempt} /> <StepDuration step={attempt} />
+      <StateLabel run={attempt} /> <StepDuration step={attempt} />
     </>
   );
   return (
@@ -106,15 +106,15 @@ export const AttemptComparison = (props: {
       <Row
         head
         name={t('workload.timeline.column.name')}
-        shown={nameOf(shown)}
-        other={nameOf(other)}
+        shown={formatAttempt(shown)}
+        other={formatAttempt(other)}
         difference={t('workload.timeline.column.difference')}
       />
       <Row
         name={t('workload.timeline.total')}
-        shown={totalOf(shown)}
-        other={totalOf(other)}
-        difference={formatDifference(differenceOf(both))}
+        shown={renderTotal(shown)}
+        other={renderTotal(other)}
+        difference={formatDifference(compareDurations(both))}
       />
       {values.message !== others.message && (
         <Row
@@ -124,10 +124,13 @@ export const AttemptComparison = (props: {
           difference=""
         />
       )}
-      <Changes kind="input" changes={[...entered, ...inputs.filter(isNews)]} />
+      <Changes
+        kind="input"
+        changes={[...entered, ...inputs.filter(isNotYetListed)]}
+      />
       <Changes
         kind="action"
-        changes={changedValues(values.actions, others.actions)}
+        changes={diffValues(values.actions, others.actions)}
       />
       <Changes kind="output" changes={outputs} />
       {pairs.map(pair => (
@@ -136,7 +139,9 @@ export const AttemptComparison = (props: {
           pair={pair}
           gates={gates}
           otherGates={otherGates}
-          difference={formatDifference(differenceOf([pair.shown, pair.other]))}
+          difference={formatDifference(
+            compareDurations([pair.shown, pair.other]),
+          )}
         />
       ))}
     </div>
@@ -221,7 +226,7 @@ function Value({ text = '–' }: { text?: string }) {
   const classes = useStyles();
   return (
     <span className={classes.value}>
-      <Clipped text={text} lines={3} />
+      <TruncatedText text={text} lines={3} />
     </span>
   );
 }

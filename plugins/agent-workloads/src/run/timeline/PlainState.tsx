@@ -3,7 +3,7 @@ import type {
   GateState,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { stateOfStep } from '../../shared/theme/tone';
+import { getStepState } from '../../shared/theme/tone';
 import { toneColor } from '../../shared/theme/toneColors';
 import { ToneIcon } from '../../shared/components/ToneIcon';
 import { useText } from '../../shared/hooks/useText';
@@ -12,7 +12,7 @@ import { useText } from '../../shared/hooks/useText';
 export const PlainState = (props: { step: NodeView; gate?: GateState }) => {
   const t = useText();
   const theme = useTheme();
-  const state = stateOfStep(props.step, props.gate);
+  const state = getStepState(props.step, props.gate);
   return (
     <span style={{ color: toneColor(theme, state.tone), fontWeight: 600 }}>
       <ToneIcon tone={state.tone} /> {t(state.text)}

@@ -1,6 +1,6 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
-import { durationBetween } from '../../shared/format/time';
+import { getDuration } from '../../shared/format/time';
 import { Elapsed } from '../../shared/components/Times';
 
 /** How long a step took. Only an active one has a timer, because a table can have a thousand. */
@@ -12,6 +12,6 @@ export const StepDuration = (props: {
   if (startedAt && !finishedAt) {
     return <Elapsed from={startedAt} />;
   }
-  const ms = durationBetween(startedAt, finishedAt, 0);
+  const ms = getDuration(startedAt, finishedAt, 0);
   return <>{ms === undefined ? '–' : timeFormat.duration(ms)}</>;
 };

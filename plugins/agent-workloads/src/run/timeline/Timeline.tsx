@@ -2,17 +2,17 @@ import type { CSSProperties, ReactNode } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import type { AttemptView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Muted } from '../../shared/components/Muted';
-import { useKeptParts } from '../../shared/hooks/useKept';
+import { useStructuralMemo } from '../../shared/hooks/useStableValue';
 import { useNow } from '../../shared/hooks/useNow';
 import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
 import type { GateStates } from '../steps/stepStates';
-import { type Cut, placeOf, timeAt } from './longWaits';
-import { marksOf, type Timeline as Model, toTimeline } from './spans';
+import { type Cut, toAxisPosition, fromAxisPosition } from './longWaits';
+import { getAxisTicks, type Timeline as Model, toTimeline } from './spans';
 import { useRowStyles } from './stepRows';
 import { TimelineRow } from './TimelineRow';
 import { useText } from '../../shared/hooks/useText';
 
-/** Room after the line for now, as a part of the time so far. */
+/** Space after the "now" marker, as a fraction of the elapsed time. */
 const AHEAD = 0.08;
 const DAY = 24 * 3600 * 1000;
 
@@ -57,10 +57,10 @@ export const Timeline = (props: {
   gates: GateStates;
   answers: ReadonlyMap<string, string>;
   /** The page with the details of a step. */
-  linkOf(id: string): string;
+  getStepLink(id: string): string;
 }) => {
-  const { view, gates, linkOf } = props;
-  const { rows, ...axis } = useKeptParts(view, toTimeline);
+  const { view, gates, getStepLink } = props;
+  const { rows, ...axis } = useStructuralMemo(view, toTimeline);
   return (
     <Frame {...axis}>
       {rows.map(row => (
@@ -70,7 +70,7 @@ export const Timeline = (props: {
           cuts={axis.cuts}
           gate={gates.get(row.step.id)}
           answers={props.answers.get(row.step.id)}
-          to={linkOf(row.step.id)}
+          to={getStepLink(row.step.id)}
         />
       ))}
     </Frame>
@@ -86,9 +86,9 @@ function Frame(props: Omit<Model, 'rows'> & { children: ReactNode }) {
   const active = start !== undefined && end === undefined;
   const clock = useNow(active ? 1000 : DAY);
   const time = end ?? clock - (start ?? clock);
-  const now = Math.max(1, placeOf(time, cuts));
+  const now = Math.max(1, toAxisPosition(time, cuts));
   const length = active ? now * (1 + AHEAD) : now;
-  const [, distance = length] = marksOf(now);
+  const [, distance = length] = getAxisTicks(now);
   const axis = { '--now': now, '--length': length, '--mark': distance };
   return (
     <>
@@ -142,24 +142,26 @@ function Axis(props: {
   const t = useText();
   const timeFormat = useTimeFormat();
   const classes = useStyles();
-  const left = (place: number) => ({ left: `${(100 * place) / length}%` });
-  const formatMark = (place: number) => {
-    const time = timeAt(place, cuts);
+  const left = (position: number) => ({
+    left: `${(100 * position) / length}%`,
+  });
+  const formatMark = (position: number) => {
+    const time = fromAxisPosition(position, cuts);
     if (time === 0) {
       return '0';
     }
     // After a cut, the times are not round. Seconds would make the labels overlap.
-    const isRounded = time !== place && time >= MINUTE_MS;
+    const isRounded = time !== position && time >= MINUTE_MS;
     return timeFormat.duration(isRounded ? time - (time % MINUTE_MS) : time);
   };
   return (
     <div className={classes.axis}>
-      {marksOf(now)
+      {getAxisTicks(now)
         // A label needs room before the end.
-        .filter(place => place < 0.88 * now || place === 0)
-        .map(place => (
-          <span key={place} className={classes.mark} style={left(place)}>
-            {formatMark(place)}
+        .filter(position => position < 0.88 * now || position === 0)
+        .map(position => (
+          <span key={position} className={classes.mark} style={left(position)}>
+            {formatMark(position)}
           </span>
         ))}
       {active && (

@@ -6,7 +6,7 @@ import type {
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
-import { type Cut, placeOf } from './longWaits';
+import { type Cut, toAxisPosition } from './longWaits';
 import type { Span, TimelineRow as Row } from './spans';
 import { BlockedText } from '../steps/BlockedText';
 import { PlainState } from './PlainState';
@@ -85,7 +85,11 @@ export const TimelineRow = memo(
                 className={`${classes.part} ${
                   span.tone === 'waiting' ? classes.waiting : ''
                 }`}
-                style={styleOf(span, props.cuts, toneColor(theme, span.tone))}
+                style={getSpanStyle(
+                  span,
+                  props.cuts,
+                  toneColor(theme, span.tone),
+                )}
               />
             ))}
             {first && (
@@ -111,14 +115,14 @@ export const TimelineRow = memo(
   },
 );
 
-function styleOf(
+function getSpanStyle(
   { from, to }: Span,
   cuts: readonly Cut[],
   color: string,
 ): CSSProperties {
   const style = {
-    '--from': placeOf(from, cuts),
-    '--to': to === undefined ? undefined : placeOf(to, cuts),
+    '--from': toAxisPosition(from, cuts),
+    '--to': to === undefined ? undefined : toAxisPosition(to, cuts),
     '--tone': color,
   };
   return style as CSSProperties;

@@ -5,7 +5,7 @@ import { expectNoA11yProblems, renderPages } from '../../__testUtils__';
 
 const RUN = '/embedded/agent-workloads-demo';
 
-const rowsOf = async (name: string) => {
+const findRows = async (name: string) => {
   const table = await screen.findByRole('table', { name });
   return within(table)
     .getAllByRole('row')
@@ -14,7 +14,7 @@ const rowsOf = async (name: string) => {
 
 it('shows when each step ran, with its tries and the time at gates', async () => {
   await renderPages(`${RUN}/harbor-goods-weekly/timeline`);
-  const rows = await rowsOf('When each step ran');
+  const rows = await findRows('When each step ran');
   expect(rows).toEqual([
     expect.stringMatching(/^StepStateDuration0/),
     'scraper Succeeded1 minStarted after 0 sec',
@@ -41,7 +41,7 @@ it('compares two attempts, and loads the other one only then', async () => {
     await screen.findByRole('combobox', { name: 'Compare with' }),
     'Attempt 1 (Failed)',
   );
-  const rows = await rowsOf('Two attempts side by side');
+  const rows = await findRows('Two attempts side by side');
   expect(load.mock.calls.map(([, attempt]) => attempt)).toEqual([1]);
   expect(rows).toEqual(
     expect.arrayContaining([

@@ -5,7 +5,7 @@ import type {
 import type { AttemptProps } from '../AttemptProps';
 import { AttemptComparison } from './AttemptComparison';
 import { Await } from '../../shared/components/Await';
-import { Choice } from '../../shared/components/Choice';
+import { CompactSelect } from '../../shared/components/CompactSelect';
 import { Section } from '../../shared/components/Section';
 import { Timeline } from './Timeline';
 import { useText } from '../../shared/hooks/useText';
@@ -25,7 +25,7 @@ export const TimelineSection = ({ workload, attempt }: AttemptProps) => {
   return (
     <Await
       query={useAttempt(workload, attempt)}
-      failed={t('workload.graph.failed')}
+      errorTitle={t('workload.graph.failed')}
       skeleton={360}
     >
       {view => <Steps workload={workload} view={view} />}
@@ -51,7 +51,7 @@ function Steps(props: { workload: WorkloadDetail; view: AttemptView }) {
       flush
       aside={
         others.length > 0 && (
-          <Choice
+          <CompactSelect
             label={t('workload.timeline.compare')}
             value={String(other?.attempt ?? NONE)}
             options={[
@@ -74,7 +74,7 @@ function Steps(props: { workload: WorkloadDetail; view: AttemptView }) {
           view={view}
           gates={gates}
           answers={answers}
-          linkOf={id => links.step(workload, view.attempt, id)}
+          getStepLink={id => links.step(workload, view.attempt, id)}
         />
       )}
       {other && (
@@ -91,7 +91,7 @@ function Compared(props: AttemptProps & { shown: AttemptView }) {
   return (
     <Await
       query={useAttempt(workload, attempt)}
-      failed={t('workload.graph.failed')}
+      errorTitle={t('workload.graph.failed')}
       skeleton={240}
     >
       {other => (

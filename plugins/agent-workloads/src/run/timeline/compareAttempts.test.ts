@@ -1,5 +1,5 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { compareAttempts, differenceOf } from './compareAttempts';
+import { compareAttempts, compareDurations } from './compareAttempts';
 
 const aStep = (name: string, inputs?: Record<string, string>): NodeView => ({
   id: name,
@@ -70,11 +70,11 @@ it.each([
           startedAt: new Date(0).toISOString(),
           finishedAt: new Date(seconds * 1000).toISOString(),
         };
-  expect(differenceOf([took(shown), took(other)])).toEqual(difference);
+  expect(compareDurations([took(shown), took(other)])).toEqual(difference);
 });
 
 it('does not compare the time of a step that has not ended', () => {
   const startedAt = new Date(0).toISOString();
   const ended = { startedAt, finishedAt: startedAt };
-  expect(differenceOf([{ startedAt }, ended])).toBeUndefined();
+  expect(compareDurations([{ startedAt }, ended])).toBeUndefined();
 });

@@ -36,15 +36,15 @@ export function compareAttempts([shown, other]: readonly [
   const pairs = pairSteps(shown, other);
   return {
     pairs,
-    inputs: changedIn(pairs, 'inputs'),
-    outputs: changedIn(pairs, 'outputs'),
+    inputs: listStepChanges(pairs, 'inputs'),
+    outputs: listStepChanges(pairs, 'outputs'),
   };
 }
 
 /** Pairs the steps of two attempts, in the order of their start. Steps that only the other one has come last. */
 function pairSteps(shown: Attempt, other: Attempt): StepPair[] {
-  const others = byKey(other);
-  const pairs = [...byKey(shown)].map(([key, step]) => ({
+  const others = indexSteps(other);
+  const pairs = [...indexSteps(shown)].map(([key, step]) => ({
     key,
     displayName: getStepTitle(step),
     shown: step,
@@ -62,7 +62,7 @@ function pairSteps(shown: Attempt, other: Attempt): StepPair[] {
 }
 
 /** Argo starts each step's name with the name of its run, which is another one in each attempt. */
-function byKey(attempt: Attempt): Map<string, NodeView> {
+function indexSteps(attempt: Attempt): Map<string, NodeView> {
   const prefix = `${attempt.workflowName ?? ''}.`;
   return new Map(
     toTimeline(attempt).rows.map(({ step }) => [
@@ -73,7 +73,7 @@ function byKey(attempt: Attempt): Map<string, NodeView> {
 }
 
 /** The values that differ. Names one that many steps share only once, with the first step. */
-function changedIn(
+function listStepChanges(
   pairs: readonly StepPair[],
   part: 'inputs' | 'outputs',
 ): StepChange[] {
@@ -81,9 +81,9 @@ function changedIn(
   for (const { displayName, shown, other } of pairs) {
     // A step that has not started has no inputs yet.
     if (shown?.[part] && other?.[part]) {
-      for (const change of changedValues(
-        valuesOf(shown[part]),
-        valuesOf(other[part]),
+      for (const change of diffValues(
+        toValueMap(shown[part]),
+        toValueMap(other[part]),
       )) {
         const key = JSON.stringify(change);
         if (!changes.has(key))
@@ -97,13 +97,13 @@ function changedIn(
 type Values = ReadonlyMap<string, string | undefined>;
 
 /** The values that differ, by their names. */
-export function changedValues(shown: Values, other: Values): Change[] {
+export function diffValues(shown: Values, other: Values): Change[] {
   return [...new Set([...shown.keys(), ...other.keys()])]
     .map(name => ({ name, shown: shown.get(name), other: other.get(name) }))
     .filter(change => change.shown !== change.other);
 }
 
-function valuesOf(values: NonNullable<NodeView['inputs']>): Values {
+function toValueMap(values: NonNullable<NodeView['inputs']>): Values {
   return new Map(values.map(({ name, value }) => [name, value]));
 }
 
@@ -114,14 +114,14 @@ export type Difference =
 type Times = Pick<NodeView, 'startedAt' | 'finishedAt'>;
 
 /** What is different in the shown attempt. Undefined if it took the same time, or if one is not at its end. */
-export function differenceOf([shown, other]: readonly [
+export function compareDurations([shown, other]: readonly [
   Times | undefined,
   Times | undefined,
 ]): Difference | undefined {
   if (!shown || !other) {
     return { kind: 'only', in: shown ? 'shown' : 'other' };
   }
-  const [now, before] = [tookMs(shown), tookMs(other)];
+  const [now, before] = [getDurationMs(shown), getDurationMs(other)];
   if (now === undefined || before === undefined) {
     return undefined;
   }
@@ -132,7 +132,7 @@ export function differenceOf([shown, other]: readonly [
     : { kind: now > before ? 'longer' : 'shorter', ms };
 }
 
-function tookMs({ startedAt, finishedAt }: Times): number | undefined {
+function getDurationMs({ startedAt, finishedAt }: Times): number | undefined {
   return startedAt && finishedAt
     ? Date.parse(finishedAt) - Date.parse(startedAt)
     : undefined;

@@ -1,4 +1,4 @@
-import { cutLongWaits, placeOf, timeAt } from './longWaits';
+import { cutLongWaits, toAxisPosition, fromAxisPosition } from './longWaits';
 
 describe('cutLongWaits', () => {
   it.each([
@@ -53,10 +53,10 @@ it.each([
   [105, 30],
 ])('places the time %s at %s, and finds it again', (ms, place) => {
   const cuts = [{ from: 25, to: 100 }];
-  expect(placeOf(ms, cuts)).toBe(place);
-  expect(timeAt(place, cuts)).toBe(ms);
+  expect(toAxisPosition(ms, cuts)).toBe(place);
+  expect(fromAxisPosition(place, cuts)).toBe(ms);
 });
 
 it('places all times of a cut at its start', () => {
-  expect(placeOf(60, [{ from: 25, to: Infinity }])).toBe(25);
+  expect(toAxisPosition(60, [{ from: 25, to: Infinity }])).toBe(25);
 });

@@ -1,8 +1,8 @@
 /** A part of a long wait that a time axis leaves out. In milliseconds after the start. */
 export type Cut = { from: number; to: number };
 
-/** Each wait keeps at most this many times the length of all work. */
-const KEPT = 4;
+/** A wait is drawn at most this many times as long as the total running time. */
+const MAX_WAIT_RATIO = 4;
 
 type Work = { from: number; to?: number };
 
@@ -11,20 +11,23 @@ type Work = { from: number; to?: number };
  * still go on, so its part has no end.
  */
 export function cutLongWaits(work: readonly Work[]): Cut[] {
-  const busy = joined(work);
+  const busy = mergeOverlapping(work);
   const length = busy.reduce((sum, { from, to }) => sum + to - from, 0);
   if (length === 0 || length === Infinity) {
     return [];
   }
   const starts = [...busy.slice(1).map(({ from }) => from), Infinity];
   return busy.flatMap(({ to }, i) => {
-    const cut = { from: to + KEPT * length, to: starts[i] ?? Infinity };
+    const cut = {
+      from: to + MAX_WAIT_RATIO * length,
+      to: starts[i] ?? Infinity,
+    };
     return cut.from < cut.to ? [cut] : [];
   });
 }
 
 /** Joins times that overlap. */
-function joined(work: readonly Work[]): Cut[] {
+function mergeOverlapping(work: readonly Work[]): Cut[] {
   const all: Cut[] = [];
   for (const { from, to = Infinity } of [...work].sort(
     (a, b) => a.from - b.from,
@@ -39,18 +42,21 @@ function joined(work: readonly Work[]): Cut[] {
   return all;
 }
 
-/** The place of a time on an axis without these parts. */
-export function placeOf(ms: number, cuts: readonly Cut[]): number {
+/** Converts a time to its position on the shortened axis. */
+export function toAxisPosition(ms: number, cuts: readonly Cut[]): number {
   return cuts.reduce(
-    (place, { from, to }) => place - Math.max(0, Math.min(ms, to) - from),
+    (position, { from, to }) => position - Math.max(0, Math.min(ms, to) - from),
     ms,
   );
 }
 
-/** The time at a place of the axis. */
-export function timeAt(place: number, cuts: readonly Cut[]): number {
+/** The inverse of `toAxisPosition`. */
+export function fromAxisPosition(
+  position: number,
+  cuts: readonly Cut[],
+): number {
   return cuts.reduce(
     (ms, { from, to }) => (ms > from ? ms + to - from : ms),
-    place,
+    position,
   );
 }

@@ -1,5 +1,5 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { marksOf, toTimeline } from './spans';
+import { getAxisTicks, toTimeline } from './spans';
 
 const at = (second: number) => new Date(second * 1000).toISOString();
 
@@ -117,7 +117,7 @@ describe('toTimeline', () => {
   });
 });
 
-describe('marksOf', () => {
+describe('getAxisTicks', () => {
   const MINUTE = 60_000;
   it.each([
     ['nothing', 0, [0]],
@@ -125,10 +125,10 @@ describe('marksOf', () => {
     ['9 minutes', 9 * MINUTE, [0, 2, 4, 6, 8].map(n => n * MINUTE)],
     ['3 days', 72 * 60 * MINUTE, [0, 1, 2, 3].map(n => n * 24 * 60 * MINUTE)],
   ])('are few and round for %s', (_, length, marks) => {
-    expect(marksOf(length)).toEqual(marks);
+    expect(getAxisTicks(length)).toEqual(marks);
   });
 
   it('are few for a run of many months', () => {
-    expect(marksOf(1e11).length).toBeLessThanOrEqual(6);
+    expect(getAxisTicks(1e11).length).toBeLessThanOrEqual(6);
   });
 });

@@ -3,7 +3,7 @@ import type {
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { type Cut, cutLongWaits } from './longWaits';
-import { stateOfStep, type Tone } from '../../shared/theme/tone';
+import { getStepState, type Tone } from '../../shared/theme/tone';
 
 /** A part of a bar: one try of a step, or the time at a gate. In milliseconds after the start of the run. */
 export type Span = {
@@ -36,18 +36,18 @@ export function toTimeline({
   finishedAt,
 }: Pick<AttemptView, 'nodes' | 'finishedAt'>): Timeline {
   const starts = nodes.flatMap(step =>
-    partsOf(step).flatMap(part => timeOf(part.startedAt) ?? []),
+    listTries(step).flatMap(part => parseTime(part.startedAt) ?? []),
   );
   if (starts.length === 0) {
     return { rows: nodes.map(step => ({ step, spans: [] })), cuts: [] };
   }
   const start = starts.reduce((a, b) => Math.min(a, b));
   // A stopped run can leave steps without an end.
-  const last = timeOf(finishedAt);
-  const spansOf = (step: NodeView): Span[] =>
-    partsOf(step).flatMap(part => {
-      const from = timeOf(part.startedAt);
-      const to = timeOf(part.finishedAt) ?? last;
+  const last = parseTime(finishedAt);
+  const toSpans = (step: NodeView): Span[] =>
+    listTries(step).flatMap(part => {
+      const from = parseTime(part.startedAt);
+      const to = parseTime(part.finishedAt) ?? last;
       return from === undefined
         ? []
         : {
@@ -58,8 +58,8 @@ export function toTimeline({
           };
     });
   const rows = nodes
-    .map(step => ({ step, spans: spansOf(step) }))
-    .sort((a, b) => startOf(a) - startOf(b) || 0);
+    .map(step => ({ step, spans: toSpans(step) }))
+    .sort((a, b) => getRowStart(a) - getRowStart(b) || 0);
   const spans = rows.flatMap(row => row.spans);
   return {
     start,
@@ -74,16 +74,16 @@ export function toTimeline({
 }
 
 /** The tries of a retried step, or else the step itself. */
-function partsOf(step: NodeView): Array<Times & { id: string; tone: Tone }> {
+function listTries(step: NodeView): Array<Times & { id: string; tone: Tone }> {
   const { tries = [], blocked } = step;
-  const { tone } = stateOfStep(step);
+  const { tone } = getStepState(step);
   if (step.type === 'Suspend' && tone !== 'skipped') {
     return [{ ...step, tone: 'waiting' }];
   }
   return tries.length > 1
     ? tries.map((each, i) => ({
         ...each,
-        tone: stateOfStep({
+        tone: getStepState({
           phase: each.phase,
           blocked: i === tries.length - 1 ? blocked : undefined,
         }).tone,
@@ -91,11 +91,11 @@ function partsOf(step: NodeView): Array<Times & { id: string; tone: Tone }> {
     : [{ ...step, tone }];
 }
 
-function timeOf(iso: string | undefined): number | undefined {
+function parseTime(iso: string | undefined): number | undefined {
   return iso === undefined ? undefined : Date.parse(iso);
 }
 
-function startOf({ spans: [first] }: TimelineRow): number {
+function getRowStart({ spans: [first] }: TimelineRow): number {
   return first?.from ?? Infinity;
 }
 
@@ -104,19 +104,19 @@ const MINUTE = 60 * SECOND;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 /** Distances between marks on the axis. */
-const DISTANCES = [
+const TICK_INTERVALS = [
   ...[1, 2, 5, 10, 20, 30].map(n => n * SECOND),
   ...[1, 2, 5, 10, 20, 30].map(n => n * MINUTE),
   ...[1, 2, 3, 6, 12].map(n => n * HOUR),
   ...[1, 2, 7, 14].map(n => n * DAY),
 ];
-const MOST_MARKS = 5;
+const MAX_TICKS = 5;
 
 /** Round times for the marks of an axis with this length. The first is 0. */
-export function marksOf(length: number): number[] {
+export function getAxisTicks(length: number): number[] {
   const distance =
-    DISTANCES.find(each => length / each < MOST_MARKS) ??
-    Math.ceil(length / MOST_MARKS / DAY) * DAY;
+    TICK_INTERVALS.find(each => length / each < MAX_TICKS) ??
+    Math.ceil(length / MAX_TICKS / DAY) * DAY;
   return Array.from(
     { length: Math.floor(length / distance) + 1 },
     (_, i) => i * distance,

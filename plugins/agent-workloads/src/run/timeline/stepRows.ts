@@ -48,7 +48,7 @@ export const useRowStyles = makeStyles(theme => ({
     background: theme.palette.background.paper,
     boxShadow: `0 1px ${theme.palette.divider}`,
   },
-  /** A head that says nothing new above cells that are below each other. */
+  /** Hides a column header on narrow screens, where the cells are stacked. */
   wideOnly: { [theme.breakpoints.down('sm')]: visuallyHidden },
   name: {
     gridArea: 'name',

@@ -1,7 +1,10 @@
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { startOf } from '../../launch/launchStart';
+import { getInitialForm } from '../../launch/initialForm';
 import { useText } from '../../shared/hooks/useText';
-import { useRecord, useResults } from '../../shared/hooks/useWorkload';
+import {
+  useWorkloadAtAttempt,
+  useResults,
+} from '../../shared/hooks/useWorkload';
 
 /** Values by their names for people. */
 type Values = ReadonlyMap<string, string>;
@@ -12,9 +15,9 @@ export function useRunValues(
   attempt: number,
 ): { message?: string; inputs: Values; actions: Values } {
   const t = useText();
-  const record = useRecord(workload, attempt).data;
+  const record = useWorkloadAtAttempt(workload, attempt).data;
   const results = useResults(workload, attempt).data ?? [];
-  const { objective, targetUrls, parameters } = startOf(
+  const { objective, targetUrls, parameters } = getInitialForm(
     new URLSearchParams(),
     record,
   );

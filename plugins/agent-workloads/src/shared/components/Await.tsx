@@ -1,7 +1,7 @@
 import type { ComponentProps, ReactNode } from 'react';
 import Skeleton from '@material-ui/lab/Skeleton';
 import { ApiError } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Failure } from './Failure';
+import { ErrorAlert } from './ErrorAlert';
 import { NotFound } from './NotFound';
 import type { ServerQuery } from '../hooks/useServerQuery';
 import { useText } from '../hooks/useText';
@@ -9,24 +9,24 @@ import { useText } from '../hooks/useText';
 type Props<T> = {
   query: ServerQuery<T>;
   /** Title of the error message. */
-  failed: string;
-  /** What stands there while the data loads, or its height. */
+  errorTitle: string;
+  /** The loading placeholder, or its height in pixels. */
   skeleton: ReactNode;
-  /** Replaces the error if what the page asks for does not exist. */
-  gone?: Omit<ComponentProps<typeof NotFound>, 'onRetry'>;
+  /** Shown instead of the error for a 404 response. */
+  notFound?: Omit<ComponentProps<typeof NotFound>, 'onRetry'>;
   children: (data: T) => ReactNode;
 };
 
 /** Shows a skeleton while loading, then the data or the error. */
 export function Await<T>(props: Props<T>) {
-  const { query, failed, skeleton, gone, children } = props;
+  const { query, errorTitle, skeleton, notFound, children } = props;
   const t = useText();
   const { data, error, refetch } = query;
   if (data === undefined) {
-    if (gone && error instanceof ApiError && error.status === 404)
-      return <NotFound {...gone} onRetry={refetch} />;
+    if (notFound && error instanceof ApiError && error.status === 404)
+      return <NotFound {...notFound} onRetry={refetch} />;
     return error ? (
-      <Failure title={failed} error={error} onRetry={refetch} />
+      <ErrorAlert title={errorTitle} error={error} onRetry={refetch} />
     ) : (
       <div role="status" aria-busy="true" aria-label={t('common.loading')}>
         {typeof skeleton === 'number' ? (
@@ -40,7 +40,7 @@ export function Await<T>(props: Props<T>) {
   return (
     <>
       {error && (
-        <Failure
+        <ErrorAlert
           title={t('common.staleTitle')}
           error={error}
           severity="warning"

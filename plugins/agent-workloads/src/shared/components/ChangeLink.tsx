@@ -12,11 +12,11 @@ export const ChangeLink = (props: {
   pipeline: string;
 }) => {
   const { cluster, namespace, pipeline } = props;
-  const place = { cluster, namespace, pipeline };
+  const ref = { cluster, namespace, pipeline };
   const t = useText();
   const links = useLinks();
-  return useMayChange(place) ? (
-    <Link to={links.change(place)}>{t('common.changePipeline')}</Link>
+  return useMayChange(ref) ? (
+    <Link to={links.change(ref)}>{t('common.changePipeline')}</Link>
   ) : null;
 };
 

@@ -11,7 +11,7 @@ export const CommandSnippet = ({
     language="text"
     showCopyCodeButton
     wrapLongLines
-    // The button stands above the text.
+    // Leave space for the copy button, which overlays the text.
     customStyle={{ paddingRight: 56 }}
   />
 );

@@ -5,7 +5,7 @@ import DialogActions from '@material-ui/core/DialogActions';
 import DialogContent from '@material-ui/core/DialogContent';
 import DialogTitle from '@material-ui/core/DialogTitle';
 import { makeStyles } from '@material-ui/core/styles';
-import { Failure } from './Failure';
+import { ErrorAlert } from './ErrorAlert';
 import { asError } from '../format/errors';
 import { useText } from '../hooks/useText';
 
@@ -28,7 +28,7 @@ export const ConfirmDialog = (props: {
   const id = useId();
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState<Error>();
-  const act = async () => {
+  const handleConfirm = async () => {
     setBusy(true);
     setError(undefined);
     try {
@@ -48,7 +48,7 @@ export const ConfirmDialog = (props: {
     >
       <DialogTitle id={id}>{title}</DialogTitle>
       <DialogContent className={classes.content}>{children}</DialogContent>
-      {error && <Failure error={error} style={{ margin: '8px 24px' }} />}
+      {error && <ErrorAlert error={error} style={{ margin: '8px 24px' }} />}
       <DialogActions>
         <Button onClick={onClose} disabled={busy}>
           {t(action ? 'control.cancel' : 'control.close')}
@@ -58,7 +58,7 @@ export const ConfirmDialog = (props: {
             variant="contained"
             color="primary"
             disabled={busy || disabled}
-            onClick={act}
+            onClick={handleConfirm}
           >
             {action}
           </Button>

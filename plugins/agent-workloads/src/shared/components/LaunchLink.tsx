@@ -10,12 +10,12 @@ import { Muted } from './Muted';
 export const LaunchLink = (props: {
   to: string;
   /** Where the user wants to launch. Default: anywhere. */
-  place?: { cluster: string; namespace: string };
+  environmentRef?: { cluster: string; namespace: string };
 }) => {
-  const { to, place } = props;
+  const { to, environmentRef } = props;
   const t = useText();
   const reason = useId();
-  if (useMayLaunch(place)) {
+  if (useMayLaunch(environmentRef)) {
     return (
       <ButtonLink to={to} variant="contained" color="primary">
         {t('list.launch')}
@@ -25,8 +25,8 @@ export const LaunchLink = (props: {
   return (
     <ButtonRow>
       <Muted id={reason}>
-        {place
-          ? t('launch.refused.here', { namespace: place.namespace })
+        {environmentRef
+          ? t('launch.refused.here', { namespace: environmentRef.namespace })
           : t('launch.refused.short')}
       </Muted>
       <Button disabled variant="contained" aria-describedby={reason}>

@@ -20,7 +20,7 @@ export const LazyDetails = (props: {
   return (
     <details
       className={props.className}
-      // React also tells of folded parts inside this one.
+      // React also calls this for nested `<details>` elements.
       onToggle={({ currentTarget }) =>
         setOpen(currentTarget.hasAttribute('open'))
       }

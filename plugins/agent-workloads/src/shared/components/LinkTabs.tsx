@@ -57,7 +57,7 @@ export function LinkTabs<Name extends string>(props: {
             value={tab}
             label={props.getLabel(tab)}
             className={classes.tab}
-            // Browsers leave a tab where it is if they show a part of it.
+            // Browsers don't scroll a partly visible tab into view on focus.
             onFocus={({ currentTarget }: FocusEvent<HTMLElement>) =>
               currentTarget.scrollIntoView?.({ block: 'nearest' })
             }

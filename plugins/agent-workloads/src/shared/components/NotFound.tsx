@@ -9,17 +9,17 @@ import { useText } from '../hooks/useText';
 
 /** Says that what the URL names does not exist, and offers the list and another try. */
 export const NotFound = (props: {
-  /** What is gone. */
-  place: EnvironmentRef & { name: string };
+  /** The workload or schedule that wasn't found. */
+  resource: EnvironmentRef & { name: string };
   title: string;
   list: BackLink;
   onRetry(): void;
 }) => {
   const t = useText();
   const { to, label } = props.list;
-  const { cluster, namespace, name } = props.place;
+  const { cluster, namespace, name } = props.resource;
   const environments = useEnvironments().data;
-  // While the portal can't read everything, nobody knows.
+  // Only a complete list proves that the environment was removed.
   const isRemoved =
     environments?.incomplete.length === 0 &&
     environments.items.every(

@@ -1,12 +1,15 @@
 import type { ReactNode } from 'react';
 import { Content } from '@backstage/core-components';
 import { makeStyles, ThemeProvider } from '@material-ui/core/styles';
-import { OWN_DIRECTION, readableTheme } from '../theme/readableTheme';
+import {
+  AUTO_DIRECTION,
+  createAccessibleTheme,
+} from '../theme/createAccessibleTheme';
 
 const useStyles = makeStyles(theme => ({
   content: {
     ...theme.typography.body2,
-    '& p, & li, & dd, & h1, & h2, & h3, & h4, & blockquote': OWN_DIRECTION,
+    '& p, & li, & dd, & h1, & h2, & h3, & h4, & blockquote': AUTO_DIRECTION,
     paddingTop: theme.spacing(2),
     '@media (prefers-reduced-motion: reduce)': {
       '& *, & *::before, & *::after': {
@@ -19,7 +22,7 @@ const useStyles = makeStyles(theme => ({
 
 /** The body of a page. Uses the same font in every app. */
 export const PageContent = ({ children }: { children: ReactNode }) => (
-  <ThemeProvider theme={readableTheme}>
+  <ThemeProvider theme={createAccessibleTheme}>
     <Body>{children}</Body>
   </ThemeProvider>
 );

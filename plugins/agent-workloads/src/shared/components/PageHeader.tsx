@@ -3,7 +3,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import ChevronLeftIcon from '@material-ui/icons/ChevronLeft';
 import type { ReactNode } from 'react';
-import { useArrivalFocus } from '../hooks/useArrivalFocus';
+import { useFocusAfterNavigation } from '../hooks/useFocusAfterNavigation';
 import { ButtonRow } from './ButtonRow';
 import { TabTitle } from './TabTitle';
 
@@ -59,7 +59,7 @@ export const PageHeader = (props: {
           </Link>
         )}
         <Typography
-          ref={useArrivalFocus<HTMLHeadingElement>()}
+          ref={useFocusAfterNavigation<HTMLHeadingElement>()}
           tabIndex={-1}
           variant="h4"
           component="h1"

@@ -2,7 +2,7 @@ import IconButton from '@material-ui/core/IconButton';
 import ChevronLeftIcon from '@material-ui/icons/ChevronLeft';
 import ChevronRightIcon from '@material-ui/icons/ChevronRight';
 import FirstPageIcon from '@material-ui/icons/FirstPage';
-import type { CursorTrail } from '../hooks/useCursorTrail';
+import type { CursorPagination } from '../hooks/useCursorPagination';
 import { useText } from '../hooks/useText';
 import { ButtonRow } from './ButtonRow';
 import { Muted } from './Muted';
@@ -11,16 +11,16 @@ import { Muted } from './Muted';
 export const Pager = (props: {
   /** How many there are, in words. */
   total?: string;
-  trail: CursorTrail;
+  pagination: CursorPagination;
   /** The cursor of the next page. */
   next?: string;
 }) => {
-  const { total, trail, next } = props;
+  const { total, pagination, next } = props;
   const t = useText();
   const buttons = [
-    ['first', FirstPageIcon, trail.first],
-    ['previous', ChevronLeftIcon, trail.previous],
-    ['next', ChevronRightIcon, trail.next(next)],
+    ['first', FirstPageIcon, pagination.first],
+    ['previous', ChevronLeftIcon, pagination.previous],
+    ['next', ChevronRightIcon, pagination.next(next)],
   ] as const;
   const hasPages = buttons.some(([, , onClick]) => onClick);
   if (!hasPages && !total) return null;

@@ -13,28 +13,28 @@ export const PeoplePicker = (props: {
   label: string;
   required?: boolean;
   disabled?: boolean;
-  /** True if another text says the problem. */
-  isWrong?: boolean;
+  /** Marks the field as invalid when the message is shown elsewhere. */
+  isInvalid?: boolean;
   /** Entity refs. */
   value: readonly string[];
   filter: PeopleFilter;
   /** Refs that nobody can choose. */
-  without?: readonly string[];
+  excludedRefs?: readonly string[];
   help?: string;
   problem?: string;
   openOnFocus?: boolean;
   onChange(refs: string[]): void;
 }) => {
-  const { label, value, filter, without = [], onChange } = props;
+  const { label, value, filter, excludedRefs = [], onChange } = props;
   const { help, problem, openOnFocus } = props;
   const t = useText();
   const ownId = useId();
-  const { id = ownId, required, disabled, isWrong = false } = props;
+  const { id = ownId, required, disabled, isInvalid = false } = props;
   // The catalog is not asked before somebody opens the list.
   const [text, setText] = useState<string>();
   const people = usePeople(filter, text);
   const failure = people.error?.message;
-  const name = (ref: string) => (
+  const renderName = (ref: string) => (
     <EntityDisplayName entityRef={ref} hideIcon disableTooltip />
   );
   return (
@@ -47,7 +47,7 @@ export const PeoplePicker = (props: {
       disabled={disabled}
       openOnFocus={openOnFocus}
       value={[...value]}
-      options={(people.data ?? []).filter(ref => !without.includes(ref))}
+      options={(people.data ?? []).filter(ref => !excludedRefs.includes(ref))}
       // The catalog has filtered them.
       filterOptions={options => options}
       filterSelectedOptions
@@ -58,13 +58,13 @@ export const PeoplePicker = (props: {
       onOpen={() => setText(typed => typed ?? '')}
       onInputChange={(event, typed) => event && setText(typed)}
       onChange={(_, refs) => onChange(refs)}
-      renderOption={name}
+      renderOption={renderName}
       renderTags={(refs, tagProps) =>
         refs.map((ref, index) => (
           <Chip
             key={ref}
             size="small"
-            label={name(ref)}
+            label={renderName(ref)}
             {...tagProps({ index })}
           />
         ))
@@ -73,10 +73,11 @@ export const PeoplePicker = (props: {
         <TextField
           {...params}
           label={label}
-          // The chosen people are not in the field, so the browser would still demand a text.
+          // Selected entities are chips, so native validation would treat the
+          // input as empty.
           required={required && value.length === 0}
           InputLabelProps={{ ...params.InputLabelProps, required }}
-          error={isWrong || (problem ?? failure) !== undefined}
+          error={isInvalid || (problem ?? failure) !== undefined}
           helperText={problem ?? failure ?? help}
         />
       )}

@@ -4,19 +4,19 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   getStateText,
-  type Standing,
-  stateOfStep,
-  toneOfGate,
-  toneOfState,
+  type RunStatus,
+  getStepState,
+  getGateTone,
+  getRunTone,
 } from '../theme/tone';
 import { StatusLabel } from './StatusLabel';
 import { useText } from '../hooks/useText';
 
 /** State of a workload. */
-export const StateLabel = ({ of }: { of: Standing }) => {
+export const StateLabel = ({ run }: { run: RunStatus }) => {
   const t = useText();
   return (
-    <StatusLabel tone={toneOfState(of)}>{t(getStateText(of))}</StatusLabel>
+    <StatusLabel tone={getRunTone(run)}>{t(getStateText(run))}</StatusLabel>
   );
 };
 
@@ -26,14 +26,14 @@ export const StepStateLabel = (props: {
   gate?: GateState;
 }) => {
   const t = useText();
-  const state = stateOfStep(props.step, props.gate);
+  const state = getStepState(props.step, props.gate);
   return <StatusLabel tone={state.tone}>{t(state.text)}</StatusLabel>;
 };
 
 export const GateStateLabel = ({ state }: { state: GateState }) => {
   const t = useText();
   return (
-    <StatusLabel tone={toneOfGate(state)}>
+    <StatusLabel tone={getGateTone(state)}>
       {t(`common.gateState.${state}`)}
     </StatusLabel>
   );

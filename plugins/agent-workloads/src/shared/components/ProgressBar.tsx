@@ -1,7 +1,7 @@
 import LinearProgress from '@material-ui/core/LinearProgress';
 import { makeStyles, type Theme } from '@material-ui/core/styles';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { type Standing, type Tone, toneOfState } from '../theme/tone';
+import { type RunStatus, type Tone, getRunTone } from '../theme/tone';
 import { toneColor, toneTint } from '../theme/toneColors';
 import { useText } from '../hooks/useText';
 
@@ -25,10 +25,10 @@ const useStyles = makeStyles<Theme, { tone: Tone }>(theme => ({
 /** Number of finished steps and gates. */
 export const ProgressBar = (props: {
   progress: WorkloadSummary['progress'];
-  of: Standing;
+  run: RunStatus;
 }) => {
   const t = useText();
-  const classes = useStyles({ tone: toneOfState(props.of) });
+  const classes = useStyles({ tone: getRunTone(props.run) });
   const { done, total } = props.progress ?? { done: 0, total: 0 };
   if (total === 0) {
     return <>–</>;

@@ -5,7 +5,7 @@ import { array, constantFrom, sample } from 'fast-check';
 import { QuotingText, RefText } from './RefText';
 import { useText } from '../hooks/useText';
 
-const show = (text: string) =>
+const renderText = (text: string) =>
   renderInTestApp(
     <p>
       <RefText text={text} />
@@ -15,7 +15,9 @@ const show = (text: string) =>
 
 describe('RefText', () => {
   it('links people and groups, and leaves the full stop alone', async () => {
-    await show('2 approvals from group:default/risk or user:default/adam.');
+    await renderText(
+      '2 approvals from group:default/risk or user:default/adam.',
+    );
     expect(
       screen.getAllByRole('link').map(link => link.getAttribute('href')),
     ).toEqual(['/catalog/default/group/risk', '/catalog/default/user/adam']);
@@ -23,7 +25,7 @@ describe('RefText', () => {
   });
 
   it('shows times as the clock of the reader', async () => {
-    await show('Nobody decided until 2026-12-21T23:58:59Z.');
+    await renderText('Nobody decided until 2026-12-21T23:58:59Z.');
     expect(screen.getByText(/^Dec 2[12], 2026/)).toHaveAttribute(
       'datetime',
       '2026-12-21T23:58:59Z',
@@ -31,7 +33,7 @@ describe('RefText', () => {
   });
 
   it('leaves words without refs as they are', async () => {
-    await show('Nothing here: see http://example.com/user');
+    await renderText('Nothing here: see http://example.com/user');
     expect(screen.queryByRole('link')).not.toBeInTheDocument();
   });
 

@@ -1,16 +1,16 @@
 import Tooltip from '@material-ui/core/Tooltip';
 import { useNow } from '../hooks/useNow';
 import { useTimeFormat } from '../hooks/useTimeFormat';
-import { durationBetween, hasDeadline, timeLeft } from '../format/time';
+import { getDuration, hasDeadline, getTimeLeft } from '../format/time';
 import { useText } from '../hooks/useText';
 
 /** A relative time. The exact time is shown on hover and read by screen readers. */
 export const RelativeTime = (props: {
   at?: string;
   short?: boolean;
-  /** Whether it is a time to come. */
+  /** Whether the time is expected to be in the future. */
   isNext?: boolean;
-  /** Where its day counts. Without it, in the time zone of the browser. */
+  /** The time zone for "yesterday" and "tomorrow". Defaults to the browser's. */
   timeZone?: string;
   /** A later time that has passed already. */
   before?: string;
@@ -22,7 +22,8 @@ export const RelativeTime = (props: {
   if (!at) {
     return <>{t('common.notYet')}</>;
   }
-  // The clock of the server can be ahead, and this one stands still for some seconds.
+  // Never show a past event as upcoming: the server's clock may be ahead, and
+  // ours ticks only every 10 seconds.
   const now = isNext
     ? clock
     : Math.max(clock, Date.parse(at), Date.parse(before ?? at));
@@ -39,21 +40,21 @@ export const RelativeTime = (props: {
 export const Elapsed = (props: { from?: string; to?: string }) => {
   const timeFormat = useTimeFormat();
   const now = useNow(props.from && !props.to ? 1000 : 60_000);
-  const ms = durationBetween(props.from, props.to, now);
+  const ms = getDuration(props.from, props.to, now);
   return <>{ms === undefined ? '–' : timeFormat.duration(ms)}</>;
 };
 
 /** The time until a deadline, e.g. "2 days left". The exact deadline is shown on hover. */
 export const TimeLeft = ({ deadline }: { deadline: string }) => {
   const t = useText();
-  const words = useTimeFormat();
-  const ms = timeLeft(deadline, useNow());
+  const timeFormat = useTimeFormat();
+  const ms = getTimeLeft(deadline, useNow());
   if (!hasDeadline(deadline)) return <>{t('common.gateChip.none')}</>;
   return (
-    <time dateTime={deadline} title={words.exact(deadline)}>
+    <time dateTime={deadline} title={timeFormat.exact(deadline)}>
       {ms === undefined
         ? t('common.gateChip.late')
-        : t('common.gateChip.left', { left: words.left(ms) })}
+        : t('common.gateChip.left', { left: timeFormat.left(ms) })}
     </time>
   );
 };

@@ -5,7 +5,10 @@ const LOST_SESSION =
 const NO_CONNECTION =
   'Can’t reach Backstage. Check your connection and try again.';
 
-/** The error in words for people. Browsers say only "Failed to fetch", and backends "Invalid token". */
+/**
+ * Converts any failure to an Error, replacing unhelpful messages such as
+ * "Failed to fetch" and "Invalid token".
+ */
 export function asError(cause: unknown): Error {
   if (!(cause instanceof ApiError))
     return cause instanceof Error ? cause : new Error(String(cause));

@@ -14,11 +14,11 @@ export function formatBytes(bytes: number): string {
 }
 
 /** The start of a digest, enough for people to compare. */
-export function shortDigest(digest: string): string {
+export function shortenDigest(digest: string): string {
   return digest.replace(/^sha256:/, '').slice(0, 12);
 }
 
 /** The name in an entity ref, for small places. */
-export function entityName(ref: string): string {
+export function getEntityName(ref: string): string {
   return ref.slice(ref.lastIndexOf('/') + 1);
 }

@@ -1,5 +1,5 @@
 import type { Text } from '../hooks/useText';
-import { localeFor } from './time';
+import { resolveLocale } from './time';
 
 /** E.g. "$1.20", "at least $0.0004" or "unknown". */
 export function formatCost(
@@ -9,7 +9,7 @@ export function formatCost(
 ): string {
   if (costUsd === undefined || (costUsd === 0 && isLowerBound))
     return t('common.unknown');
-  const locale = localeFor(t('common.locale'), navigator.languages);
+  const locale = resolveLocale(t('common.locale'), navigator.languages);
   const amount = costUsd.toLocaleString(locale, {
     style: 'currency',
     currency: 'USD',

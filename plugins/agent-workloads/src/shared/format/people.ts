@@ -2,7 +2,7 @@
 export type PeopleFilter = Array<Record<string, string | string[]>>;
 
 /** Finds the approvers: the named users, and the members of the named groups. */
-export function approversFilter(approvers: readonly string[]): PeopleFilter {
+export function toApproversFilter(approvers: readonly string[]): PeopleFilter {
   return approvers.map((ref): PeopleFilter[number] => {
     // The resource's schema allows only full refs.
     const [kind = '', namespace = '', name = ''] = ref.split(/[:/]/);

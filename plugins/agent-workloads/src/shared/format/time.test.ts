@@ -1,4 +1,9 @@
-import { durationBetween, localeFor, timeLeft, createTimeFormat } from './time';
+import {
+  getDuration,
+  resolveLocale,
+  getTimeLeft,
+  createTimeFormat,
+} from './time';
 
 const timeFormat = createTimeFormat('en');
 
@@ -34,18 +39,18 @@ describe('what is left', () => {
   });
 });
 
-describe('durationBetween', () => {
+describe('getDuration', () => {
   it('is not known before the start', () => {
-    expect(durationBetween(undefined, undefined, NOW)).toBeUndefined();
+    expect(getDuration(undefined, undefined, NOW)).toBeUndefined();
   });
   it('runs to now while there is no end', () => {
     const start = new Date(NOW - 5 * SECOND).toISOString();
-    expect(durationBetween(start, undefined, NOW)).toBe(5 * SECOND);
+    expect(getDuration(start, undefined, NOW)).toBe(5 * SECOND);
   });
   it('stands still after the end', () => {
     const start = new Date(NOW - 9 * SECOND).toISOString();
     const end = new Date(NOW - 7 * SECOND).toISOString();
-    expect(durationBetween(start, end, NOW)).toBe(2 * SECOND);
+    expect(getDuration(start, end, NOW)).toBe(2 * SECOND);
   });
 });
 
@@ -110,11 +115,11 @@ describe('a time in a time zone', () => {
   });
 });
 
-describe('timeLeft', () => {
+describe('getTimeLeft', () => {
   it('ends at the deadline', () => {
     const deadline = new Date(NOW).toISOString();
-    expect(timeLeft(deadline, NOW)).toBeUndefined();
-    expect(timeLeft(deadline, NOW - 1)).toBe(1);
+    expect(getTimeLeft(deadline, NOW)).toBeUndefined();
+    expect(getTimeLeft(deadline, NOW - 1)).toBe(1);
   });
 });
 
@@ -128,13 +133,13 @@ describe('times in another language', () => {
   });
 });
 
-describe('localeFor', () => {
+describe('resolveLocale', () => {
   it.each([
     ['en', ['de-DE', 'en-GB', 'en-US'], 'en-GB', 'as the person writes it'],
     ['en', ['de-DE'], 'en', 'the language of the texts, not the browser’s'],
     ['en', ['en-US@posix'], 'en', 'what Intl refuses is passed over'],
     ['zh-TW', ['zh-CN'], 'zh-TW', 'another script would mix'],
   ])('%s for a browser in %j is %s: %s', (language, browser, locale) => {
-    expect(localeFor(language, browser)).toBe(locale);
+    expect(resolveLocale(language, browser)).toBe(locale);
   });
 });

@@ -125,7 +125,7 @@ export function createTimeFormat(locale: string): TimeFormat {
 /** The number of the calendar day in a time zone. */
 function getDayNumber(ms: number, timeZone?: string): number {
   try {
-    // Swedes write dates like 2026-12-25.
+    // The Swedish locale formats dates as YYYY-MM-DD.
     const date = new Intl.DateTimeFormat('sv', { timeZone }).format(ms);
     return Date.parse(date) / DAY;
   } catch (error) {
@@ -136,7 +136,7 @@ function getDayNumber(ms: number, timeZone?: string): number {
 }
 
 /** The locale for a language. Includes the region from the browser's settings, if the browser uses this language. */
-export function localeFor(
+export function resolveLocale(
   language: string,
   preferred: readonly string[],
 ): string {
@@ -176,7 +176,7 @@ function splitDuration(ms: number): Part[] {
 }
 
 /** Time from start to end, or until now while it runs. Undefined before the start. */
-export function durationBetween(
+export function getDuration(
   startedAt: string | undefined,
   finishedAt: string | undefined,
   now: number,
@@ -189,7 +189,7 @@ export function durationBetween(
 }
 
 /** Time until the deadline. Undefined after it. */
-export function timeLeft(deadline: string, now: number): number | undefined {
+export function getTimeLeft(deadline: string, now: number): number | undefined {
   const left = Date.parse(deadline) - now;
   return left > 0 ? left : undefined;
 }

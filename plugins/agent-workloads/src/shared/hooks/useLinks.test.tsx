@@ -1,9 +1,9 @@
 import { aWorkload } from '../../../dev/examples';
-import { parseSourceRef } from '../../launch/launchStart';
-import { linksBelow } from './useLinks';
+import { parseSourceRef } from '../../launch/initialForm';
+import { createLinks } from './useLinks';
 
 it('tells apart archived runs of one name, also on the launch page', () => {
-  const links = linksBelow('/runs');
+  const links = createLinks('/runs');
   const live = aWorkload(0, { name: 'first', uid: 'new' });
   const archived = { ...live, uid: 'old', archived: true };
   const page = `/runs/${live.cluster}/${live.namespace}/first`;

@@ -19,7 +19,7 @@ type Query = Readonly<Record<string, string | number | undefined>>;
 type RunRef = WorkloadRef & Partial<Pick<WorkloadSummary, 'archived'>>;
 
 /** A run or a schedule, with its pipeline. */
-type Launched = RunRef & {
+type LaunchSource = RunRef & {
   pipeline: Pick<PipelineView, 'kind' | 'name'>;
 };
 
@@ -28,11 +28,11 @@ export type Links = {
   workloads(): string;
   launch(query?: Query): string;
   /** The launch page with the values of an earlier run. Without `attempt`, those of its newest one. */
-  launchAgain(workload: Launched, attempt?: number): string;
+  launchAgain(workload: LaunchSource, attempt?: number): string;
   /** The launch page, to change what a schedule launches. */
-  changeSchedule(schedule: Launched): string;
+  changeSchedule(schedule: LaunchSource): string;
   /** The form that changes a pipeline or an environment. */
-  change(place: EnvironmentRef & { pipeline?: string }): string;
+  change(ref: EnvironmentRef & { pipeline?: string }): string;
   approvals(): string;
   workload(ref: RunRef, tab?: WorkloadTab, query?: Query): string;
   /** Also names the overview, which isn't always the tab that a run opens on. */
@@ -62,7 +62,7 @@ export type Links = {
 export function useLinks(): Links {
   const root = useRouteRef(rootRouteRef)();
   const isInApprovals = useIsInApprovals();
-  return useMemo(() => linksBelow(root, isInApprovals), [root, isInApprovals]);
+  return useMemo(() => createLinks(root, isInApprovals), [root, isInApprovals]);
 }
 
 /** A run that was opened from Approvals. It always names its tab, so it can't be taken for a run in a cluster "approvals". */
@@ -77,7 +77,7 @@ export function useIsInApprovals(): boolean {
 }
 
 /** Identifies a pipeline in a URL. */
-export function pipelineKey(
+export function toPipelineKey(
   pipeline: Pick<PipelineView, 'cluster' | 'namespace' | 'name' | 'kind'>,
 ): string {
   const { cluster, namespace, kind, name } = pipeline;
@@ -85,18 +85,18 @@ export function pipelineKey(
 }
 
 /** The uid in the URL of a workload. A live one needs none, because no newer one has its name. */
-export const uidIn = ({ uid, archived }: RunRef): string | undefined =>
+export const getUidParam = ({ uid, archived }: RunRef): string | undefined =>
   archived === false ? undefined : uid;
 
 /** The attempt in the URL of a workload. The newest one needs none. */
-export const attemptIn = (
+export const getAttemptParam = (
   workload: { attempt: number },
   attempt: number,
 ): number | undefined => (attempt === workload.attempt ? undefined : attempt);
 
-export function linksBelow(root: string, isInApprovals = false): Links {
+export function createLinks(root: string, isInApprovals = false): Links {
   const base = root.replace(/\/$/, '');
-  const pathOf = ({ cluster, namespace, name }: WorkloadRef) =>
+  const toPath = ({ cluster, namespace, name }: WorkloadRef) =>
     [cluster, namespace, name].map(encodeURIComponent).join('/');
   const url = (path: string, query: Query = {}) => {
     const values = Object.entries(query).flatMap(([name, value]) =>
@@ -107,13 +107,13 @@ export function linksBelow(root: string, isInApprovals = false): Links {
   const launch = (query?: Query) => url(`${base}/launch`, query);
   const launchFrom = (
     name: 'like' | 'schedule',
-    launched: Launched,
-    which: ReadonlyArray<string | number | undefined> = [],
+    launched: LaunchSource,
+    suffix: ReadonlyArray<string | number | undefined> = [],
   ) => {
     const { cluster, namespace, pipeline } = launched;
     return launch({
-      pipeline: pipelineKey({ cluster, namespace, ...pipeline }),
-      [name]: [cluster, namespace, launched.name, ...which]
+      pipeline: toPipelineKey({ cluster, namespace, ...pipeline }),
+      [name]: [cluster, namespace, launched.name, ...suffix]
         .join('/')
         .replace(/\/+$/, ''),
     });
@@ -122,36 +122,36 @@ export function linksBelow(root: string, isInApprovals = false): Links {
     workloads: () => base || '/',
     launch,
     launchAgain: (workload, attempt) =>
-      launchFrom('like', workload, [attempt, uidIn(workload)]),
+      launchFrom('like', workload, [attempt, getUidParam(workload)]),
     changeSchedule: schedule => launchFrom('schedule', schedule),
     change: ({ cluster, namespace, pipeline }) =>
       url(`${base}/change`, { cluster, namespace, pipeline }),
     approvals: () => `${base}/approvals`,
     workload: (ref, tab = 'overview', query = {}) =>
       tab === 'overview' && !isInApprovals
-        ? url(`${base}/${pathOf(ref)}`, { uid: uidIn(ref), ...query })
+        ? url(`${base}/${toPath(ref)}`, { uid: getUidParam(ref), ...query })
         : links.tab(ref, tab, query),
     tab: (ref, tab, query) =>
-      url(`${isInApprovals ? links.approvals() : base}/${pathOf(ref)}/${tab}`, {
-        uid: uidIn(ref),
+      url(`${isInApprovals ? links.approvals() : base}/${toPath(ref)}/${tab}`, {
+        uid: getUidParam(ref),
         ...query,
       }),
     gate: (ref, { nodeId }) => links.workload(ref, 'gate', { gate: nodeId }),
     step: (workload, attempt, nodeId) =>
       links.workload(workload, 'overview', {
         node: nodeId,
-        attempt: attemptIn(workload, attempt),
+        attempt: getAttemptParam(workload, attempt),
       }),
     batches: () => `${base}/batches`,
     batch: id => `${base}/batches/${encodeURIComponent(id)}`,
     schedules: () => `${base}/schedules`,
     pipelines: () => `${base}/pipelines`,
     pipeline: (ref, tab = 'policy') =>
-      `${base}/pipelines/${pathOf(ref)}/${tab}`,
+      `${base}/pipelines/${toPath(ref)}/${tab}`,
     insights: () => `${base}/insights`,
     emergencyStops: stop => url(`${base}/emergency-stops`, { stop }),
     setup: () => `${base}/setup`,
-    schedule: ref => `${base}/schedules/${pathOf(ref)}`,
+    schedule: ref => `${base}/schedules/${toPath(ref)}`,
   };
   return links;
 }

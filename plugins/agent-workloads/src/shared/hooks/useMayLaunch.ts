@@ -7,15 +7,15 @@ import { usePipelines } from './usePipelines';
  * Whether the user may launch in a namespace, or anywhere. True while this is unknown: the launch page explains more,
  * and the backend checks again.
  */
-export function useMayLaunch(place?: EnvironmentRef): boolean {
+export function useMayLaunch(ref?: EnvironmentRef): boolean {
   const environments = (useEnvironments().data?.items ?? []).filter(
-    each => !place || isSameEnvironment(each, place),
+    each => !ref || isSameEnvironment(each, ref),
   );
   const isAllowed =
     environments.length === 0 ||
     environments.some(({ mayLaunch }) => mayLaunch);
   // Connected namespaces aren't among the environments.
-  const enabled = !isAllowed && !place;
+  const enabled = !isAllowed && !ref;
   const pipelines = usePipelines({ enabled }).data?.items ?? [];
   return enabled
     ? pipelines.some(

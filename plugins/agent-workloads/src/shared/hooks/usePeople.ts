@@ -3,16 +3,16 @@ import { stringifyEntityRef } from '@backstage/catalog-model';
 import { catalogApiRef } from '@backstage/plugin-catalog-react';
 import type { PeopleFilter } from '../format/people';
 import { useServerQuery } from './useServerQuery';
-import { useSettled } from './useSettled';
+import { useDebouncedValue } from './useDebouncedValue';
 
-const TYPING_MS = 250;
-const MAX_FOUND = 20;
+const DEBOUNCE_MS = 250;
+const MAX_RESULTS = 20;
 const NAMES = ['metadata.name', 'metadata.title', 'spec.profile.displayName'];
 
 /** Finds refs of users and groups by a part of their name. Finds nobody while `text` is undefined. */
 export function usePeople(filter: PeopleFilter, text: string | undefined) {
   const catalog = useApi(catalogApiRef);
-  const term = useSettled(text, TYPING_MS);
+  const term = useDebouncedValue(text, DEBOUNCE_MS);
   return useServerQuery(['people', filter, term], async () => {
     if (term === undefined) return [];
     const { items } = await catalog.queryEntities({
@@ -20,7 +20,7 @@ export function usePeople(filter: PeopleFilter, text: string | undefined) {
       fullTextFilter: { term, fields: NAMES },
       fields: ['kind', 'metadata.namespace', 'metadata.name'],
       orderFields: { field: 'metadata.name', order: 'asc' },
-      limit: MAX_FOUND,
+      limit: MAX_RESULTS,
     });
     return items.map(entity => stringifyEntityRef(entity));
   });
@@ -32,7 +32,8 @@ function useIdentity() {
 }
 
 /** The entity ref of the user. Undefined while it loads. */
-export const useMe = (): string | undefined => useIdentity()?.userEntityRef;
+export const useUserEntityRef = (): string | undefined =>
+  useIdentity()?.userEntityRef;
 
 /** The group of the user. Undefined while it loads, and if there are several. */
 export function useOwnGroup(): string | undefined {

@@ -53,7 +53,7 @@ function setUp() {
   return { signals, calls, answers, ask, wrapper, live };
 }
 
-const pass = (ms: number) =>
+const advanceTime = (ms: number) =>
   act(async () => void (await jest.advanceTimersByTimeAsync(ms)));
 
 beforeEach(() => jest.useFakeTimers());
@@ -64,7 +64,7 @@ describe('useLiveQuery', () => {
   async function start() {
     const given = setUp();
     const rendered = given.live();
-    await pass(1);
+    await advanceTime(1);
     expect(rendered.result.current).toMatchObject(VALUE);
     return { ...given, ...rendered };
   }
@@ -73,7 +73,7 @@ describe('useLiveQuery', () => {
     const { live, signals } = setUp();
     jest.spyOn(signals, 'subscribe').mockImplementation(fail('no randomUUID'));
     const { result } = live();
-    await pass(1);
+    await advanceTime(1);
     expect(result.current).toMatchObject(VALUE);
   });
 
@@ -81,13 +81,13 @@ describe('useLiveQuery', () => {
     const { live, calls, signals } = setUp();
     const [one, other] = [live(), live()];
     expect(one.result.current).toMatchObject(LOADING);
-    await pass(1);
+    await advanceTime(1);
     expect(other.result.current).toMatchObject(VALUE);
     expect(calls).toHaveLength(1);
     signals.send(SIGNAL);
-    await pass(300);
+    await advanceTime(300);
     expect(calls).toHaveLength(2);
-    await pass(15_000);
+    await advanceTime(15_000);
     expect(calls).toHaveLength(3);
   });
 
@@ -97,18 +97,18 @@ describe('useLiveQuery', () => {
     answers.push(() => 'other');
     const { result } = live();
     expect(result.current).toMatchObject(LOADING);
-    await pass(1);
+    await advanceTime(1);
     expect(result.current).toMatchObject({ data: 'other', error: null });
   });
 
   it('asks again after a signal, once for a burst, and not for other signals', async () => {
     const { signals, calls } = await start();
     signals.send({ uid: 'other' });
-    await pass(300);
+    await advanceTime(300);
     expect(calls).toHaveLength(1);
     signals.send(SIGNAL);
     signals.send(SIGNAL);
-    await pass(300);
+    await advanceTime(300);
     expect(calls).toHaveLength(2);
   });
 
@@ -116,7 +116,7 @@ describe('useLiveQuery', () => {
     const { signals, calls } = await start();
     for (let i = 0; i < 10; i++) {
       signals.send(SIGNAL);
-      await pass(100);
+      await advanceTime(100);
     }
     expect(calls.length).toBeGreaterThan(2);
   });
@@ -124,11 +124,11 @@ describe('useLiveQuery', () => {
   it('asks for a list at once after a quiet time, and every 2 seconds in a busy portal', async () => {
     const { ask, calls, signals, wrapper } = setUp();
     renderHook(() => useLiveQuery(['list'], ask), { wrapper });
-    await pass(5_000);
+    await advanceTime(5_000);
     const signalsFor = async (seconds: number) => {
       for (let i = 0; i < 10 * seconds; i++) {
         signals.send({ uid: `w-${i}` });
-        await pass(100);
+        await advanceTime(100);
       }
       return calls.length;
     };
@@ -142,12 +142,12 @@ describe('useLiveQuery', () => {
     answers.push(() => new Promise<string>(resolve => (answer = resolve)));
     act(() => result.current.refetch());
     signals.send(SIGNAL);
-    await pass(300);
+    await advanceTime(300);
     signals.send(SIGNAL);
-    await pass(300);
+    await advanceTime(300);
     expect(calls).toHaveLength(2);
     answer('from before the change');
-    await pass(1);
+    await advanceTime(1);
     expect(calls).toHaveLength(3);
     expect(result.current).toMatchObject(VALUE);
   });
@@ -159,11 +159,11 @@ describe('useLiveQuery', () => {
       jest.spyOn(document, 'visibilityState', 'get').mockReturnValue('hidden'),
     ];
     signals.send(SIGNAL);
-    await pass(60_000);
+    await advanceTime(60_000);
     expect(calls).toHaveLength(1);
     hidden.forEach(spy => spy.mockRestore());
     document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));
-    await pass(1);
+    await advanceTime(1);
     expect(calls).toHaveLength(2);
   });
 
@@ -171,11 +171,11 @@ describe('useLiveQuery', () => {
     const { calls, answers, result } = await start();
     answers.push(() => new Promise(() => {}));
     act(() => result.current.refetch());
-    await pass(20_001);
+    await advanceTime(20_001);
     expect(result.current).toMatchObject({ data: 'value', error: LATE });
     expect(calls).toHaveLength(2);
     expect(calls[1]?.aborted).toBe(true);
-    await pass(15_000);
+    await advanceTime(15_000);
     expect(result.current).toMatchObject(VALUE);
   });
 
@@ -187,9 +187,9 @@ describe('useLiveQuery', () => {
       () => JSON.parse(JSON.stringify([...rows, { uid: 'new' }])),
     );
     act(() => result.current.refetch());
-    await pass(1);
+    await advanceTime(1);
     act(() => result.current.refetch());
-    await pass(1);
+    await advanceTime(1);
     const [a, b] = result.current.data as object[];
     expect(a).toBe(rows[0]);
     expect(b).toBe(rows[1]);
@@ -207,8 +207,8 @@ describe('useLiveQuery', () => {
         () => 'changed',
       );
       act(() => result.current.refetch());
-      await pass(1);
-      await pass(ms);
+      await advanceTime(1);
+      await advanceTime(ms);
       expect(result.current).toMatchObject({ data: 'changed', error: null });
     },
   );
@@ -217,7 +217,7 @@ describe('useLiveQuery', () => {
     const { result, answers } = await start();
     answers.push(fail('gone'));
     act(() => result.current.refetch());
-    await pass(1);
+    await advanceTime(1);
     expect(result.current).toMatchObject({
       data: 'value',
       error: { message: 'gone' },
@@ -228,15 +228,15 @@ describe('useLiveQuery', () => {
     const { answers, live } = setUp();
     answers.push(fail('down'), fail('still down'));
     const { result } = live();
-    await pass(1);
+    await advanceTime(1);
     expect(result.current).toMatchObject({
       data: undefined,
       error: { message: 'down' },
     });
-    await pass(15_000);
+    await advanceTime(15_000);
     expect(result.current.error?.message).toBe('still down');
     act(() => result.current.refetch());
-    await pass(1);
+    await advanceTime(1);
     expect(result.current).toMatchObject(VALUE);
   });
 
@@ -262,14 +262,14 @@ describe('useServerQuery', () => {
       ({ enabled }) => useServerQuery(['a'], ask, { enabled }),
       { wrapper, initialProps: { enabled: false } },
     );
-    await pass(1);
+    await advanceTime(1);
     expect(calls).toHaveLength(0);
     rerender({ enabled: true });
     signals.send(SIGNAL);
-    await pass(60_000);
+    await advanceTime(60_000);
     expect(calls).toHaveLength(1);
     act(() => result.current.refetch());
-    await pass(1);
+    await advanceTime(1);
     expect(calls).toHaveLength(2);
   });
 
@@ -283,7 +283,7 @@ describe('useServerQuery', () => {
       ],
       { wrapper },
     );
-    await pass(20_001);
+    await advanceTime(20_001);
     const [data, file] = result.current;
     expect(data).toMatchObject({ data: undefined, error: LATE });
     expect(file).toMatchObject(LOADING);
@@ -301,10 +301,10 @@ it('takes a value from another answer while that is fresh', async () => {
     },
   );
   expect(count.result.current.data).toBe(7);
-  await pass(14_000);
+  await advanceTime(14_000);
   expect(calls).toHaveLength(0);
   await act(() => result.current.refetchQueries({ queryKey: ['count'] }));
-  await pass(1);
+  await advanceTime(1);
   expect(count.result.current).toMatchObject(VALUE);
 });
 

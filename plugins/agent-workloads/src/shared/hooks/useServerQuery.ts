@@ -23,12 +23,12 @@ const POLL_MS = 15_000;
 const WAITING_POLL_MS = 5_000;
 /** Signals come in bursts. One request serves all of them. */
 const SIGNAL_DELAY_MS = 250;
-/** In a large portal, something in a list changes all the time. */
-const LIST_PACE_MS = 2_000;
-/** After this time, no response will come. */
-const TIME_LIMIT_MS = 20_000;
+/** Limits how often signals refetch a list, which changes constantly in a large installation. */
+const LIST_THROTTLE_MS = 2_000;
+/** Requests are aborted after this time. */
+const TIMEOUT_MS = 20_000;
 
-/** Asks the server. The signal aborts the request when nobody needs the answer any more. */
+/** Fetches a query's data. The signal aborts the request once the result is no longer needed. */
 type QueryFunction<T> = (
   api: AgentWorkloadsApi,
   options: { signal: AbortSignal },
@@ -43,8 +43,9 @@ export type ServerQuery<T> = Pick<
 };
 
 /**
- * Each backend has one cache for everything that the plugin shows, so it works wherever an app mounts its parts. No user
- * sees the answers of another one, because Backstage loads the page again when somebody signs out.
+ * One cache per API client, so that the plugin's components need no provider.
+ * Data can't leak between users, because Backstage reloads the page on
+ * sign-out.
  */
 const clients = new WeakMap<AgentWorkloadsApi, QueryClient>();
 
@@ -52,12 +53,12 @@ export function useQueryClient(): QueryClient {
   const api = useApi(agentWorkloadsApiRef);
   const cached = clients.get(api);
   if (cached) return cached;
-  // A portal without internet works too, so don't wait until the browser is online.
-  const always = { networkMode: 'always', retry: false } as const;
+  // Backstage may be reachable even if the browser reports being offline.
+  const defaults = { networkMode: 'always', retry: false } as const;
   const client = new QueryClient({
-    defaultOptions: { queries: always, mutations: always },
+    defaultOptions: { queries: defaults, mutations: defaults },
   });
-  // From now on, it notices when the tab becomes visible.
+  // Subscribes to window focus events.
   client.mount();
   clients.set(api, client);
   return client;
@@ -101,7 +102,10 @@ function useData<T>(
         try {
           return await (isFile
             ? queryFn(api, { signal })
-            : inTime(limited => queryFn(api, { signal: limited }), signal));
+            : withTimeout(
+                limited => queryFn(api, { signal: limited }),
+                signal,
+              ));
         } catch (cause) {
           throw asError(cause);
         }
@@ -111,7 +115,8 @@ function useData<T>(
   );
   return {
     data,
-    // While the library tries again to get the first data, the error is only the reason for that.
+    // While TanStack Query retries the first load, the error is only in
+    // `failureReason`.
     error: error ?? failureReason,
     refetch() {
       const filters = { queryKey, exact: true };
@@ -149,7 +154,10 @@ export function useLiveQuery<T>(
   queryKey: QueryKey,
   queryFn: QueryFunction<T>,
   options: {
-    /** Whether a signal about the workload with this uid is about the data. Without it, the data is a list of many. */
+    /**
+     * Whether a signal for this workload should trigger a refetch. If omitted,
+     * every signal does, throttled as for a list.
+     */
     isAffectedBy?(uid: string, data: NoInfer<T> | undefined): boolean;
     /** Whether a change is likely soon, e.g. the end of a run. */
     isWaiting?(data: NoInfer<T>): boolean;
@@ -178,34 +186,34 @@ export function useLiveQuery<T>(
   });
   useSignals(({ uid }) => {
     if (document.hidden) return;
-    if (!isAffectedBy) void refetchSoon(client, queryKey, LIST_PACE_MS);
+    if (!isAffectedBy) void refetchSoon(client, queryKey, LIST_THROTTLE_MS);
     else if (isAffectedBy(uid, query.data))
       void refetchSoon(client, queryKey, 0);
   });
   return query;
 }
 
-/** Queries that wait for the end of a burst. */
-const announced = new WeakSet<Query>();
+/** Queries for which a refetch is already scheduled. */
+const pendingRefetches = new WeakSet<Query>();
 
 /**
- * Asks again after a signal, once for all components and for all signals of a burst. Between two answers, at least `paceMs`
- * pass.
+ * Schedules one refetch for a burst of signals, shared by all components, at
+ * least `throttleMs` after the last response.
  */
 async function refetchSoon(
   client: QueryClient,
   queryKey: QueryKey,
-  paceMs: number,
+  throttleMs: number,
 ): Promise<void> {
   const filters = { queryKey, exact: true };
   const query = client.getQueryCache().find(filters);
-  if (!query || announced.has(query)) return;
-  announced.add(query);
-  const next = query.state.dataUpdatedAt + paceMs - Date.now();
+  if (!query || pendingRefetches.has(query)) return;
+  pendingRefetches.add(query);
+  const next = query.state.dataUpdatedAt + throttleMs - Date.now();
   // Somebody may have set the clock back.
-  const delayMs = Math.max(SIGNAL_DELAY_MS, Math.min(next, paceMs));
+  const delayMs = Math.max(SIGNAL_DELAY_MS, Math.min(next, throttleMs));
   await new Promise(resolve => setTimeout(resolve, delayMs));
-  announced.delete(query);
+  pendingRefetches.delete(query);
   // The answer of a running request may be older than the change.
   await query.promise?.catch(() => {});
   await client.refetchQueries(
@@ -215,29 +223,29 @@ async function refetchSoon(
 }
 
 /** Aborts a request that takes too long, or that nobody needs any more. */
-async function inTime<T>(
+async function withTimeout<T>(
   request: (signal: AbortSignal) => Promise<T>,
-  unneeded: AbortSignal,
+  callerSignal: AbortSignal,
 ): Promise<T> {
   const controller = new AbortController();
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const late = new Promise<never>((_, reject) => {
+  const timeout = new Promise<never>((_, reject) => {
     timer = setTimeout(() => {
-      const seconds = TIME_LIMIT_MS / 1000;
+      const seconds = TIMEOUT_MS / 1000;
       const message = `The backend didn’t respond within ${seconds} seconds.`;
       reject(new ApiError(0, message));
       controller.abort();
-    }, TIME_LIMIT_MS);
+    }, TIMEOUT_MS);
   });
-  unneeded.addEventListener('abort', () => controller.abort());
+  callerSignal.addEventListener('abort', () => controller.abort());
   try {
-    return await Promise.race([request(controller.signal), late]);
+    return await Promise.race([request(controller.signal), timeout]);
   } finally {
     clearTimeout(timer);
   }
 }
 
-/** Something that the user starts. */
+/** The parts of a TanStack Query mutation that components use. */
 export type ServerMutation<T, I = void> = Pick<
   UseMutationResult<T, Error, I>,
   'data' | 'error' | 'isPending' | 'isSuccess'

@@ -22,7 +22,8 @@ export function useSignals(onSignal: (signal: WorkloadSignal) => void): void {
       );
       return () => subscription.unsubscribe();
     } catch {
-      // Without https, Backstage's client can't subscribe. Pages also ask for news from time to time.
+      // Backstage's signals client can't subscribe without HTTPS. Polling still
+      // keeps pages up to date.
       return undefined;
     }
   }, [signals]);

@@ -1,5 +1,9 @@
 import { useText } from './useText';
-import { localeFor, type TimeFormat, createTimeFormat } from '../format/time';
+import {
+  resolveLocale,
+  type TimeFormat,
+  createTimeFormat,
+} from '../format/time';
 
 /** By language. Formats take long to make, and a table has a thousand durations. */
 const formats = new Map<string, TimeFormat>();
@@ -7,9 +11,9 @@ const formats = new Map<string, TimeFormat>();
 /** Formats times in the language of the page's texts. */
 export function useTimeFormat(): TimeFormat {
   const language = useText()('common.locale');
-  const words =
+  const timeFormat =
     formats.get(language) ??
-    createTimeFormat(localeFor(language, navigator.languages));
-  formats.set(language, words);
-  return words;
+    createTimeFormat(resolveLocale(language, navigator.languages));
+  formats.set(language, timeFormat);
+  return timeFormat;
 }

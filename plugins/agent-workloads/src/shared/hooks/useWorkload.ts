@@ -3,7 +3,7 @@ import {
   type WorkloadDetail,
   type WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { uidIn } from './useLinks';
+import { getUidParam } from './useLinks';
 import { useLiveQuery } from './useServerQuery';
 
 /** Signals contain only the uid, so the page must know it. */
@@ -12,7 +12,7 @@ type KnownWorkload = WorkloadRef & Pick<WorkloadDetail, 'uid'>;
 const isWaiting = ({ phase }: Pick<WorkloadDetail, 'phase'>) =>
   !isFinalPhase(phase);
 
-const onlyOf =
+const matchUid =
   ({ uid }: KnownWorkload) =>
   (changed: string) =>
     changed === uid;
@@ -20,7 +20,10 @@ const onlyOf =
 /** Steps store their files before their run ends. Some stores list them a little later. */
 const LATE_FILES_MS = 60_000;
 
-/** Whether the files of an attempt can't change any more. Each look at them costs requests to their store. */
+/**
+ * Whether an attempt's artifacts are final, so that polling can stop. Each
+ * listing costs S3 requests.
+ */
 export function hasAllFiles(
   { attempts, finishedAt }: Pick<WorkloadDetail, 'attempts' | 'finishedAt'>,
   attempt: number,
@@ -33,8 +36,8 @@ export function hasAllFiles(
 /** One workload, live. Without `attempt`, the current one. */
 export function useWorkload(ref: WorkloadRef, attempt?: number) {
   const { cluster, namespace, name } = ref;
-  // The page and its parts share one answer.
-  const uid = attempt === undefined ? uidIn(ref) : ref.uid;
+  // Normalize the key, so that the page and its components share one query.
+  const uid = attempt === undefined ? getUidParam(ref) : ref.uid;
   return useLiveQuery(
     ['workload', cluster, namespace, name, uid, attempt],
     (api, options) =>
@@ -52,7 +55,10 @@ export function useWorkload(ref: WorkloadRef, attempt?: number) {
 }
 
 /** The workload as one of its attempts ran it: its spec, its gates, and how it ended. */
-export function useRecord(workload: WorkloadDetail, attempt: number) {
+export function useWorkloadAtAttempt(
+  workload: WorkloadDetail,
+  attempt: number,
+) {
   const isCurrent = attempt === workload.attempt;
   return useWorkload(workload, isCurrent ? undefined : attempt);
 }
@@ -62,7 +68,7 @@ export function useAttempt(ref: KnownWorkload, attempt: number) {
   return useLiveQuery(
     ['attempt', ref.uid, attempt],
     (api, options) => api.getAttempt(ref, attempt, options),
-    { isAffectedBy: onlyOf(ref), isWaiting },
+    { isAffectedBy: matchUid(ref), isWaiting },
   );
 }
 
@@ -71,7 +77,7 @@ export function useEvents(ref: KnownWorkload, attempt: number) {
   return useLiveQuery(
     ['events', ref.uid, attempt],
     (api, options) => api.listEvents(ref, attempt, options),
-    { isAffectedBy: onlyOf(ref) },
+    { isAffectedBy: matchUid(ref) },
   );
 }
 
@@ -80,6 +86,9 @@ export function useResults(workload: WorkloadDetail, attempt: number) {
   return useLiveQuery(
     ['results', workload.uid, attempt],
     (api, options) => api.listResults(workload, attempt, options),
-    { isAffectedBy: onlyOf(workload), isFinal: hasAllFiles(workload, attempt) },
+    {
+      isAffectedBy: matchUid(workload),
+      isFinal: hasAllFiles(workload, attempt),
+    },
   );
 }

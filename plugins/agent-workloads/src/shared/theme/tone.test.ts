@@ -1,38 +1,38 @@
-import { stateOfStep, toneOfState } from './tone';
+import { getStepState, getRunTone } from './tone';
 
-describe('stateOfStep', () => {
+describe('getStepState', () => {
   it('says how a gate was closed, which Argo calls failed', () => {
-    expect(stateOfStep({ phase: 'Failed' }, 'Rejected')).toEqual({
+    expect(getStepState({ phase: 'Failed' }, 'Rejected')).toEqual({
       text: 'common.gateState.Rejected',
       tone: 'rejected',
     });
   });
 
   it('leaves a step, and a gate that waits, with their own state', () => {
-    expect(stateOfStep({ phase: 'Failed' })).toMatchObject({
+    expect(getStepState({ phase: 'Failed' })).toMatchObject({
       text: 'common.nodePhase.Failed',
     });
-    expect(stateOfStep({ phase: 'Waiting' }, 'Waiting').text).toBe(
+    expect(getStepState({ phase: 'Waiting' }, 'Waiting').text).toBe(
       'common.nodePhase.Waiting',
     );
   });
 
   it('says that a step failed and is tried again, which Argo calls running', () => {
     const tries = [{ id: '0', phase: 'Failed' as const }];
-    expect(stateOfStep({ phase: 'Running', tries }).tone).toBe('retrying');
-    expect(stateOfStep({ phase: 'Succeeded', tries }).tone).toBe('ok');
+    expect(getStepState({ phase: 'Running', tries }).tone).toBe('retrying');
+    expect(getStepState({ phase: 'Succeeded', tries }).tone).toBe('ok');
   });
 
   it('says that a step can’t start, which Argo calls pending', () => {
     const blocked = { message: 'There is no such image' };
-    expect(stateOfStep({ phase: 'Pending', blocked }).tone).toBe('blocked');
+    expect(getStepState({ phase: 'Pending', blocked }).tone).toBe('blocked');
   });
 });
 
 it('never shows a run as a success that found nothing, or did something unapproved', () => {
   const run = { state: 'Completed', standing: 'Differs' } as const;
-  expect(toneOfState(run)).toBe('failed');
-  expect(toneOfState({ ...run, standing: 'NothingFound' })).toBe('empty');
-  expect(toneOfState({ state: 'Completed' })).toBe('ok');
-  expect(toneOfState({ ...run, standing: 'Newer' })).toBe('ok');
+  expect(getRunTone(run)).toBe('failed');
+  expect(getRunTone({ ...run, standing: 'NothingFound' })).toBe('empty');
+  expect(getRunTone({ state: 'Completed' })).toBe('ok');
+  expect(getRunTone({ ...run, standing: 'Newer' })).toBe('ok');
 });

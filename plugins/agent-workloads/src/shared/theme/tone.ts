@@ -28,24 +28,30 @@ export type StepTone = Exclude<Tone, 'empty'>;
 
 export type NodePhase = NodeView['phase'];
 
-/** How a run stands. A newer backend can send a word that has no text here. */
-export interface Standing {
+/**
+ * The fields that determine a run's displayed state. A newer backend may send
+ * an unknown `standing`.
+ */
+export interface RunStatus {
   state: WorkloadState;
   standing?: string;
   target?: string;
 }
 
-/** The word for people. */
-export const shownState = ({ state, standing }: Standing): ShownState =>
+/** The state to display for a run. */
+export const getShownState = ({ state, standing }: RunStatus): ShownState =>
   SHOWN_STATES.find(each => each === standing) ?? state;
 
-/** The key of the word for people. A run with a target looks for something to change. */
-export const getStateText = (run: Standing) =>
-  run.target && shownState(run) === 'NothingFound'
+/**
+ * The translation key of a run's state. For a run with a target, "nothing
+ * found" reads "nothing to change".
+ */
+export const getStateText = (run: RunStatus) =>
+  run.target && getShownState(run) === 'NothingFound'
     ? 'common.nothingToChange'
-    : (`common.state.${shownState(run)}` as const);
+    : (`common.state.${getShownState(run)}` as const);
 
-const OF_STATE: Record<ShownState, Tone> = {
+const STATE_TONES: Record<ShownState, Tone> = {
   Pending: 'idle',
   Running: 'running',
   Retrying: 'retrying',
@@ -61,7 +67,7 @@ const OF_STATE: Record<ShownState, Tone> = {
   Stopped: 'stopped',
 };
 
-const OF_NODE: Record<NodePhase, StepTone> = {
+const NODE_TONES: Record<NodePhase, StepTone> = {
   NotStarted: 'idle',
   Pending: 'idle',
   Running: 'running',
@@ -73,7 +79,7 @@ const OF_NODE: Record<NodePhase, StepTone> = {
   Omitted: 'skipped',
 };
 
-const OF_GATE: Record<GateState, StepTone> = {
+const GATE_TONES: Record<GateState, StepTone> = {
   Waiting: 'waiting',
   Approved: 'ok',
   // Only the workflow knows whether the answer means yes.
@@ -84,11 +90,11 @@ const OF_GATE: Record<GateState, StepTone> = {
   Cancelled: 'skipped',
 };
 
-/** A watch that finds nothing needs a look, but a component that is up to date doesn't. */
-export const toneOfState = (of: Standing): Tone =>
-  getStateText(of) === 'common.nothingToChange'
+/** An empty result deserves attention, unless it means that a component is already up to date. */
+export const getRunTone = (run: RunStatus): Tone =>
+  getStateText(run) === 'common.nothingToChange'
     ? 'skipped'
-    : OF_STATE[shownState(of)];
+    : STATE_TONES[getShownState(run)];
 
 /** The state of a step. A closed gate shows its outcome, because Argo knows only succeeded and failed. */
 export type StepState = {
@@ -101,7 +107,7 @@ export type StepState = {
     | `common.nodePhase.${NodePhase}`;
 };
 
-export function stateOfStep(
+export function getStepState(
   step: Pick<NodeView, 'phase' | 'blocked' | 'tries' | 'suspend'>,
   gate?: GateState,
 ): StepState {
@@ -113,11 +119,11 @@ export function stateOfStep(
   if (phase === 'Waiting' && step.suspend?.isGate === false)
     return { tone: 'running', text: 'common.nodePhase.Waiting' };
   return gate && gate !== 'Waiting'
-    ? { tone: OF_GATE[gate], text: `common.gateState.${gate}` }
-    : { tone: OF_NODE[phase], text: `common.nodePhase.${phase}` };
+    ? { tone: GATE_TONES[gate], text: `common.gateState.${gate}` }
+    : { tone: NODE_TONES[phase], text: `common.nodePhase.${phase}` };
 }
 
-export const toneOfGate = (state: GateState): Tone => OF_GATE[state];
+export const getGateTone = (state: GateState): Tone => GATE_TONES[state];
 
 /** The colour of a policy's verdict. */
 export const VERDICT_TONES: Record<'allow' | 'review' | 'deny', Tone> = {

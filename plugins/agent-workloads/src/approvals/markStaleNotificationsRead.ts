@@ -1,0 +1,89 @@
+import type { AgentWorkloadsApi } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Links } from '../shared/hooks/useLinks';
+
+/** Topics of the notifications that ask for a decision. */
+const APPROVAL_TOPICS: readonly (string | undefined)[] = [
+  'gate-waiting',
+  'gate-reminder',
+];
+const PAGE_SIZE = 100;
+
+/** Reduces the URL of any of a run's tabs to the run's base path. */
+export const getRunPath = (address: string): string =>
+  address.split('?', 1).join('').split('/').slice(0, 5).join('/');
+
+/** The notifications of the user. */
+export interface Inbox {
+  getNotifications(options: { read: boolean }): Promise<{
+    notifications: Array<{
+      id: string;
+      payload: { link?: string; topic?: string };
+    }>;
+  }>;
+  updateNotifications(options: {
+    ids: string[];
+    read: boolean;
+  }): Promise<unknown>;
+}
+
+interface InboxDependencies {
+  api: Pick<AgentWorkloadsApi, 'listClusters' | 'listWorkloads'>;
+  links: Pick<Links, 'workloads' | 'workload'>;
+}
+
+/** Marks notifications as read if the user looks at their run, or if their gate does not wait for the user any more. */
+export async function markStaleNotificationsRead(
+  inbox: Inbox,
+  { pathname, ...deps }: InboxDependencies & { pathname: string },
+  options: { signal: AbortSignal },
+): Promise<number> {
+  const { notifications } = await inbox.getNotifications({ read: false });
+  const ours = notifications.flatMap(({ id, payload: { link = '', topic } }) =>
+    link.startsWith(`${deps.links.workloads()}/`)
+      ? [{ id, link, asks: APPROVAL_TOPICS.includes(topic) }]
+      : [],
+  );
+  const isStale = ours.some(({ asks }) => asks)
+    ? await loadStaleGateCheck(deps, options)
+    : () => false;
+  const ids = ours
+    .filter(
+      ({ link, asks }) =>
+        getRunPath(link) === getRunPath(pathname) || (asks && isStale(link)),
+    )
+    .map(({ id }) => id);
+  if (ids.length > 0) await inbox.updateNotifications({ ids, read: true });
+  return ids.length;
+}
+
+/**
+ * Returns a predicate for links to gates that no longer need the user. It is
+ * false for unhealthy clusters, whose gates are unknown.
+ */
+async function loadStaleGateCheck(
+  { api, links }: InboxDependencies,
+  options: { signal: AbortSignal },
+): Promise<(link: string) => boolean> {
+  const waiting = new Set<string>();
+  let cursor: string | undefined;
+  do {
+    const query = { waitingForMe: true, limit: PAGE_SIZE, cursor };
+    const page = await api.listWorkloads(query, options);
+    for (const run of page.items)
+      for (const { nodeId, waitingForMe } of run.gates)
+        if (waitingForMe) waiting.add(`${links.workload(run)} ${nodeId}`);
+    cursor = page.nextCursor;
+  } while (cursor);
+  const clusters = (await api.listClusters(options)).filter(
+    ({ healthy, problems, writeProblem }) =>
+      healthy && !problems && !writeProblem,
+  );
+  return link => {
+    const gate = new URLSearchParams(link.split('?')[1]).get('gate');
+    return (
+      clusters.some(({ name }) =>
+        link.startsWith(`${links.workloads()}/${name}/`),
+      ) && !waiting.has(`${getRunPath(link)} ${gate}`)
+    );
+  };
+}

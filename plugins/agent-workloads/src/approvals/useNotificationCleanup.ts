@@ -1,0 +1,41 @@
+import { useApiHolder } from '@backstage/core-plugin-api';
+import { notificationsApiRef } from '@backstage/plugin-notifications';
+import { useLocation } from 'react-router-dom';
+import {
+  useLinks,
+  createLinks,
+  useIsInApprovals,
+} from '../shared/hooks/useLinks';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
+import {
+  markStaleNotificationsRead,
+  getRunPath,
+} from './markStaleNotificationsRead';
+
+/** Marks stale notifications as read whenever `trigger` changes. */
+export function useNotificationCleanup(trigger: string | undefined): void {
+  // Not every app has notifications.
+  const inbox = useApiHolder().get(notificationsApiRef);
+  // Notifications link to runs outside of Approvals.
+  const links = createLinks(useLinks().workloads());
+  const pathname = useRunPath();
+  useServerQuery(
+    ['inbox', trigger],
+    async (api, options) =>
+      inbox
+        ? markStaleNotificationsRead(inbox, { api, links, pathname }, options)
+        : 0,
+    { enabled: inbox !== undefined && trigger !== undefined },
+  );
+}
+
+/** The current run's path, in the form that notifications link to. */
+export function useRunPath(): string {
+  const links = useLinks();
+  const { pathname } = useLocation();
+  return getRunPath(
+    useIsInApprovals()
+      ? pathname.replace(links.approvals(), links.workloads())
+      : pathname,
+  );
+}

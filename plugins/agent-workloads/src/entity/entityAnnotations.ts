@@ -1,0 +1,76 @@
+import { type Entity, stringifyEntityRef } from '@backstage/catalog-model';
+import { GROUP } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { toPipelineKey } from '../shared/hooks/useLinks';
+
+/** Cluster and namespace of an environment's or pipeline's entity. */
+export type AnnotatedRef = {
+  cluster: string;
+  namespace: string;
+  /** Name of the WorkflowTemplate. Undefined for an environment. */
+  pipeline?: string;
+};
+
+/** Kinds whose runs are found through ownership and dependencies instead of annotations. */
+const KINDS = ['component', 'system', 'group', 'user'];
+
+/** Reads the annotations of an environment's or pipeline's entity. Undefined for other entities. */
+export function getAnnotatedRef(entity: Entity): AnnotatedRef | undefined {
+  const annotations = entity.metadata.annotations ?? {};
+  const cluster = annotations[`${GROUP}/cluster`];
+  const namespace = annotations[`${GROUP}/namespace`];
+  const pipeline = annotations[`${GROUP}/pipeline`];
+  return cluster && namespace ? { cluster, namespace, pipeline } : undefined;
+}
+
+/**
+ * Returns true if the entity can have agent workloads: any component, system,
+ * group or user, and entities annotated as an environment or a pipeline.
+ *
+ * @public
+ */
+export function isAgentWorkloadsAvailable(entity: Entity): boolean {
+  return (
+    getAnnotatedRef(entity) !== undefined ||
+    KINDS.includes(entity.kind.toLocaleLowerCase('en-US'))
+  );
+}
+
+export const isComponent = (entity: Entity): boolean =>
+  entity.kind.toLocaleLowerCase('en-US') === 'component';
+
+/**
+ * Returns true if the entity represents a pipeline. Use it as the condition for
+ * the policy tab.
+ *
+ * @public
+ */
+export function isAgentPipeline(entity: Entity): boolean {
+  return getAnnotatedRef(entity)?.pipeline !== undefined;
+}
+
+/**
+ * Returns true if the entity represents an environment. Use it as the condition
+ * for the environment card.
+ *
+ * @public
+ */
+export function isAgentEnvironment(entity: Entity): boolean {
+  const ref = getAnnotatedRef(entity);
+  return ref !== undefined && ref.pipeline === undefined;
+}
+
+/** The query of the launch page. For a pipeline's entity, that pipeline is already chosen. */
+export function toLaunchQuery({
+  cluster = '',
+  namespace = '',
+  pipeline: name,
+}: Partial<AnnotatedRef> = {}): { pipeline?: string } {
+  const kind = 'WorkflowTemplate';
+  return name
+    ? { pipeline: toPipelineKey({ cluster, namespace, kind, name }) }
+    : {};
+}
+
+/** The entity's ref in lower case, as everywhere in the plugin. */
+export const toEntityRef = (entity: Entity): string =>
+  stringifyEntityRef(entity).toLocaleLowerCase('en-US');

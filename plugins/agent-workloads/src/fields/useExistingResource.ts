@@ -1,0 +1,138 @@
+import { useApi } from '@backstage/core-plugin-api';
+import { scaffolderApiRef } from '@backstage/plugin-scaffolder-react';
+import {
+  type AgentWorkloadsApi,
+  ApiError,
+  type EnvironmentContent,
+  type RequestOptions,
+  type TemplateForm,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  type ServerQuery,
+  useServerQuery,
+} from '../shared/hooks/useServerQuery';
+import { useDebouncedValue } from '../shared/hooks/useDebouncedValue';
+import { useText } from '../shared/hooks/useText';
+import type { LinkedValues } from './fieldProps';
+import type { SchemaNode } from './listChanges';
+
+/** What a template would change. */
+export interface ExistingResource {
+  form: TemplateForm;
+  /** The pages of the template's form. */
+  pages: SchemaNode[];
+  /** The waiting runs and schedules that a change may affect. */
+  uses: Partial<Pick<EnvironmentContent, 'waiting' | 'schedules'>>;
+  /** Whether an older version of the template made it. */
+  isOlder?: boolean;
+  /** Installed services that have data. */
+  dataServices?: string[];
+}
+
+interface LookupResult {
+  existing?: ExistingResource;
+  hasEarlierRuns?: boolean;
+  /** Why the portal can't read or change what exists. Others can still apply a pull request. */
+  refusal?: string;
+}
+
+/**
+ * Loads the environment or pipeline that a form refers to. `existing` is
+ * undefined if there is none.
+ */
+export function useExistingResource(
+  linked: LinkedValues,
+  isPipeline: boolean,
+): ServerQuery<LookupResult> {
+  const t = useText();
+  const scaffolder = useApi(scaffolderApiRef);
+  const read = isPipeline ? readPipeline : readEnvironment;
+  const key = toTargetKey(linked, isPipeline);
+  const isSettled = useDebouncedValue(key) === key;
+  return useServerQuery(
+    ['existing', key],
+    async (api, options) => {
+      const found = await read(api, linked, options).catch(
+        (cause): ReadResult | undefined => {
+          if (cause instanceof ApiError && cause.status === 404)
+            return undefined;
+          if (cause instanceof ApiError && cause.status === 403)
+            return { refusal: cause.message, uses: {} };
+          throw cause;
+        },
+      );
+      if (!found) {
+        const { cluster, namespace } = linked;
+        const query = { cluster, namespace, archived: true, limit: 1 };
+        const earlier = isPipeline
+          ? []
+          : (await api.listWorkloads(query, options)).items;
+        return { hasEarlierRuns: earlier.length > 0 };
+      }
+      const { form, refusal, ...rest } = found;
+      if (!form) return { refusal: refusal || t('fields.changes.refused') };
+      const { steps } = await scaffolder.getTemplateParameterSchema(
+        form.template,
+      );
+      const pages = steps.map(step => step.schema as SchemaNode);
+      return { existing: { form, pages, ...rest } };
+    },
+    { enabled: isSettled && key !== undefined },
+  );
+}
+
+/** Identifies the environment or pipeline of a form. Undefined until the form names one. */
+export function toTargetKey(
+  { cluster, namespace, pipeline }: LinkedValues,
+  isPipeline: boolean,
+): string | undefined {
+  const parts = [cluster, namespace, ...(isPipeline ? [pipeline] : [])];
+  return parts.every(Boolean) ? parts.join('/') : undefined;
+}
+
+/** Whether the environment or pipeline is known not to exist. */
+export function isAbsent(
+  api: AgentWorkloadsApi,
+  linked: LinkedValues,
+  isPipeline: boolean,
+): Promise<boolean> {
+  const read = isPipeline ? readPipeline : readEnvironment;
+  return read(api, linked, {}).then(
+    () => false,
+    cause => cause instanceof ApiError && cause.status === 404,
+  );
+}
+
+type ReadResult = Pick<LookupResult, 'refusal'> &
+  Partial<Pick<ExistingResource, 'form'>> &
+  Pick<ExistingResource, 'uses' | 'isOlder' | 'dataServices'>;
+
+async function readEnvironment(
+  api: AgentWorkloadsApi,
+  { cluster = '', namespace = '' }: LinkedValues,
+  options: RequestOptions,
+): Promise<ReadResult> {
+  const path = { cluster, namespace };
+  const { form, content, version, checks, dataServices } =
+    await api.getEnvironment(path, options);
+  const refusal = checks.find(({ unchecked }) => unchecked)?.reason;
+  const isOlder = version === 'older';
+  return { form, uses: content ?? {}, isOlder, refusal, dataServices };
+}
+
+async function readPipeline(
+  api: AgentWorkloadsApi,
+  { cluster = '', namespace = '', pipeline: name = '' }: LinkedValues,
+  options: RequestOptions,
+): Promise<ReadResult> {
+  const environmentRef = { cluster, namespace };
+  const form = await api.getPipelineForm({ ...environmentRef, name }, options);
+  const { items } = await api.listSchedules(
+    { ...environmentRef, limit: 100 },
+    options,
+  );
+  const schedules = items
+    .filter(({ pipeline, timing }) => pipeline.name === name && !timing.suspend)
+    .map(schedule => schedule.name);
+  return { form, uses: { schedules } };
+}

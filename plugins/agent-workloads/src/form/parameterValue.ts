@@ -1,7 +1,0 @@
-/** The value for a parameter, or an empty text. Pipelines choose the names, so one may be `constructor`. */
-export function parameterValue(
-  values: Readonly<Record<string, string>>,
-  name: string,
-): string {
-  return Object.hasOwn(values, name) ? values[name] ?? '' : '';
-}

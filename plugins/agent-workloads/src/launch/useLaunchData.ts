@@ -1,0 +1,35 @@
+import { identityApiRef, useApi } from '@backstage/core-plugin-api';
+import type {
+  ScheduleRef,
+  WorkloadRef,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { asError } from '../shared/format/errors';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
+
+/**
+ * Loads the launch page's data, including the run (`source`), schedule or batch
+ * that prefills the form.
+ */
+export function useLaunchData(
+  source: (WorkloadRef & { attempt?: number }) | undefined,
+  scheduleRef: ScheduleRef | undefined,
+  batchId: string | undefined,
+) {
+  const identity = useApi(identityApiRef);
+  return useServerQuery(
+    ['launch', source, scheduleRef, batchId],
+    async (api, options) => {
+      const [pipelines, user, earlier, schedule, batch] = await Promise.all([
+        api.listPipelines(options),
+        identity.getBackstageIdentity(),
+        source &&
+          api
+            .getWorkload(source, { attempt: source.attempt, ...options })
+            .catch(asError),
+        scheduleRef && api.getSchedule(scheduleRef, options),
+        batchId ? api.getBatch(batchId, options) : undefined,
+      ]);
+      return { pipelines, user, earlier, schedule, batch };
+    },
+  );
+}

@@ -1,0 +1,26 @@
+import TextField from '@material-ui/core/TextField';
+
+/** A small list to choose one value from. */
+export const CompactSelect = (props: {
+  label: string;
+  value: string;
+  options: ReadonlyArray<{ value: string; label: string }>;
+  onChange(value: string): void;
+}) => (
+  <TextField
+    select
+    label={props.label}
+    value={props.value}
+    // The browser's own list works on phones and with many steps.
+    SelectProps={{ native: true }}
+    inputProps={{ 'aria-label': props.label }}
+    onChange={event => props.onChange(event.target.value)}
+    style={{ maxWidth: 260 }}
+  >
+    {props.options.map(({ value, label }) => (
+      <option key={value} value={value}>
+        {label}
+      </option>
+    ))}
+  </TextField>
+);

@@ -1,0 +1,45 @@
+import { forwardRef } from 'react';
+import Button from '@material-ui/core/Button';
+import { isSignedOut } from '../format/errors';
+import { useText } from '../hooks/useText';
+import { type NoticeProps, Notice } from './Notice';
+
+/** Says what failed, why, and what to do next. */
+export const ErrorAlert = forwardRef<
+  HTMLDivElement,
+  NoticeProps & { error: Error; onRetry?(): void }
+>((props, ref) => {
+  const { error, severity = 'error', onRetry, ...rest } = props;
+  const t = useText();
+  const buttonProps = { color: 'inherit', size: 'small' } as const;
+  return (
+    <Notice
+      {...rest}
+      ref={ref}
+      severity={severity}
+      action={
+        onRetry && (
+          <Button {...buttonProps} onClick={onRetry}>
+            {t('common.retry')}
+          </Button>
+        )
+      }
+    >
+      {error.message}
+      {isSignedOut(error) && (
+        <div>
+          {/* In a new tab, because a reload would forget what the user typed. */}
+          <Button
+            {...buttonProps}
+            variant="outlined"
+            href={window.location.href}
+            target="_blank"
+            style={{ marginTop: 8 }}
+          >
+            {t('common.signIn')}
+          </Button>
+        </div>
+      )}
+    </Notice>
+  );
+});
