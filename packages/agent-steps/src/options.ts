@@ -266,7 +266,7 @@ const proposal = {
   MAX_CAPTURES: wholeNumber(0, 30).optional(),
   PROPOSE_CLEANUP: flag('false'),
   ANALYZE_SITE: flag('false'),
-  MAX_TEXT_CHARACTERS: wholeNumber(1000, 2_000_000).optional(),
+  MAX_TEXT_CHARACTERS: z.coerce.number().optional(),
 };
 export type ProposalOptions = Variables<typeof proposal>;
 

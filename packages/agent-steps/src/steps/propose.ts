@@ -16,7 +16,7 @@ import type { FactsFile } from '../model/facts';
 import type { ProposalOptions, RunOptions } from '../options';
 import type { Log } from '../ports';
 import { renderEvidence } from '../synthesis/renderFindings';
-import { selectText } from '../synthesis/textBudget';
+import { describeAdjustedBudget, selectText } from '../synthesis/textBudget';
 import { describeCuts } from '../synthesis/textGaps';
 import { describeTextChanges } from '../textChanges/describeTextChanges';
 import type { WorkFolder } from '../WorkFolder';
@@ -93,6 +93,7 @@ export async function writeProposal(
           textChanges && describeTextChanges(textChanges),
           describeFindings(facts),
           describeCuts(selectText(facts)),
+          ...describeAdjustedBudget(facts),
         ]
           .filter(Boolean)
           .join(' '),

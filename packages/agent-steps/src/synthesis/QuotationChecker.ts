@@ -20,6 +20,12 @@ const MARKS = [
   ['״', '״'],
 ];
 const QUOTATION = [
+  // A quotation can contain quoted words, so balanced marks come first.
+  ...['“”', '„“', '„”', '«»', '「」'].map(([open, close]) => {
+    const plain = `(?!\\[\\d)[^${open}${close}“”]`;
+    return `${open}(?:${plain}|[${open}“](?:${plain}){1,100}[${close}”]){1,600}${close}`;
+  }),
+  '(?<!\\d)["“](?:(?!\\[\\d)[^"“”]|(?<=[ (])"[^"\\s][^"[]{0,100}"){1,600}(?<![ (])["”]',
   ...MARKS.map(([open, close]) => `${open}[^${close}]{1,600}[${close}]`),
   // After a digit, it stands for inches.
   '(?<!\\d)"[^"]{1,600}"',
@@ -34,6 +40,7 @@ const REFERENCE = new RegExp(
   'giu',
 );
 const NEW_SENTENCE = /(?:[.!?]\s+|[。！？])[\p{L}\p{N}]/u;
+const STRUCK = /~~[^]*?~~/g;
 const MAX_CITED_PAGES = 20;
 
 interface Span {
@@ -48,6 +55,7 @@ export interface Annotation {
   end: number;
   url?: string;
   note?: string;
+  isWarning?: boolean;
 }
 
 export interface Quotation {
@@ -97,24 +105,11 @@ export class QuotationChecker {
     const quoted = new Set<number>();
     const annotations = quotations.map((quotation): Annotation => {
       const text = quotation.text.slice(1, -1).trim();
-      const current = pages.filter(({ fullText, page: { facts } }) =>
-        this.isIn([fullText, facts.title, facts.description], text),
-      );
-      const found =
-        current.length > 0
-          ? current
-          : pages.filter(({ page }) =>
-              this.isIn(listChangedText(this.changes, page.url), text),
-            );
+      const { found, note } = this.find(text, pages);
       found.forEach(({ number }) => quoted.add(number));
       const url = found[0]?.page.finalUrl;
       this.quotations.push({ text, url });
-      if (!url) return { ...quotation, note: 'not found on the cited page' };
-      return {
-        ...quotation,
-        url,
-        note: current.length > 0 ? undefined : 'earlier version',
-      };
+      return { ...quotation, url, note, isWarning: !url };
     });
     const others = numbers.filter(number => !quoted.has(number));
     return quoted.size > 0 && others.length > 0
@@ -123,6 +118,35 @@ export class QuotationChecker {
           { ...citation, note: `no quotation from ${others.join(', ')}` },
         ]
       : annotations;
+  }
+
+  private find(
+    passage: string,
+    pages: readonly PageText[],
+  ): { found: PageText[]; note?: string } {
+    const versions: Array<{
+      read: (page: PageText) => string[];
+      note?: string;
+    }> = [
+      {
+        read: ({ fullText, page: { facts } }) => [
+          fullText.replace(STRUCK, ' '),
+          facts.title,
+          facts.description,
+        ],
+      },
+      { read: ({ fullText }) => [fullText], note: 'includes struck-out text' },
+      { read: ({ page }) => listChangedText(this.changes, page.url, 'added') },
+      {
+        read: ({ page }) => listChangedText(this.changes, page.url, 'removed'),
+        note: 'earlier version',
+      },
+    ];
+    for (const { read, note } of versions) {
+      const found = pages.filter(page => this.isIn(read(page), passage));
+      if (found.length > 0) return { found, note };
+    }
+    return { found: [], note: 'not found on the cited page' };
   }
 
   private isIn(sources: readonly string[], passage: string): boolean {

@@ -5,12 +5,13 @@ import { expect, it } from 'vitest';
 import { aSiteAnalysis } from '../../test/support/aSiteAnalysis';
 import { QuotationChecker } from './QuotationChecker';
 import { renderAnswer } from './renderAnswer';
-import { selectText } from './textBudget';
+import { describeAdjustedBudget, selectText } from './textBudget';
 
 const { pages } = selectText(
   aSiteAnalysis([
     '# Plans\n\nIt’s **free** for\n25 users.\n\n- Unlimited boards\n- $10.99 a seat\n\n| Plan | A | B |\n| --- | --- | --- |\n| Guests | 1 | 0 |\n\n三人まで無料です',
     'Built for large companies that need an audit log, single sign-on and a contract of their own.',
+    `Our "Zen" mode hides everything. A non-refundable deposit. We're at 5–10 seats. Now ~~$20~~ $15.`,
   ]),
 );
 
@@ -52,10 +53,16 @@ it.each([
   '"Guests 10" [1]',
   '"free … boards" [1]',
   '"…" [1]',
+  '“Our "Zen" mode leaks” [3]',
+  '"Our "Zen" mode leaks" [3]',
+  '"refundable deposit" [3]',
+  '"10 seats" [3]',
+  '"We" [3]',
 ])('does not accept %s', answer => {
   const read = render(answer);
   expect(read('a')).toEqual([]);
   expect(read('p').join()).toContain('(not found on the cited page)');
+  expect(read('strong')).toEqual(['not found on the cited page']);
 });
 
 it('lets no claim borrow the check of another', () => {
@@ -96,4 +103,19 @@ it.each([
     read('img, script, b, h1, h2, a:not([href="https://a.example/1"])'),
   ).toEqual([]);
   expect(read('blockquote')).toHaveLength(1);
+});
+
+it('marks struck-out text', () => {
+  expect(render('"$20" [3], "Now $15" [3]')('p')).toEqual([
+    '"$20" (includes struck-out text) [3], "Now $15" [3]',
+  ]);
+});
+
+it.each([
+  [999, '1,000'],
+  [2_000_001, '2,000,000'],
+])('replaces a budget of %d with %s', (budget, used) => {
+  expect(
+    describeAdjustedBudget(aSiteAnalysis(['Boards'], budget)).join(),
+  ).toContain(used);
 });

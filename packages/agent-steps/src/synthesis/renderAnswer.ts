@@ -99,7 +99,7 @@ function annotateText(
 ): PhrasingContent[] {
   const result: PhrasingContent[] = [];
   let done = 0;
-  for (const { start, end, url = '', note } of annotations) {
+  for (const { start, end, url = '', note, isWarning } of annotations) {
     const from = Math.max(start - offset, 0);
     const to = end - offset;
     if (to <= 0 || from >= text.length) continue;
@@ -111,7 +111,8 @@ function annotateText(
         url: target.href,
         children: toText(text.slice(from, to)),
       });
-    if (note && to <= text.length) result.push(toNote(note));
+    if (note && to <= text.length)
+      result.push(...(isWarning ? toWarning(note) : [toNote(note)]));
     done = to;
   }
   return [...result, ...toText(text.slice(done))];
@@ -128,4 +129,13 @@ function toText(text: string): StaticPhrasingContent[] {
 
 function toNote(note: string): PhrasingContent {
   return { type: 'text', value: ` (${note})` };
+}
+
+/** The parentheses stay outside, because bold type can't end between punctuation and a letter. */
+function toWarning(note: string): PhrasingContent[] {
+  return [
+    { type: 'text', value: ' ⚠️ (' },
+    { type: 'strong', children: toText(note) },
+    { type: 'text', value: ')' },
+  ];
 }

@@ -23,6 +23,7 @@ import { renderPageOutlines, renderUnreadPages } from './renderSite';
 import { renderDoubts } from './renderTable';
 import { findReasonNotToAsk } from './summary';
 import { describeCuts, renderTextGaps } from './textGaps';
+import { describeAdjustedBudget } from './textBudget';
 
 const ADD_A_MODEL =
   'To add a model, open the environment in the catalog and select **Change this environment**, or start a local portal with `npm start -- --model NAME`.';
@@ -85,6 +86,7 @@ function renderLead(input: ReportInput): string[] {
     ...(hasAnalysis || !(facts.changes || facts.textChanges?.since)
       ? [...summary, ...changes, ...renderDoubts(facts)]
       : [...changes, ...renderDoubts(facts), ...summary]),
+    ...describeAdjustedBudget(facts),
     ...(selection ? renderTextGaps(selection, input.isSizeRefused) : []),
   ];
 }

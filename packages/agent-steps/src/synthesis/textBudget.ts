@@ -7,6 +7,8 @@ import { formatChangesForModel } from '../textChanges/describeTextChanges';
 
 /** For pipelines without `max_text_characters`. It fits the context of a small model. */
 const DEFAULT_BUDGET = 24_000;
+const MIN_BUDGET = 1000;
+const MAX_BUDGET = 2_000_000;
 /** A shorter start of a page answers little, so later pages are left out instead. */
 const MIN_SHARE = 2000;
 /** However small the budget is, this many pages share it. */
@@ -33,7 +35,7 @@ export interface TextSelection {
 /** Fits the pages and their changes into a budget of characters. Empty unless the run analyzes the site. */
 export function selectText(
   facts: FactsFile,
-  budget: number = facts.maxTextCharacters ?? DEFAULT_BUDGET,
+  budget: number = getBudget(facts),
 ): TextSelection {
   if (!facts.analyzesSite) return { pages: [], characters: 0 };
   const changes = formatChangesForModel(
@@ -57,6 +59,22 @@ export function selectText(
     reserved,
   );
   return { pages, changes, characters };
+}
+
+/** A pipeline can't declare bounds, so a launch accepts any number. */
+function getBudget({ maxTextCharacters = DEFAULT_BUDGET }: FactsFile): number {
+  return Math.min(Math.max(maxTextCharacters, MIN_BUDGET), MAX_BUDGET);
+}
+
+export function describeAdjustedBudget(facts: FactsFile): string[] {
+  const budget = getBudget(facts);
+  if (!facts.analyzesSite || budget === (facts.maxTextCharacters ?? budget))
+    return [];
+  return [
+    `Max text characters is out of range, so the run uses the nearest allowed value, ${budget.toLocaleString(
+      'en-US',
+    )}.`,
+  ];
 }
 
 /** Facts of earlier versions have only an excerpt, or headings. */

@@ -82,15 +82,16 @@ export function formatChangesForModel(
   return text;
 }
 
-/** Both versions of a page's changed passages. An answer may quote text that is no longer on the page. */
+/** One version of a page's changed passages. An answer may quote text that is no longer on the page. */
 export function listChangedText(
   changes: TextChanges | undefined,
   pageUrl: string,
+  side: 'removed' | 'added',
 ): string[] {
   const page = changes?.pages.find(({ url }) => url === pageUrl);
   return (page?.sections ?? [])
     .flatMap(({ passages }) => passages)
-    .flatMap(one => [joinPassage(one, 'removed'), joinPassage(one, 'added')])
+    .map(one => joinPassage(one, side))
     .filter(Boolean);
 }
 

@@ -42,8 +42,16 @@ export function diffPassages(before: string, after: string): Passage[] {
       if (!added) open.removed += value.join('');
       if (!removed) open.added += value.join('');
     } else {
-      const more = value.length > CONTEXT_WORDS ? '… ' : '';
-      if (open) open.suffix = value.slice(0, CONTEXT_WORDS).join('') + more;
+      const more = open || value.length > CONTEXT_WORDS ? '… ' : '';
+      // No word is shown twice. The next edit has priority, because a label precedes its value.
+      const reserved = index < parts.length - 1 ? CONTEXT_WORDS : 0;
+      const length = Math.min(
+        CONTEXT_WORDS,
+        Math.max(value.length - reserved, 0),
+      );
+      if (open)
+        open.suffix =
+          value.slice(0, length).join('') + (length < value.length ? '… ' : '');
       open = undefined;
       prefix = more + value.slice(-CONTEXT_WORDS).join('');
     }

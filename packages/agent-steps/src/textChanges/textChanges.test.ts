@@ -82,6 +82,7 @@ const repeat = (length: number, write: (index: number) => string) =>
 describe('sections', () => {
   it.each([
     ['other line breaks', TEAM, '## Team\n\nFour\n\npeople  in Graz.', []],
+    ['a new list', 'Red\n\nBlue', '- Red\n- Blue', []],
     ['a replaced section', TEAM, JOBS, ['removed Team', 'added Jobs']],
     ['a new heading', TEAM, TEAM.replace('Team', 'Crew'), ['changed Crew']],
     ['a new headline', '# Bikes\nCheap.', '# Cars\nFast.', ['changed Cars']],
@@ -94,10 +95,25 @@ describe('sections', () => {
 
   it.each([
     ['| SSO | ✓ | ✓ |', '| SSO | ✗ | ✓ |', '✓ ', '✗ '],
+    ['$20', '~~$20~~', '$20 ', '(struck out: $20) '],
     ['無料で三人まで', '無料で五人まで', '三', '五'],
   ])('finds the edit in %s', (before, after, removed, added) => {
     expect(diffSections(before, after)).toMatchObject([
       { passages: [{ removed, added }] },
+    ]);
+  });
+
+  it('names the row and column of a cell', () => {
+    const write = (mark: string) =>
+      `| | Team |\n| --- | --- |\n| SSO | ${mark} |`;
+    expect(diffSections(write('✓'), write('✗'))).toMatchObject([
+      { passages: [{ prefix: 'Team · SSO, Team: ', added: '✗ ' }] },
+    ]);
+  });
+
+  it('shows the words between two edits once', () => {
+    expect(diffSections('1 a b c d e f 2', '3 a b c d e f 4')).toMatchObject([
+      { passages: [{ suffix: '… ' }, { prefix: '… a b c d e f ' }] },
     ]);
   });
 
