@@ -71,3 +71,14 @@ it('reads a table that is laid out column by column', () => {
     '|  | Solo | Team |\n| --- | --- | --- |\n| Single sign-on |  | ✓ |',
   );
 });
+
+it('reads an inline grid as a table', () => {
+  const cells = ['', 'Solo', 'Team', 'Users', '1', '20'].map((text, index) => {
+    const [x, y] = [(index % 3) * 100, Math.floor(index / 3) * 20];
+    return `<div seen-box="${[x, y, x + 100, y + 20]}">${text}</div>`;
+  });
+  const grid = `<div seen-box="0,0,300,40" seen-display="inline">${cells.join(
+    '',
+  )}</div>`;
+  expect(convert(grid).markdown).toContain('| Users | 1 | 20 |');
+});

@@ -55,6 +55,13 @@ function simplify(node: ContentNode, outer: Context): ContentNode[] {
     children = sortStack(children);
     const grid = convertGrid(children);
     children = grid === children ? joinLine(children) : grid;
+  } else if (
+    tag === 'span' &&
+    attributes['seen-box'] &&
+    !hasTableParts(children)
+  ) {
+    // An inline-grid or inline-table lays out its children as a block does.
+    children = convertGrid(children);
   }
   if (
     attributes['seen-struck'] ||
