@@ -39,7 +39,7 @@ export const LAUNCH_TEXTS = {
   },
   targetPrefix: {
     title: 'Artifact prefix',
-    description: 'Defaults to the environment’s prefix.',
+    description: 'Defaults to “runs”.',
   },
   approval: {
     title: 'Approval rules',
