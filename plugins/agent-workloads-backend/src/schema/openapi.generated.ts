@@ -7083,6 +7083,10 @@ export const spec = {
               },
               "controls": {
                 "$ref": "#/components/schemas/RunControls"
+              },
+              "replacedByBatch": {
+                "type": "string",
+                "description": "The ID of the corrected batch that has replaced this workload. A replaced workload can't run again or be sent back. Absent for archived workloads."
               }
             }
           }
@@ -11029,6 +11033,10 @@ export const spec = {
           "failedCheck": {
             "type": "string",
             "description": "The failure message, if a check of the target's latest proposed change failed."
+          },
+          "hasUnapprovedDiff": {
+            "type": "boolean",
+            "description": "True if the target shared a pull request that now has a diff that its owner hasn't approved. That pull request doesn't count for it, so `pullRequest` and `url` are absent."
           },
           "continuedIn": {
             "type": "string",

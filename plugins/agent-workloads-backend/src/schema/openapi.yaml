@@ -1979,6 +1979,7 @@ components:
                 at: { type: string, format: date-time, description: 'When the approval was revoked. Absent if an earlier release recorded the revocation, or a database restore lost the time.' }
             workflowArtifacts: { type: object, additionalProperties: { type: string }, description: "The `s3://` URL of each step's stored artifacts, by step name." }
             controls: { $ref: '#/components/schemas/RunControls' }
+            replacedByBatch: { type: string, description: The ID of the corrected batch that has replaced this workload. A replaced workload can't run again or be sent back. Absent for archived workloads. }
     RunControls:
       type: object
       description: Whether the caller can rerun, stop or delete a workload, and what a rerun would use. Absent for archived workloads.
@@ -3100,6 +3101,7 @@ components:
         url: { type: string, description: "The link that the run's last step reported, such as a pull request." }
         pullRequest: { $ref: '#/components/schemas/PullRequest' }
         failedCheck: { type: string, description: "The failure message, if a check of the target's latest proposed change failed." }
+        hasUnapprovedDiff: { type: boolean, description: "True if the target shared a pull request that now has a diff that its owner hasn't approved. That pull request doesn't count for it, so `pullRequest` and `url` are absent." }
         continuedIn: { type: string, description: The ID of the corrected copy of this batch that has taken over the target. }
         canRun: { type: boolean, description: True if the caller can launch or rerun this target. }
         canStop: { type: boolean, description: True if the caller can stop this target's run. }

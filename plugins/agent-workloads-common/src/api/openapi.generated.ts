@@ -2405,6 +2405,8 @@ export interface components {
                 [key: string]: string;
             };
             controls?: components["schemas"]["RunControls"];
+            /** @description The ID of the corrected batch that has replaced this workload. A replaced workload can't run again or be sent back. Absent for archived workloads. */
+            replacedByBatch?: string;
         };
         /** @description Whether the caller can rerun, stop or delete a workload, and what a rerun would use. Absent for archived workloads. */
         RunControls: {
@@ -3902,6 +3904,8 @@ export interface components {
             pullRequest?: components["schemas"]["PullRequest"];
             /** @description The failure message, if a check of the target's latest proposed change failed. */
             failedCheck?: string;
+            /** @description True if the target shared a pull request that now has a diff that its owner hasn't approved. That pull request doesn't count for it, so `pullRequest` and `url` are absent. */
+            hasUnapprovedDiff?: boolean;
             /** @description The ID of the corrected copy of this batch that has taken over the target. */
             continuedIn?: string;
             /** @description True if the caller can launch or rerun this target. */

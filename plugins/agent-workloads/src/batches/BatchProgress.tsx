@@ -44,11 +44,14 @@ export const BatchProgress = ({
     pullRequest?.state === 'merged' ? pullRequest.endedAt ?? [] : [],
   );
   // Other pipelines, and environments that only push branches, have nothing to merge.
-  const isTracked = targets.some(({ pullRequest }) => pullRequest);
-  const unknown = targets.filter(({ state, pullRequest }) =>
+  const isTracked = targets.some(
+    one => one.pullRequest || one.hasUnapprovedDiff,
+  );
+  const unknown = targets.filter(({ state, pullRequest, hasUnapprovedDiff }) =>
     pullRequest
       ? pullRequest.state === 'unknown'
-      : state === 'Unknown' || (isTracked && state === 'Done'),
+      : state === 'Unknown' ||
+        (isTracked && state === 'Done' && !hasUnapprovedDiff),
   ).length;
   const progress = t(isTracked ? 'batch.merged' : 'batch.done', {
     number: String(isTracked ? mergedAt.length : count('Done')),

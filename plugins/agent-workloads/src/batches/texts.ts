@@ -9,6 +9,11 @@ export const batchMessages = {
   count_other: '{{count}} components',
   change: 'Change',
   edit: 'Edit as a new batch',
+  editNotice:
+    'Launching a component here replaces its run in the original batch. An unfinished run is stopped, if you have permission to stop it.',
+  replaced: 'This workload was replaced',
+  replacedText:
+    'A corrected batch has a newer run for this component, so this one can’t run again.',
   createdBy: 'Launched by',
   createdAt: 'Launched',
   targets: 'Components',

@@ -204,6 +204,9 @@ export const LaunchPanel = (props: {
       {earlier?.spec.resources !== undefined && (
         <Notice severity="info">{t('launch.notCopied')}</Notice>
       )}
+      {batch?.canControl && (
+        <Notice severity="info">{t('batch.editNotice')}</Notice>
+      )}
       <PipelineSelect
         pipelines={pipelines}
         value={pipeline}

@@ -29,6 +29,7 @@ import { GateTab } from '../gate/GateTab';
 import { LogsTab } from './logs/LogsTab';
 import { OverviewTab } from './OverviewTab';
 import { getDefaultTab, parseTab, type RunTab } from './tabs';
+import { ReplacedNotice } from './ReplacedNotice';
 import { StopBanner } from '../stop/StopBanner';
 
 /** A list as the user left it. */
@@ -105,6 +106,7 @@ function WorkloadContent(props: {
         notices={
           <>
             <StopBanner target={workload} />
+            <ReplacedNotice workload={workload} />
             {record && (
               <RunNotices workload={record} showsGate={tab === 'gate'} />
             )}

@@ -44,6 +44,15 @@ export class BatchQueue {
     const member = await this.#options.reader.findMembership(workload);
     if (!member) return undefined;
     if (attempt <= (member.target.stoppedAttempt ?? 0)) return STOPPED;
+    // The API refuses these attempts, but spec.attempt can request one too.
+    if (attempt > (member.target.requested?.attempt ?? 1)) {
+      const batch = await this.#options.reader.findReplacement(workload);
+      if (batch)
+        return {
+          reason: STOPPED.reason,
+          message: `This attempt won't start, because the batch ${batch} has replaced the workload`,
+        };
+    }
     // Nothing is awaited from here on, so concurrent reconciles can't take the same slot.
     const { uid, resourceVersion: version } = workload.metadata;
     const others = this.#listLive(member.batch).filter(

@@ -23,6 +23,8 @@ export interface TargetStatus extends RunState {
 
 export interface TargetProgress extends TargetStatus {
   tracked?: WorkloadPullRequest;
+  /** Instead of `tracked`: a shared pull request whose current diff the target's owner hasn't approved. */
+  unapproved?: WorkloadPullRequest;
 }
 
 export const listUids = ({ target, run }: TargetStatus): string[] =>
@@ -159,10 +161,12 @@ export class BatchReader {
     return targets.map(status => {
       const uids = listUids(status);
       const own = all.filter(({ uid }) => uids.includes(uid));
-      const merged = own.find(
+      const approved = own.filter(({ isApproved }) => isApproved);
+      if (approved.length === 0) return { ...status, unapproved: own[0] };
+      const merged = approved.find(
         ({ pullRequest }) => pullRequest.state === 'merged',
       );
-      return { ...status, tracked: merged ?? own[0] };
+      return { ...status, tracked: merged ?? approved[0] };
     });
   }
 

@@ -219,6 +219,76 @@ describe('a corrected batch', () => {
     expect(await portal.getStates(other.id)).toEqual(['Running']);
   });
 
+  it('keeps a replaced workload from running again', async () => {
+    const id = await createWaiting();
+    const next = await copy(id, ['c0']);
+    const [target] = (await portal.get(id)).targets;
+    const path = `/workloads/embedded/demo/${target?.workload}`;
+    const { replacedByBatch, controls } = await read(path);
+    const { body } = await portal
+      .call('post', `${path}/run-again`)
+      .send({ attempt: 1, specDigest: controls.specDigest })
+      .expect(409);
+    expect(replacedByBatch).toBe(next.id);
+    expect(body.error.message).toContain(next.id);
+    expect(controls.refusals.runAgain).toBe(body.error.message);
+
+    const stored = portal.store.workloads.get({
+      namespace: 'demo',
+      name: target?.workload ?? '',
+    });
+    if (!stored) throw new Error('The workload is missing');
+    portal.store.put({ ...stored, spec: { ...stored.spec, attempt: 2 } });
+    await portal.settle();
+    expect((await portal.get(id)).targets).toMatchObject([
+      { state: 'Queued', message: expect.stringContaining(next.id) },
+    ]);
+  });
+
+  it('says that the pull request keeps the earlier diff if it changes nothing', async () => {
+    const id = await createWaiting();
+    await approveAndTrack(listRefs(1));
+    await portal.finish(listRefs(1), 'nothing');
+    const next = await copy(id, ['c0']);
+    expect((await portal.get(next.id)).targets).toMatchObject([
+      {
+        state: 'NothingToChange',
+        message: expect.stringContaining('still has the earlier diff'),
+      },
+    ]);
+  });
+
+  it('counts a shared pull request only for those who approved its current diff', async () => {
+    const targets = listRefs(2);
+    targets.forEach(ref => portal.sharedPatches.set(ref, 'a'.repeat(64)));
+    const { id } = await portal.create({ targets });
+    await approveAndTrack(targets);
+    expect((await read('/pull-requests?target=c1')).items).toHaveLength(1);
+    await deleteWorkloads();
+    await portal.clock.advance(120_000);
+    targets.forEach(ref => portal.sharedPatches.set(ref, 'b'.repeat(64)));
+    const next = await portal.create(
+      { targets, copiedFrom: id, tryFirst: true },
+      'the-copy',
+    );
+    git.replies.set('/', { body: MERGED });
+    await approveAndTrack(targets.slice(0, 1));
+    for (const batch of [id, next.id]) {
+      const [first, second] = (await portal.get(batch)).targets;
+      expect(first?.pullRequest?.state).toBe('merged');
+      expect(second).toMatchObject({ hasUnapprovedDiff: true, canRun: true });
+      expect(second?.pullRequest ?? second?.url).toBeUndefined();
+    }
+    expect((await read('/pull-requests?target=c1')).items).toEqual([]);
+
+    await portal.act(next.id, 'launch');
+    await approveAndTrack(targets.slice(1));
+    for (const batch of [id, next.id])
+      expect((await portal.get(batch)).targets[1]?.pullRequest?.state).toBe(
+        'merged',
+      );
+  });
+
   it('marks the gate of a run that the caller may not stop', async () => {
     const id = await createWaiting();
     portal.decisions['agentworkload.stop'] = { result: AuthorizeResult.DENY };
@@ -229,6 +299,18 @@ describe('a corrected batch', () => {
       replacedByBatch: next.id,
     });
     expect(await readGate(next.id)).not.toHaveProperty('replacedByBatch');
+    const [target] = (await portal.get(id)).targets;
+    const { nodeId, evidenceDigest } = await readGate(id);
+    const { body } = await portal
+      .call(
+        'post',
+        `/workloads/embedded/demo/${target?.workload}/gates/${nodeId}/decisions`,
+        'grace',
+      )
+      .set('Idempotency-Key', 'send-it-back')
+      .send({ decision: 'sendBack', evidenceDigest, comment: 'Try again' })
+      .expect(409);
+    expect(body.error.message).toContain(next.id);
   });
 
   it('marks the gate after a crash, and withdraws it when the request is repeated', async () => {

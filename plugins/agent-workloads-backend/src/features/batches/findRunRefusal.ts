@@ -9,6 +9,7 @@ export function findRunRefusal({
   state,
   target,
   tracked,
+  unapproved,
 }: TargetProgress): string | undefined {
   const pullRequest = tracked?.pullRequest.state;
   if (isUnfinished(state)) return "it hasn't finished";
@@ -17,6 +18,7 @@ export function findRunRefusal({
   if (target.continuedIn) return 'it continues in a newer batch';
   if (state === 'Rejected') return 'it was rejected';
   const isStuck =
+    unapproved ||
     pullRequest === 'conflicting' ||
     pullRequest === 'failing' ||
     tracked?.pullRequest.isBehind;

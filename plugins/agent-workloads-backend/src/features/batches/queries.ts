@@ -16,6 +16,7 @@ import {
   type WorkloadSnapshot,
 } from '../../core';
 import { readVisibleBatch, type VisibleBatch } from './access';
+import { describeDiffMismatch } from './describeDiffMismatch';
 import { findRunRefusal } from './findRunRefusal';
 import { isUnfinished } from './getRunState';
 import type { BatchReader, TargetStatus } from './BatchReader';
@@ -70,7 +71,7 @@ export async function getBatch(
     launch: batch.launch,
     canControl: isCreator || targets.some(({ may }) => may.copy),
     targets: await mapLimited(targets, READ_CONCURRENCY, async status => {
-      const { state, run, tracked, may, error } = status;
+      const { state, run, tracked, unapproved, may, error } = status;
       const target = await toTarget(context, status, caller, signal);
       const check =
         run && run.attempt === status.attempt && mayReadResults(run)
@@ -82,15 +83,21 @@ export async function getBatch(
           : NO_RESULT;
       const pullRequest =
         tracked && mayReadResults(tracked) ? tracked.pullRequest : undefined;
+      const linked = tracked ?? unapproved;
+      const note =
+        linked && mayReadResults(linked) && describeDiffMismatch(status);
       const shownError = (isCreator || may.run || may.stop) && error;
       return {
         ...target,
         failedCheck: check.failedCheck,
-        message:
-          [...new Set([target.message, check.message, shownError])]
-            .filter(Boolean)
-            .join('. ') || undefined,
-        url: target.url ?? pullRequest?.url,
+        message: joinMessages([
+          target.message,
+          note,
+          check.message,
+          shownError,
+        ]),
+        url: unapproved ? undefined : target.url ?? pullRequest?.url,
+        ...(unapproved && note && { hasUnapprovedDiff: true }),
         pullRequest,
         continuedIn: status.target.continuedIn,
         canRun:
@@ -138,7 +145,7 @@ async function toTarget(
     const outcome = url
       ? done
       : 'It had been approved, so a pull request may exist';
-    return { ...target, message: `${message}. ${outcome}`, url };
+    return { ...target, message: joinMessages([message, outcome]), url };
   }
   const hasResult =
     (state === 'Done' || state === 'Failed') && run.status.argoWorkflow;
@@ -148,6 +155,20 @@ async function toTarget(
   if (result.hasFailed) return { ...reported, state: 'Failed' };
   // A step's report of success must not hide why the run failed.
   return { ...(state === 'Done' ? reported : target), url: result.url };
+}
+
+/** Messages from steps may already end with a full stop. */
+function joinMessages(
+  messages: ReadonlyArray<string | false | undefined>,
+): string | undefined {
+  const parts = [...new Set(messages)].flatMap(message => message || []);
+  return (
+    parts
+      .map((part, index) =>
+        index === parts.length - 1 || /[.!?]$/.test(part) ? part : `${part}.`,
+      )
+      .join(' ') || undefined
+  );
 }
 
 function toBatchSummary(batch: BatchRecord): BatchSummary {

@@ -27,6 +27,17 @@ const WORKLOADS = 'pull_request_workloads';
 const TEAM = ['cluster', 'namespace', 'pipeline', 'owner'] as const;
 /** A poll that is this late can't keep the promised 15 minutes. */
 const LATE_MS = 60_000;
+/** Whether the row's component has approved the last reported diff. Rows of earlier versions and other pipelines name no diff, and count. */
+const IS_APPROVED = `exists (
+  select 1 from ${WORKLOADS} own
+  where own.pull_request = ${WORKLOADS}.pull_request
+    and (own.uid = ${WORKLOADS}.uid or own.target = ${WORKLOADS}.target)
+    and (own.patch_sha256 = (
+      select latest.patch_sha256 from ${WORKLOADS} latest
+      where latest.pull_request = own.pull_request
+      order by latest.reported_at desc, latest.uid limit 1
+    )) is not false
+)`;
 
 export interface StoredPullRequest {
   id: string;
@@ -40,6 +51,8 @@ export interface WorkloadPullRequest {
   resource: WorkloadResource;
   objective: string;
   pullRequest: PullRequest;
+  /** False if another component has replaced the diff with one that this component's owner hasn't approved. */
+  isApproved: boolean;
 }
 
 type MergedOfDay = Record<'day' | (typeof TEAM)[number], string> & {
@@ -69,7 +82,11 @@ export class PullRequestStore {
   }
 
   /** Idempotent. */
-  async add(reported: TrackedPullRequest, run: AttemptRecord): Promise<void> {
+  async add(
+    reported: TrackedPullRequest,
+    run: AttemptRecord,
+    patchSha256?: string,
+  ): Promise<void> {
     const id = toId(reported.url);
     const { workloadUid: uid, cluster, namespace, name, target } = run;
     await this.#db.transaction(async tx => {
@@ -96,6 +113,7 @@ export class PullRequestStore {
         requester: run.requester?.toLowerCase() ?? null,
         objective: truncateObjective(run.spec.objective),
         reported_at: reported.reportedAt,
+        patch_sha256: patchSha256 ?? null,
       };
       await tx(WORKLOADS)
         .insert(toStorableRow(workload))
@@ -183,7 +201,7 @@ export class PullRequestStore {
     return this.#list(this.#select().whereIn('uid', uids));
   }
 
-  /** The open ones first. */
+  /** Those that count for the target, the open ones first. */
   listByTarget(
     target: string,
     readable: HistoryFilter,
@@ -192,6 +210,7 @@ export class PullRequestStore {
     return this.#list(
       this.#select(readable)
         .where({ target })
+        .whereRaw(IS_APPROVED)
         .orderByRaw("(due_at is null or state = 'closed')")
         .limit(limit),
     );
@@ -260,6 +279,7 @@ export class PullRequestStore {
   async #list(query: Knex.QueryBuilder): Promise<WorkloadPullRequest[]> {
     const now = this.#services.clock.now().getTime();
     const found: WorkloadPullRequest[] = [];
+    query.select('*', this.#db.raw(`${IS_APPROVED} as is_approved`));
     for (const row of await query.orderBy('reported_at', 'desc')) {
       const { uid, objective, cluster, namespace, name } = row;
       const [owner, requester] = [
@@ -281,7 +301,13 @@ export class PullRequestStore {
           .join('. ');
       }
       const resource = { cluster, namespace, name, owner, requester };
-      found.push({ uid, objective, resource, pullRequest });
+      found.push({
+        uid,
+        objective,
+        resource,
+        pullRequest,
+        isApproved: Boolean(row.is_approved),
+      });
     }
     return found;
   }

@@ -25,12 +25,17 @@ export async function discoverPullRequests(
   await mapLimited(records, READ_CONCURRENCY, async record => {
     const at = new Date(record.finishedAt ?? record.createdAt);
     try {
-      const [found] = (await readUrls(services, record, signal)).flatMap(
+      const files = openApprovedRun(services, record, signal);
+      const [found] = (files ? await readUrls(files) : []).flatMap(
         url => parseReportedUrl(url, record.repository) ?? [],
       );
       const reportedAt = at.toISOString();
-      if (found)
-        await store.add({ ...found, reportedAt, openedAt: reportedAt }, record);
+      if (files && found)
+        await store.add(
+          { ...found, reportedAt, openedAt: reportedAt },
+          record,
+          await readPatchSha256(files, record),
+        );
       await history.setResultsDue(record, undefined);
     } catch (error) {
       logger.warn("Failed to read a run's pull request", {
@@ -44,25 +49,40 @@ export async function discoverPullRequests(
   });
 }
 
-async function readUrls(
+function openApprovedRun(
   { getArtifactStore, execution, artifactTimeoutMs: timeoutMs }: CoreServices,
   record: AttemptRecord,
   signal: AbortSignal,
-): Promise<string[]> {
+): RunFiles | undefined {
   const { workflow, status } = record;
   if (!workflow || !status.gates?.some(({ state }) => state === 'Approved'))
-    return [];
+    return undefined;
   const artifacts = getArtifactStore(record);
   if (!artifacts) throw new Error('No S3 storage is configured');
-  const reports = await new RunFiles(
-    artifacts,
-    toArchivedRun(record, workflow.uid),
-    {
-      timeoutMs,
-      signal,
-      execution,
-    },
-  ).readResults();
+  return new RunFiles(artifacts, toArchivedRun(record, workflow.uid), {
+    timeoutMs,
+    signal,
+    execution,
+  });
+}
+
+/** Identifies the approved diff. Undefined if the pipeline doesn't name one. */
+async function readPatchSha256(
+  files: RunFiles,
+  { status }: AttemptRecord,
+): Promise<string | undefined> {
+  const gate = status.gates?.filter(({ state }) => state === 'Approved').at(-1);
+  const proposal = gate && (await files.readVerifiedProposal(gate));
+  return proposal?.actions
+    .map(({ parameters }) => parameters?.patchSha256)
+    .find(
+      (value): value is string =>
+        typeof value === 'string' && /^[0-9a-f]{64}$/.test(value),
+    );
+}
+
+async function readUrls(files: RunFiles): Promise<string[]> {
+  const reports = await files.readResults();
   return reports
     .flatMap(({ result }) => result.done)
     .flatMap(({ ok, url }) => (ok && url ? url : []));

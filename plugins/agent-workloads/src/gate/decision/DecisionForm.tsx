@@ -140,7 +140,8 @@ export const DecisionForm = (props: {
       ? t('gate.decide.approveActions', { count: selected.length })
       : t('gate.decide.approve');
   };
-  const canSendBack = !workload.connection && readsFeedback(actions);
+  const canSendBack =
+    !workload.connection && !workload.replacedByBatch && readsFeedback(actions);
   const early = formatEarlyActions(t, actions);
   const recipient = isRequest(workload) ? 'requester' : 'agent';
   return (

@@ -66,6 +66,7 @@ import {
   type Viewer,
   type ViewerPermissions,
 } from './viewer';
+import { assertNotReplaced } from './withReplacement';
 import { assertAdmitted } from '../../admission/admission';
 import { toStopTarget } from '../../domain/workload/storedStops';
 import { getNextRecordTime } from '../../domain/gate/deadlines';
@@ -184,6 +185,7 @@ async function checkDecision(
   assertCanDecide(pending, request);
   if (request.decision === 'sendBack') {
     assertSendBackLimit(workload);
+    await assertNotReplaced(context, workload.stored);
   }
   checkEvidence(gate, request);
   const connection = workload.store.connections.get(

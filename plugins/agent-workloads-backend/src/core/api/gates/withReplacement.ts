@@ -1,3 +1,4 @@
+import { ConflictError } from '@backstage/errors';
 import type {
   AgentWorkload,
   WorkloadDetail,
@@ -8,21 +9,48 @@ export type ReplacementSource = (
   workload: AgentWorkload,
 ) => Promise<string | undefined>;
 
-/** Marks the waiting gates of a workload that was replaced, but not stopped. */
+type ReplacementContext = { replacementSources: readonly ReplacementSource[] };
+
+/** Another attempt would put the outdated change back into the pull request. */
+export async function assertNotReplaced(
+  context: ReplacementContext,
+  workload: AgentWorkload,
+): Promise<void> {
+  const batch = await findReplacement(context, workload);
+  if (batch) throw new ConflictError(formatRefusal(batch));
+}
+
+/** Marks a workload that was replaced, and its waiting gates. */
 export async function withReplacement(
-  { replacementSources }: { replacementSources: readonly ReplacementSource[] },
+  context: ReplacementContext,
   workload: AgentWorkload,
   detail: WorkloadDetail,
 ): Promise<WorkloadDetail> {
-  if (!detail.gateHistory.some(({ state }) => state === 'Waiting'))
-    return detail;
-  const found = await Promise.all(
-    replacementSources.map(source => source(workload)),
-  );
-  const replacedByBatch = found.find(Boolean);
+  const replacedByBatch = await findReplacement(context, workload);
   if (!replacedByBatch) return detail;
   const gateHistory = detail.gateHistory.map(gate =>
     gate.state === 'Waiting' ? { ...gate, replacedByBatch } : gate,
   );
-  return { ...detail, gateHistory };
+  const controls = detail.controls && {
+    ...detail.controls,
+    refusals: {
+      ...detail.controls.refusals,
+      runAgain: formatRefusal(replacedByBatch),
+    },
+  };
+  return { ...detail, replacedByBatch, gateHistory, controls };
+}
+
+async function findReplacement(
+  { replacementSources }: ReplacementContext,
+  workload: AgentWorkload,
+): Promise<string | undefined> {
+  const found = await Promise.all(
+    replacementSources.map(source => source(workload)),
+  );
+  return found.find(Boolean);
+}
+
+function formatRefusal(batch: string): string {
+  return `This workload can't run again, because the batch ${batch} has replaced it. Continue in that batch`;
 }

@@ -21,6 +21,7 @@ import { computeSpecDigest, applyRunChanges } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
 import { findWorkloadTemplate } from '../../kube/templates';
 import { stopWorkflow } from '../../kube/stopWorkflow';
+import { assertNotReplaced } from '../gates/withReplacement';
 import type { WorkloadRef } from '../permissions/resource';
 import { assertPerson, type CallerWith } from './CallerResolver';
 import { assertNoProblems, validateRunStart } from './validateRunStart';
@@ -282,6 +283,7 @@ async function buildRunRequest(
 ): Promise<RunRequest> {
   const { namespace, name } = stored.metadata;
   assertNotBeingRemoved(store, namespace);
+  await assertNotReplaced(context, stored);
   const missing = describeMissingPipeline({ store, stored });
   if (missing) throw new InputError(missing);
   const nextSpec = getNextAttemptSpec(stored, requests);

@@ -101,6 +101,8 @@ export async function startBatches(db: Knex, { hasDiffs = false } = {}) {
   controllers.start();
 
   const outcomes = new Map<string, Outcome>();
+  /** The targets that share c0's pull request, each with the hash of its diff. */
+  const sharedPatches = new Map<string, string>();
   function advanceArgo(): void {
     for (const workflow of store.workflows.list()) {
       const { name: run, uid } = workflow.metadata;
@@ -126,10 +128,11 @@ export async function startBatches(db: Knex, { hasDiffs = false } = {}) {
         },
         schema: { type: 'object', properties: { title: { type: 'string' } } },
       };
+      const patchSha256 = sharedPatches.get(component);
       const actions =
         outcome === 'nothing'
           ? []
-          : [{ ...ACTION, ...reviewable, parameters: { run } }];
+          : [{ ...ACTION, ...reviewable, parameters: { run, patchSha256 } }];
       const next = advanceWorkflow(workflow, {
         spec,
         now: toKubeTimestamp(clock.now()),
@@ -160,7 +163,9 @@ export async function startBatches(db: Knex, { hasDiffs = false } = {}) {
             : {
                 ok: true,
                 message: 'Opened #1',
-                url: PULL_REQUEST.replace('c0', component.replace(/.*\//, '')),
+                url: patchSha256
+                  ? PULL_REQUEST
+                  : PULL_REQUEST.replace('c0', component.replace(/.*\//, '')),
               };
         const done = [{ id: ACTION.id, ...result }];
         const key = putFile('publish/result.json', { done });
@@ -246,6 +251,7 @@ export async function startBatches(db: Knex, { hasDiffs = false } = {}) {
       await settle();
     },
     outcomes,
+    sharedPatches,
     async decide(ref: string | undefined, decision = 'approve'): Promise<void> {
       const { metadata, status } = findWorkload(ref);
       const { evidenceDigest } = status?.gates?.[0] ?? {};
