@@ -26,7 +26,12 @@ const ANSWERS = { apply: 'no', ticket: '' };
 const IN_AN_HOUR = new Date(Date.now() + 3_600_000).toISOString();
 
 export const OUTSIDE_RUN_PAGES = [
-  { name: 'gate-plan', ...showRun('gate'), says: '9 to destroy' },
+  {
+    name: 'gate-plan',
+    ...showRun('gate'),
+    says: '9 to destroy',
+    inDocs: 'connected-gate.png',
+  },
   {
     name: 'gate-questions',
     ...showRun('gate', {

@@ -16,7 +16,7 @@ export interface Shown {
   /** The path below the portal's address. */
   path: string;
   /** The part to check. Default: the page's own part of the window. */
-  part?: 'main' | 'dialog';
+  part?: 'main' | 'dialog' | 'article';
   /** The page shows this text when it has loaded. */
   says: string | RegExp;
   /** The file name of its screenshot in docs/images. */
@@ -128,6 +128,7 @@ export const PAGES: Shown[] = [
     ...asRita,
     path: own('/insights'),
     says: 'By pipeline',
+    inDocs: 'insights.png',
   },
   {
     name: 'insights-large',
@@ -135,7 +136,6 @@ export const PAGES: Shown[] = [
     path: own('/insights'),
     answer: { path: '/insights?*', json: INSIGHTS },
     says: 'By pipeline',
-    inDocs: 'insights.png',
   },
   {
     name: 'insights-empty',
@@ -182,7 +182,6 @@ export const PAGES: Shown[] = [
     user: USERS.platform,
     path: own(`/pipelines${pathOf('price-watch')}/budget`),
     says: 'No limit',
-    inDocs: 'budget.png',
   },
   {
     name: 'setup',
@@ -480,7 +479,8 @@ export const DOCS_PAGES: Shown[] = [
     name: 'new-environment',
     user: USERS.platform,
     path: '/create/templates/default/pipeline-environment',
-    says: /^Owner/,
+    part: 'article',
+    says: 'What will run here?',
     inDocs: 'new-environment.png',
   },
 ];
