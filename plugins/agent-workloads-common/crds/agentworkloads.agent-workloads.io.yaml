@@ -66,7 +66,8 @@ spec:
                   type: string
                   description: >-
                     What the agent should do, in plain text. The UI shows it as the workload's title. The pipeline
-                    receives it as data, so Argo expressions in it aren't evaluated.
+                    receives it as a JSON-encoded string in the parameter `objective`, so Argo expressions in it aren't
+                    evaluated.
                   minLength: 1
                   maxLength: 32768
                   # No control characters except tab, newline and carriage return.
@@ -92,7 +93,8 @@ spec:
                   type: array
                   description: >-
                     The HTTP or HTTPS URLs of the websites that the agent should work on. The pipeline receives them as
-                    the parameter `target_urls`. Omit the field if the pipeline has no such parameter.
+                    a JSON array in the parameter `target_urls`. The workload doesn't start if you set them and the
+                    pipeline has no such parameter.
                   minItems: 1
                   maxItems: 50
                   items:
@@ -191,7 +193,9 @@ spec:
                   description: >-
                     The lowest confidence that the agent must report for the policy to approve without asking people. It
                     is a string with two decimals, from `0.00` to `1.00`. Backstage's config or the pipeline can enforce
-                    a higher one. Default: `0.95`.
+                    a higher one. With the default policy, destructive actions need `0.99`, and empty proposals need no
+                    confidence. A team's auto-approval rules can approve below it, if the platform allows that. Default:
+                    `0.95`.
                   pattern: '^(0\.[0-9]{2}|1\.00)$'
                   maxLength: 4
                   default: "0.95"
@@ -215,8 +219,9 @@ spec:
                       type: string
                       description: >-
                         Who decides at a gate. `Policy` leaves it to the policy alone. `PolicyThenManual` asks the
-                        approvers when the policy requires a review. `Manual` always asks them. What the policy denies
-                        never runs, in any mode. Default: `PolicyThenManual`.
+                        approvers when the policy requires a review. `Manual` always asks them. A pipeline with a target
+                        parameter always uses `Manual`, but its empty proposals can be auto-approved. What the policy
+                        denies never runs, in any mode. Default: `PolicyThenManual`.
                       enum: [Policy, PolicyThenManual, Manual]
                       default: PolicyThenManual
                     approvers:
@@ -233,7 +238,9 @@ spec:
                       type: integer
                       description: >-
                         How many different people must approve at each gate. Unless `mode` is `Manual`, the policy can
-                        still auto-approve without them. Default: `1`.
+                        still auto-approve without them. If the requester is unknown, as with kubectl,
+                        `agentWorkloads.unknownRequester` in Backstage's config raises it to at least 2 by default.
+                        Default: `1`.
                       minimum: 1
                       maximum: 10
                       default: 1
@@ -460,7 +467,7 @@ spec:
                         type: string
                         description: >-
                           A comment that tells the agent what to do differently in the new attempt. The pipeline
-                          receives it as the parameter `revision_feedback`.
+                          receives it as a JSON-encoded string in the parameter `revision_feedback`.
                         maxLength: 1024
                       round:
                         type: integer
@@ -472,8 +479,9 @@ spec:
                       changes:
                         type: object
                         description: >-
-                          Inputs that the new attempt uses instead of those in the spec. The spec itself stays
-                          unchanged.
+                          Inputs that the new attempt uses instead of those in the spec. They carry over to later
+                          attempts from Run again or Send back. Each field replaces the spec's whole field, and the spec
+                          itself stays unchanged.
                         x-kubernetes-validations:
                           - rule: "(has(self.targetUrls) ? self.targetUrls.map(url, size(url)).sum() : 0) + (has(self.parameters) ? self.parameters.map(name, size(self.parameters[name])).sum() : 0) <= 63488"
                             message: the changed target URLs and parameters together can have at most 63,488 characters
@@ -669,12 +677,13 @@ spec:
                         type: object
                         description: >-
                           Set if the agent's proposal has no actions and no questions, which means that it found nothing
-                          to do.
+                          to do. Not set if the proposal is marked incomplete, or the run reached its budget.
                         required: [summary, mac]
                         properties:
                           summary:
                             type: string
-                            description: The agent's own explanation of why it proposed nothing.
+                            description: >-
+                              The agent's own explanation of why it proposed nothing, truncated to 512 characters.
                             maxLength: 512
                           mac:
                             type: string
@@ -763,7 +772,7 @@ spec:
                             type: string
                             description: >-
                               The lowest confidence that the agent must report for the policy to auto-approve this gate,
-                              from `0.00` to `1.00`.
+                              from `0.00` to `1.00`. See `spec.autoApproveThreshold` for the exceptions.
                             maxLength: 4
                           opaPolicy:
                             type: string
@@ -945,7 +954,8 @@ spec:
                             description: >-
                               The policy's verdict on each proposed action when the outcome was recorded. Denied actions
                               don't run, even if the gate is approved. It has one letter per action, in the proposal's
-                              order: `a` for allow, `r` for review, and `d` for deny.
+                              order: `a` for allow, `r` for review, and `d` for deny. Absent unless people approved the
+                              gate and an action was denied.
                             maxLength: 1000
                             pattern: '^[ard]*$'
                           selection: &selection

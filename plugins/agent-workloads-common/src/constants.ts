@@ -45,7 +45,7 @@ export const ANNOTATIONS = {
   approvalDefaults: `${GROUP}/approval-defaults`,
   /** On a WorkflowTemplate, JSON: limits for model usage, with the optional keys `runUsd`, `runTokens` and `monthUsd`. */
   budget: `${GROUP}/budget`,
-  /** On a WorkflowTemplate: the default approval timeout, in seconds, for workloads launched through Backstage. */
+  /** On a WorkflowTemplate: the default approval timeout, in seconds. `POST /workloads` itself doesn't apply it. */
   gateSeconds: `${GROUP}/gate-seconds`,
   /** On a WorkflowTemplate: the default run timeout, in seconds, for workloads launched through Backstage. */
   runSeconds: `${GROUP}/run-seconds`,

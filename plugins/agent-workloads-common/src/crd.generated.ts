@@ -6,7 +6,7 @@
  */
 export interface AgentWorkloadSpec {
 /**
- * What the agent should do, in plain text. The UI shows it as the workload's title. The pipeline receives it as data, so Argo expressions in it aren't evaluated.
+ * What the agent should do, in plain text. The UI shows it as the workload's title. The pipeline receives it as a JSON-encoded string in the parameter `objective`, so Argo expressions in it aren't evaluated.
  */
 objective: string
 /**
@@ -18,7 +18,7 @@ owner?: string
  */
 jobId?: string
 /**
- * The HTTP or HTTPS URLs of the websites that the agent should work on. The pipeline receives them as the parameter `target_urls`. Omit the field if the pipeline has no such parameter.
+ * The HTTP or HTTPS URLs of the websites that the agent should work on. The pipeline receives them as a JSON array in the parameter `target_urls`. The workload doesn't start if you set them and the pipeline has no such parameter.
  */
 targetUrls?: string[]
 /**
@@ -75,7 +75,7 @@ parameters?: {
 }
 }
 /**
- * The lowest confidence that the agent must report for the policy to approve without asking people. It is a string with two decimals, from `0.00` to `1.00`. Backstage's config or the pipeline can enforce a higher one. Default: `0.95`.
+ * The lowest confidence that the agent must report for the policy to approve without asking people. It is a string with two decimals, from `0.00` to `1.00`. Backstage's config or the pipeline can enforce a higher one. With the default policy, destructive actions need `0.99`, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. Default: `0.95`.
  */
 autoApproveThreshold?: string
 /**
@@ -87,7 +87,7 @@ opaPolicy?: ("strict" | "permissive")
  */
 approval?: {
 /**
- * Who decides at a gate. `Policy` leaves it to the policy alone. `PolicyThenManual` asks the approvers when the policy requires a review. `Manual` always asks them. What the policy denies never runs, in any mode. Default: `PolicyThenManual`.
+ * Who decides at a gate. `Policy` leaves it to the policy alone. `PolicyThenManual` asks the approvers when the policy requires a review. `Manual` always asks them. A pipeline with a target parameter always uses `Manual`, but its empty proposals can be auto-approved. What the policy denies never runs, in any mode. Default: `PolicyThenManual`.
  */
 mode?: ("Policy" | "PolicyThenManual" | "Manual")
 /**
@@ -95,7 +95,7 @@ mode?: ("Policy" | "PolicyThenManual" | "Manual")
  */
 approvers?: string[]
 /**
- * How many different people must approve at each gate. Unless `mode` is `Manual`, the policy can still auto-approve without them. Default: `1`.
+ * How many different people must approve at each gate. Unless `mode` is `Manual`, the policy can still auto-approve without them. If the requester is unknown, as with kubectl, `agentWorkloads.unknownRequester` in Backstage's config raises it to at least 2 by default. Default: `1`.
  */
 requiredApprovals?: number
 /**
@@ -252,7 +252,7 @@ id: string
  */
 attempt: number
 /**
- * A comment that tells the agent what to do differently in the new attempt. The pipeline receives it as the parameter `revision_feedback`.
+ * A comment that tells the agent what to do differently in the new attempt. The pipeline receives it as a JSON-encoded string in the parameter `revision_feedback`.
  */
 feedback?: string
 /**
@@ -260,11 +260,11 @@ feedback?: string
  */
 round?: number
 /**
- * Inputs that the new attempt uses instead of those in the spec. The spec itself stays unchanged.
+ * Inputs that the new attempt uses instead of those in the spec. They carry over to later attempts from Run again or Send back. Each field replaces the spec's whole field, and the spec itself stays unchanged.
  */
 changes?: {
 /**
- * What the agent should do, in plain text. The UI shows it as the workload's title. The pipeline receives it as data, so Argo expressions in it aren't evaluated.
+ * What the agent should do, in plain text. The UI shows it as the workload's title. The pipeline receives it as a JSON-encoded string in the parameter `objective`, so Argo expressions in it aren't evaluated.
  */
 objective?: string
 /**
@@ -406,11 +406,11 @@ proposalDigest?: string
  */
 doneBefore?: string
 /**
- * Set if the agent's proposal has no actions and no questions, which means that it found nothing to do.
+ * Set if the agent's proposal has no actions and no questions, which means that it found nothing to do. Not set if the proposal is marked incomplete, or the run reached its budget.
  */
 nothingFound?: {
 /**
- * The agent's own explanation of why it proposed nothing.
+ * The agent's own explanation of why it proposed nothing, truncated to 512 characters.
  */
 summary: string
 /**
@@ -467,7 +467,7 @@ onTimeout: ("Reject" | "Hold" | "Escalate")
  */
 escalateTo?: string[]
 /**
- * The lowest confidence that the agent must report for the policy to auto-approve this gate, from `0.00` to `1.00`.
+ * The lowest confidence that the agent must report for the policy to auto-approve this gate, from `0.00` to `1.00`. See `spec.autoApproveThreshold` for the exceptions.
  */
 threshold: string
 /**
@@ -592,7 +592,7 @@ by: string[]
  */
 comment?: string
 /**
- * The policy's verdict on each proposed action when the outcome was recorded. Denied actions don't run, even if the gate is approved. It has one letter per action, in the proposal's order: `a` for allow, `r` for review, and `d` for deny.
+ * The policy's verdict on each proposed action when the outcome was recorded. Denied actions don't run, even if the gate is approved. It has one letter per action, in the proposal's order: `a` for allow, `r` for review, and `d` for deny. Absent unless people approved the gate and an action was denied.
  */
 actionVerdicts?: string
 /**

@@ -3,7 +3,7 @@ import { createPermission } from '@backstage/plugin-permission-common';
 /** Resource type of a workload in the permission framework. @public */
 export const RESOURCE_TYPE_AGENT_WORKLOAD = 'agent-workload';
 
-/** Allows viewing workloads, with their steps and gates. @public */
+/** Allows viewing schedules, and workloads with their steps and gates. @public */
 export const agentWorkloadReadPermission = createPermission({
   name: 'agentworkload.read',
   attributes: { action: 'read' },
@@ -42,7 +42,7 @@ export const agentWorkloadDeletePermission = createPermission({
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD,
 });
 
-/** Allows reading the artifacts of a workload's runs. @public */
+/** Allows reading the artifacts and proposals of a workload's runs. Approving a proposal requires it too. @public */
 export const agentWorkloadArtifactReadPermission = createPermission({
   name: 'agentworkload.artifact.read',
   attributes: { action: 'read' },
@@ -60,14 +60,14 @@ export const agentWorkloadLogReadPermission = createPermission({
 export const RESOURCE_TYPE_AGENT_WORKLOAD_NAMESPACE =
   'agent-workload-namespace';
 
-/** Allows viewing pipeline environments. @public */
+/** Allows viewing environments and their pipelines. @public */
 export const agentWorkloadEnvironmentReadPermission = createPermission({
   name: 'agentworkload.environment.read',
   attributes: { action: 'read' },
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD_NAMESPACE,
 });
 
-/** Allows launching workloads in a namespace. @public */
+/** Allows launching workloads and creating approval requests in a namespace. @public */
 export const agentWorkloadCreatePermission = createPermission({
   name: 'agentworkload.create',
   attributes: { action: 'create' },
@@ -75,8 +75,8 @@ export const agentWorkloadCreatePermission = createPermission({
 });
 
 /**
- * Allows creating, changing and deleting schedules in a namespace. Creating one also requires
- * `agentworkload.create`.
+ * Allows creating, changing and deleting schedules in a namespace. Creating or changing one also requires
+ * `agentworkload.create`, except to suspend it.
  * @public
  */
 export const agentWorkloadSchedulePermission = createPermission({
@@ -110,7 +110,8 @@ export const agentWorkloadPipelineApplyPermission = createPermission({
 });
 
 /**
- * Allows changing the minimum approval rules or the gates of an existing pipeline, and deleting the pipeline.
+ * Allows changing the minimum approval rules or the gates of an existing pipeline, editing its policy and
+ * auto-approval rules, and deleting the pipeline.
  * @public
  */
 export const agentWorkloadPipelineGovernPermission = createPermission({

@@ -52,7 +52,7 @@ export type GatePolicyReport = NonNullable<WorkloadGate['policy']>;
 export type RunRequest = NonNullable<
   AgentWorkloadStatus['runRequests']
 >[number];
-/** Values that replace those of the spec in one attempt. @public */
+/** Values that replace those of the spec in a rerun. They carry over to later reruns. @public */
 export type RunChanges = NonNullable<RunRequest['changes']>;
 /** A user's request to stop an attempt, as recorded in a workload's status. @public */
 export type StopRequest = NonNullable<AgentWorkloadStatus['stopRequest']>;

@@ -367,7 +367,7 @@ export const spec = {
           "Policies"
         ],
         "summary": "Save a pipeline's policy",
-        "description": "Validates and saves the pipeline's policy. The new policy also applies to gates that are already waiting.",
+        "description": "Validates and saves the pipeline's policy. The new policy also applies to gates that are already waiting. Returns 400 if one of its tests fails. Requires `agentworkload.pipeline.govern`.",
         "requestBody": {
           "required": true,
           "content": {
@@ -695,7 +695,7 @@ export const spec = {
         "summary": "Add an auto-approval rule",
         "description": "Adds a suggested or previewed auto-approval rule to the pipeline's policy. If the caller lacks `agentworkload.pipeline.govern`, it creates an approval request for the rule instead.",
         "requestBody": {
-          "description": "The approval request that was created for the rule. Absent if the rule was added to the policy directly.",
+          "description": "The suggested or previewed rule to add, and the gate from which it was drafted.",
           "required": true,
           "content": {
             "application/json": {
@@ -721,7 +721,7 @@ export const spec = {
                   "id": {
                     "type": "string",
                     "maxLength": 80,
-                    "description": "The `id` of the suggested or previewed rule. The call returns 409 if newer decisions have changed that rule."
+                    "description": "The `id` of the suggested or previewed rule. The call returns 409 if newer decisions or a policy change have changed that rule."
                   },
                   "actionId": {
                     "type": "string",
@@ -927,7 +927,7 @@ export const spec = {
                   "properties": {
                     "isKnown": {
                       "type": "boolean",
-                      "description": "False until the backend has recorded the gate's outcome. Try again shortly in that case."
+                      "description": "False until the backend has recorded the gate's outcome, which can take a moment. Also false if the caller may not read the gate."
                     },
                     "offer": {
                       "$ref": "#/components/schemas/RuleOffer"
@@ -1139,7 +1139,7 @@ export const spec = {
           "Policies"
         ],
         "summary": "Test a draft policy",
-        "description": "Runs the tests of a draft policy, and evaluates it against past gates and an optional sample proposal. Saves nothing.",
+        "description": "Runs the tests of a draft policy, and evaluates it against past gates and an optional sample proposal. Saves nothing. Requires `agentworkload.pipeline.govern`.",
         "requestBody": {
           "required": true,
           "content": {
@@ -1155,7 +1155,7 @@ export const spec = {
                       "proposal": {
                         "type": "string",
                         "maxLength": 262144,
-                        "description": "A sample proposal to evaluate, as the text of a `proposal.json`."
+                        "description": "A sample proposal to evaluate, as the text of a `proposal.json`. The rest of the policy's input comes from the pipeline's last ended gate, so there must be one."
                       },
                       "gates": {
                         "type": "integer",
@@ -1277,7 +1277,7 @@ export const spec = {
           "Insights"
         ],
         "summary": "Get gate statistics",
-        "description": "Returns the outcomes and decision times of gates in the environments that the caller may view.",
+        "description": "Returns the outcomes and decision times of gates in the environments that the caller may view. Reads at most the newest 10,000 gates of all environments.",
         "parameters": [
           {
             "name": "days",
@@ -2481,7 +2481,7 @@ export const spec = {
           "Workloads"
         ],
         "summary": "Run a workload again",
-        "description": "Starts a new attempt, with the caller as its requester. Its gates need new approvals. Repeating the same request does not start a further attempt.",
+        "description": "Starts a new attempt, with the caller as its requester. Its gates need new approvals. Repeating the same request does not start a further attempt. Returns 409 for approval requests, for runs started outside Backstage, and while the current attempt can still continue.",
         "requestBody": {
           "required": true,
           "content": {
@@ -3034,7 +3034,7 @@ export const spec = {
           "Gates"
         ],
         "summary": "Get a gate's signed record",
-        "description": "Returns signed proof of what happened at a decided or cancelled gate, as a Sigstore bundle. Returns 409 if the gate is still waiting, or if the backend can't prove what the approvers saw and decided.",
+        "description": "Returns signed proof of what happened at a decided or cancelled gate, as a Sigstore bundle. Returns 409 if the gate is still waiting, or if the backend can't prove what the approvers saw and decided. Returns 503 if signing isn't configured.",
         "responses": {
           "200": {
             "description": "OK",
@@ -3936,7 +3936,7 @@ export const spec = {
           "Approval requests"
         ],
         "summary": "Withdraw a request",
-        "description": "Withdraws an approval request, and returns its state. If it had already ended, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A user must be the requester, or have `agentworkload.stop`.",
+        "description": "Withdraws an approval request, and returns its state. If it had already ended, or `mayProceed` was true, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A user must be the requester, or have `agentworkload.stop`.",
         "responses": {
           "200": {
             "description": "OK",
@@ -4035,7 +4035,7 @@ export const spec = {
           "Approval requests"
         ],
         "summary": "Get the decision on a request by its workload",
-        "description": "Returns the state of an approval request that was launched as a workload, for example with `kubectl`. It reports the first gate of the first attempt.",
+        "description": "Returns the state of an approval request that was launched as a workload, for example with `kubectl`. It reports the first gate of the first attempt, combined with any other gates that show the same proposal.",
         "responses": {
           "200": {
             "description": "OK",
@@ -4424,7 +4424,7 @@ export const spec = {
           "Schedules"
         ],
         "summary": "Run a schedule now",
-        "description": "Launches the schedule's workload immediately, with the caller as its requester. A schedule runs at most once a minute. A second call in that minute returns the same run if it is still active and `concurrencyPolicy` is `Allow`, and 409 otherwise.",
+        "description": "Launches the schedule's workload immediately, with the caller as its requester. With the `concurrencyPolicy` `Forbid` or `Replace`, returns 409 while an earlier run is active. A schedule runs at most once a minute, so with `Allow`, a second call in that minute returns the same run, or 409 if it has ended.",
         "parameters": [
           {
             "name": "Idempotency-Key",
@@ -4521,7 +4521,7 @@ export const spec = {
           "Pull requests"
         ],
         "summary": "Refresh pull requests",
-        "description": "Asks the backend to poll the state of these pull requests as soon as its rate limit for the Git server allows. Skips those that are merged, or that the caller may not view.",
+        "description": "Asks the backend to poll the state of these pull requests as soon as its rate limit for the Git server allows. Skips those that are merged, or that the caller may not view. Returns 404 if the caller may view none of them, or none is tracked.",
         "requestBody": {
           "required": true,
           "content": {
@@ -4732,7 +4732,7 @@ export const spec = {
           "Batches"
         ],
         "summary": "Run selected targets",
-        "description": "Launches or reruns the given targets of a batch, with the caller as their requester. Skips targets that are in progress. If a target can't run, its `message` says why.",
+        "description": "Launches or reruns the given targets of a batch, with the caller as their requester. Skips targets that are in progress. A target can't run again if it was rejected, if its pull request was merged or closed, or if a newer batch has taken it over. If a target can't run, its `message` says why.",
         "requestBody": {
           "required": true,
           "content": {
@@ -5097,7 +5097,7 @@ export const spec = {
           "Emergency stops"
         ],
         "summary": "List stopped workloads",
-        "description": "Returns the runs that the emergency stop terminated, and that the caller may read.",
+        "description": "Returns the runs that the emergency stop terminated, and that the caller may read. Omits workloads that have since been run again or deleted.",
         "parameters": [
           {
             "name": "cursor",
@@ -5555,7 +5555,7 @@ export const spec = {
                 "description": "How pruning treats stored data. `keep` keeps StatefulSets and all objects with the same names. `delete` deletes StatefulSets and their volumes. By default, StatefulSets are deleted and their volumes are kept."
               }
             },
-            "description": "Deletes objects that are no longer in `manifests`. It affects only objects in the same namespaces that match the selector, and that the same user or the platform applied earlier."
+            "description": "Deletes objects that are no longer in `manifests`. It affects only objects in the same namespaces that match the selector, and that the same user applied earlier. All users with `agentworkload.manifest.apply` count as one user."
           },
           "replaceEdits": {
             "type": "boolean",
@@ -5888,7 +5888,7 @@ export const spec = {
             "properties": {
               "limits": {
                 "type": "object",
-                "description": "The environment's resource quotas and their usage, by resource, such as `cpu` or `memory`. Absent if the backend could not read them.",
+                "description": "The environment's resource quotas and their usage, by resource, such as `cpu` or `memory`. Empty if there are none, or if the backend could not read them.",
                 "additionalProperties": {
                   "$ref": "#/components/schemas/EnvironmentLimit"
                 }
@@ -5916,7 +5916,7 @@ export const spec = {
                 "items": {
                   "type": "string"
                 },
-                "description": "The installed services that store data, such as `postgres`, including those that the environment no longer uses."
+                "description": "The installed services that store data, such as `postgres`, including those that the environment no longer uses. Returned only to callers who may change the environment."
               },
               "checks": {
                 "type": "array",
@@ -6183,7 +6183,7 @@ export const spec = {
             "items": {
               "$ref": "#/components/schemas/ObjectKey"
             },
-            "description": "Up to 50 of the environment's objects that still exist."
+            "description": "Up to 50 of the environment's objects that still exist. A dry run also lists all of its schedules."
           },
           "dataLoss": {
             "type": "array",
@@ -6504,12 +6504,12 @@ export const spec = {
               "PolicyThenManual",
               "Manual"
             ],
-            "description": "Who decides. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although the policy can still deny."
+            "description": "Who decides. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although the policy can still deny. A pipeline with a target parameter always uses `Manual`, but its empty proposals can be auto-approved."
           },
           "approvers": {
             "type": "array",
             "maxItems": 40,
-            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`.",
+            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the minimum requirements in app-config or on the pipeline name approvers, this list can only narrow theirs.",
             "items": {
               "type": "string",
               "maxLength": 253
@@ -6519,7 +6519,7 @@ export const spec = {
             "type": "integer",
             "minimum": 1,
             "maximum": 10,
-            "description": "How many different people must approve. A single rejection is enough to reject."
+            "description": "How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)."
           },
           "mustInclude": {
             "type": "array",
@@ -6554,7 +6554,7 @@ export const spec = {
           },
           "threshold": {
             "type": "string",
-            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string from 0 to 1, such as `0.95`."
+            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string from 0 to 1, such as `0.95`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
           },
           "opaPolicy": {
             "type": "string",
@@ -6866,11 +6866,11 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "The users and groups whose decision is still needed. Absent if only the policy decides."
+            "description": "The users and groups who can decide, without the users whose approval already counts. Absent if only the policy decides."
           },
           "actions": {
             "type": "integer",
-            "description": "The number of proposed actions. Absent until the policy has evaluated them."
+            "description": "The number of proposed actions, excluding those that are skipped because of an earlier attempt. Absent until the policy has evaluated them."
           }
         }
       },
@@ -7026,7 +7026,7 @@ export const spec = {
               },
               "attempts": {
                 "type": "array",
-                "description": "The workload's attempts, newest first.",
+                "description": "The workload's attempts, newest first. Empty if you requested an earlier attempt.",
                 "items": {
                   "$ref": "#/components/schemas/AttemptSummary"
                 }
@@ -7094,7 +7094,7 @@ export const spec = {
       },
       "RunControls": {
         "type": "object",
-        "description": "Whether the caller can rerun, stop or delete a workload, and what a rerun would use. Absent for archived workloads.",
+        "description": "The reasons why the caller can't rerun, stop or delete a workload, and how the spec of a rerun would differ. Absent for archived workloads and earlier attempts, and in the response to a launch.",
         "required": [
           "specDigest",
           "specChanges",
@@ -7153,7 +7153,7 @@ export const spec = {
           "changes": {
             "type": "object",
             "additionalProperties": false,
-            "description": "Inputs to change for the new attempt. Omitted fields keep their values.",
+            "description": "Inputs to change for the new attempt. The changes carry over to later reruns. Omitted fields keep their values.",
             "properties": {
               "objective": {
                 "type": "string",
@@ -7164,7 +7164,7 @@ export const spec = {
               "targetUrls": {
                 "type": "array",
                 "maxItems": 50,
-                "description": "The URLs of the websites for the agent to work on, if the pipeline takes any.",
+                "description": "The URLs of the websites for the agent to work on. They are refused if the pipeline has no parameter `target_urls`.",
                 "items": {
                   "type": "string",
                   "maxLength": 1024
@@ -7177,7 +7177,7 @@ export const spec = {
                   "type": "string",
                   "maxLength": 32768
                 },
-                "description": "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted."
+                "description": "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted. They replace all earlier values, so omitted parameters return to their defaults. The target parameter is kept, and can't be changed."
               }
             }
           }
@@ -7460,7 +7460,7 @@ export const spec = {
               },
               "comment": {
                 "type": "string",
-                "description": "The explanation of the outcome: the first approver's comment, the rejecting user's comment, or the policy's reason."
+                "description": "The explanation of the outcome: the approvers' comments joined by line breaks, the rejecting user's comment, or the policy's reason."
               },
               "sentBack": {
                 "type": "boolean",
@@ -7901,7 +7901,7 @@ export const spec = {
                       "$ref": "#/components/schemas/ProposedAction"
                     }
                   ],
-                  "description": "The action as it will run, including the approvers' edits. While the gate is waiting, it reflects the latest approver's edits. Absent if the action will not run."
+                  "description": "The action as it will run, including the approvers' edits. While the gate is waiting, it reflects the latest approver's edits. Absent if the action is excluded, denied or skipped because of an earlier attempt. It can be present even if the gate was rejected."
                 }
               }
             }
@@ -8335,7 +8335,7 @@ export const spec = {
             "type": "array",
             "nullable": true,
             "maxItems": 40,
-            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`.",
+            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the minimum requirements in app-config or on the pipeline name approvers, this list can only narrow theirs.",
             "items": {
               "type": "string",
               "maxLength": 253
@@ -8346,7 +8346,7 @@ export const spec = {
             "nullable": true,
             "minimum": 1,
             "maximum": 10,
-            "description": "How many different people must approve. A single rejection is enough to reject."
+            "description": "How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)."
           },
           "mustInclude": {
             "type": "array",
@@ -8639,7 +8639,7 @@ export const spec = {
               },
               "comment": {
                 "type": "string",
-                "description": "The explanation of the outcome: the first approver's comment, the rejecting user's comment, or the policy's reason."
+                "description": "The explanation of the outcome: the approvers' comments joined by line breaks, the rejecting user's comment, or the policy's reason."
               },
               "comments": {
                 "type": "array",
@@ -8664,7 +8664,7 @@ export const spec = {
               },
               "actions": {
                 "type": "array",
-                "description": "The approved actions, including the approvers' edits. The backend runs those with `use`, so the client must not. If the request was stopped, only those are listed, to report their results.",
+                "description": "The approved actions, including the approvers' edits. The backend runs those with `use`, so the client must not. If the request was stopped or failed after the approval, only those are listed, to report their results.",
                 "items": {
                   "$ref": "#/components/schemas/AnsweredAction"
                 }
@@ -9063,7 +9063,7 @@ export const spec = {
           },
           "objective": {
             "type": "string",
-            "description": "The task for the agent, in natural language. It also serves as the workload's title."
+            "description": "The first 200 characters of the workload's task, for use as a title."
           },
           "requester": {
             "type": "string",
@@ -9079,7 +9079,7 @@ export const spec = {
           },
           "gateName": {
             "type": "string",
-            "description": "The name of the gate's step in the pipeline."
+            "description": "The gate's `title` if it has one, and otherwise the name of its step."
           },
           "nothingProposed": {
             "type": "boolean",
@@ -9381,7 +9381,7 @@ export const spec = {
           },
           "incomplete": {
             "type": "array",
-            "description": "The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated.",
+            "description": "The clusters that the backend can't read at the moment, so their data may be missing or outdated. Empty unless `weeksAgo` is 0.",
             "items": {
               "$ref": "#/components/schemas/Gap"
             }
@@ -9648,7 +9648,7 @@ export const spec = {
         "properties": {
           "problem": {
             "type": "string",
-            "description": "What is wrong with the policy, with line and column."
+            "description": "Why the test couldn't be run, such as a syntax error in the policy or an invalid sample proposal."
           },
           "warnings": {
             "type": "array",
@@ -9863,7 +9863,7 @@ export const spec = {
                 },
                 "message": {
                   "type": "string",
-                  "description": "The message that the rule most recently reported at a gate, if any."
+                  "description": "A message that the rule gives for one of the pipeline's recent gates, if any."
                 },
                 "wouldPass": {
                   "type": "string",
@@ -9899,7 +9899,7 @@ export const spec = {
                 "properties": {
                   "today": {
                     "type": "object",
-                    "description": "What was auto-approved in the period: the number of actions, and their total amounts.",
+                    "description": "The number and total amounts of auto-approved actions. `today` covers the current day, and `week` the last seven days.",
                     "required": [
                       "actions",
                       "sums"
@@ -9953,7 +9953,7 @@ export const spec = {
             "properties": {
               "today": {
                 "type": "object",
-                "description": "What was auto-approved in the period: the number of actions, and their total amounts.",
+                "description": "The number and total amounts of auto-approved actions. `today` covers the current day, and `week` the last seven days.",
                 "required": [
                   "actions",
                   "sums"
@@ -10002,7 +10002,7 @@ export const spec = {
         }
       },
       "TeamRule": {
-        "description": "An auto-approval rule: a rule in a pipeline's policy that approves actions for which the platform policy would ask people. Its verdicts have the reason code `rule:NAME`.",
+        "description": "An auto-approval rule: a rule in a pipeline's policy that approves actions for which the platform policy would ask people. Its verdicts have the reason code `rule:NAME`. It never applies in `Manual` mode. If the requester isn't a known user, it applies only if `agentWorkloads.unknownRequester` is `allow`.",
         "allOf": [
           {
             "$ref": "#/components/schemas/DailyLimits"
@@ -10051,11 +10051,11 @@ export const spec = {
               "since": {
                 "type": "string",
                 "format": "date-time",
-                "description": "When the rule took effect. It applies only to gates that opened later."
+                "description": "When the rule was created or last changed. It applies only to gates that opened later."
               },
               "week": {
                 "type": "object",
-                "description": "What was auto-approved in the period: the number of actions, and their total amounts.",
+                "description": "The number and total amounts of auto-approved actions. `today` covers the current day, and `week` the last seven days.",
                 "required": [
                   "actions",
                   "sums"
@@ -10196,7 +10196,7 @@ export const spec = {
           },
           "kinds": {
             "type": "array",
-            "description": "The kinds of action that approvers decided most often.",
+            "description": "Up to five kinds of action that approvers decided most often in the last 90 days.",
             "items": {
               "type": "object",
               "required": [
@@ -10387,7 +10387,7 @@ export const spec = {
               },
               "problem": {
                 "type": "string",
-                "description": "Why the rule can't be saved with these choices. The figures of the replay are then 0."
+                "description": "Why the rule can't be saved with these choices. If the rule couldn't be replayed, the figures of the replay are 0."
               },
               "replaces": {
                 "type": "string",
@@ -10752,7 +10752,7 @@ export const spec = {
           "owner": {
             "type": "string",
             "maxLength": 253,
-            "description": "The entity ref of the user or group that owns the workload, such as `group:default/payments`."
+            "description": "The entity ref of the user or group that owns the workload, such as `group:default/payments`. It must be the caller, which is the default, or one of their groups. Ignored in a connected namespace."
           },
           "jobId": {
             "type": "string",
@@ -10762,7 +10762,7 @@ export const spec = {
           "targetUrls": {
             "type": "array",
             "maxItems": 50,
-            "description": "The URLs of the websites for the agent to work on, if the pipeline takes any.",
+            "description": "The URLs of the websites for the agent to work on. They are refused if the pipeline has no parameter `target_urls`.",
             "items": {
               "type": "string",
               "maxLength": 1024
@@ -10776,7 +10776,7 @@ export const spec = {
           "targetPrefix": {
             "type": "string",
             "maxLength": 200,
-            "description": "The prefix of the S3 keys under which the run's artifacts are stored."
+            "description": "The prefix of the S3 keys under which the run's artifacts are stored. It is refused if the pipeline has no parameter `prefix`. Default: `runs`."
           },
           "pipeline": {
             "type": "object",
@@ -10812,7 +10812,7 @@ export const spec = {
           },
           "autoApproveThreshold": {
             "type": "string",
-            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string such as `0.95`. Takes precedence over `approval.threshold`."
+            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string such as `0.95`. Takes precedence over `approval.threshold`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
           },
           "opaPolicy": {
             "type": "string",
@@ -10828,7 +10828,7 @@ export const spec = {
           "timeouts": {
             "type": "object",
             "additionalProperties": false,
-            "description": "Time limits for the run and for its gates.",
+            "description": "Time limits for the run and for its gates. Ignored in a connected namespace.",
             "properties": {
               "execution": {
                 "type": "integer",
@@ -10914,7 +10914,7 @@ export const spec = {
           },
           "targetCount": {
             "type": "integer",
-            "description": "The number of catalog entities in the batch."
+            "description": "The number of catalog entities in the batch. Outside the list of batches, it counts only the targets that the caller may see."
           }
         }
       },
@@ -11240,7 +11240,7 @@ export const spec = {
           },
           "remainingPods": {
             "type": "integer",
-            "description": "The number of pods in the stop's scope that haven't ended yet. Absent if unknown."
+            "description": "The number of pods in the stop's scope that haven't ended yet. Counts only workloads that the caller may read. Absent if unknown."
           },
           "notStopped": {
             "type": "array",
@@ -11589,7 +11589,7 @@ export const spec = {
                 "$ref": "#/components/schemas/LaunchRequest"
               }
             ],
-            "description": "The workload to launch from now on. Its `name` is ignored. Omit the field to change only the timing."
+            "description": "The workload to launch from now on. Its `name` is ignored, and its `cluster` and `namespace` must be the schedule's. Omit the field to change only the timing."
           }
         }
       },
@@ -11735,7 +11735,7 @@ export const spec = {
           },
           "nextRuns": {
             "type": "array",
-            "description": "Up to five upcoming launch times. Empty while the schedule is suspended.",
+            "description": "Up to five upcoming launch times. Empty while the schedule is suspended, or if its timing is invalid.",
             "items": {
               "type": "string",
               "format": "date-time"

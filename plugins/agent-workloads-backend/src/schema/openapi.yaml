@@ -146,7 +146,7 @@ paths:
       operationId: putPolicy
       tags: [Policies]
       summary: Save a pipeline's policy
-      description: Validates and saves the pipeline's policy. The new policy also applies to gates that are already waiting.
+      description: Validates and saves the pipeline's policy. The new policy also applies to gates that are already waiting. Returns 400 if one of its tests fails. Requires `agentworkload.pipeline.govern`.
       requestBody:
         required: true
         content:
@@ -231,7 +231,7 @@ paths:
       summary: Add an auto-approval rule
       description: Adds a suggested or previewed auto-approval rule to the pipeline's policy. If the caller lacks `agentworkload.pipeline.govern`, it creates an approval request for the rule instead.
       requestBody:
-        description: The approval request that was created for the rule. Absent if the rule was added to the policy directly.
+        description: The suggested or previewed rule to add, and the gate from which it was drafted.
         required: true
         content:
           application/json:
@@ -242,7 +242,7 @@ paths:
               properties:
                 workflowUid: { type: string, maxLength: 64, description: The Kubernetes UID of the Argo Workflow that the gate belongs to. }
                 nodeId: { type: string, maxLength: 253, description: 'The Argo node ID of the gate, which identifies it within its run.' }
-                id: { type: string, maxLength: 80, description: The `id` of the suggested or previewed rule. The call returns 409 if newer decisions have changed that rule. }
+                id: { type: string, maxLength: 80, description: The `id` of the suggested or previewed rule. The call returns 409 if newer decisions or a policy change have changed that rule. }
                 actionId: { type: string, maxLength: 1024, description: The ID of the action for which the rule was previewed. Omit it to add the rule that was suggested for the gate. }
                 choices: { $ref: '#/components/schemas/RuleChoices' }
       responses:
@@ -293,7 +293,7 @@ paths:
                 type: object
                 required: [isKnown]
                 properties:
-                  isKnown: { type: boolean, description: False until the backend has recorded the gate's outcome. Try again shortly in that case. }
+                  isKnown: { type: boolean, description: "False until the backend has recorded the gate's outcome, which can take a moment. Also false if the caller may not read the gate." }
                   offer: { $ref: '#/components/schemas/RuleOffer' }
                   actionIds: { type: array, description: The IDs of the gate's approved actions for which the caller can draft an auto-approval rule., items: { type: string } }
         default: { $ref: '#/components/responses/Error' }
@@ -342,7 +342,7 @@ paths:
       operationId: tryPolicy
       tags: [Policies]
       summary: Test a draft policy
-      description: Runs the tests of a draft policy, and evaluates it against past gates and an optional sample proposal. Saves nothing.
+      description: Runs the tests of a draft policy, and evaluates it against past gates and an optional sample proposal. Saves nothing. Requires `agentworkload.pipeline.govern`.
       requestBody:
         required: true
         content:
@@ -352,7 +352,7 @@ paths:
                 - { $ref: '#/components/schemas/PolicyDraft' }
                 - type: object
                   properties:
-                    proposal: { type: string, maxLength: 262144, description: 'A sample proposal to evaluate, as the text of a `proposal.json`.' }
+                    proposal: { type: string, maxLength: 262144, description: "A sample proposal to evaluate, as the text of a `proposal.json`. The rest of the policy's input comes from the pipeline's last ended gate, so there must be one." }
                     gates: { type: integer, minimum: 0, maximum: 10000, description: "How many of the pipeline's most recent gates to evaluate with the draft. Default: 200." }
       responses:
         '200':
@@ -387,7 +387,7 @@ paths:
       operationId: getGateReport
       tags: [Insights]
       summary: Get gate statistics
-      description: Returns the outcomes and decision times of gates in the environments that the caller may view.
+      description: Returns the outcomes and decision times of gates in the environments that the caller may view. Reads at most the newest 10,000 gates of all environments.
       parameters:
         - { name: days, in: query, allowReserved: true, description: How many days back the report reaches., schema: { type: integer, minimum: 1, maximum: 365, default: 30 } }
       responses:
@@ -729,7 +729,7 @@ paths:
       operationId: runAgain
       tags: [Workloads]
       summary: Run a workload again
-      description: Starts a new attempt, with the caller as its requester. Its gates need new approvals. Repeating the same request does not start a further attempt.
+      description: Starts a new attempt, with the caller as its requester. Its gates need new approvals. Repeating the same request does not start a further attempt. Returns 409 for approval requests, for runs started outside Backstage, and while the current attempt can still continue.
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/RunAgainRequest' } } } }
       responses:
         '200': { $ref: '#/components/responses/Requested' }
@@ -832,7 +832,7 @@ paths:
       operationId: getAttestation
       tags: [Gates]
       summary: Get a gate's signed record
-      description: Returns signed proof of what happened at a decided or cancelled gate, as a Sigstore bundle. Returns 409 if the gate is still waiting, or if the backend can't prove what the approvers saw and decided.
+      description: Returns signed proof of what happened at a decided or cancelled gate, as a Sigstore bundle. Returns 409 if the gate is still waiting, or if the backend can't prove what the approvers saw and decided. Returns 503 if signing isn't configured.
       responses:
         '200':
           description: OK
@@ -1080,7 +1080,7 @@ paths:
       operationId: withdrawApproval
       tags: [Approval requests]
       summary: Withdraw a request
-      description: Withdraws an approval request, and returns its state. If it had already ended, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A user must be the requester, or have `agentworkload.stop`.
+      description: Withdraws an approval request, and returns its state. If it had already ended, or `mayProceed` was true, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A user must be the requester, or have `agentworkload.stop`.
       responses:
         '200': *approval
         default: { $ref: '#/components/responses/Error' }
@@ -1090,7 +1090,7 @@ paths:
       operationId: getWorkloadApproval
       tags: [Approval requests]
       summary: Get the decision on a request by its workload
-      description: Returns the state of an approval request that was launched as a workload, for example with `kubectl`. It reports the first gate of the first attempt.
+      description: Returns the state of an approval request that was launched as a workload, for example with `kubectl`. It reports the first gate of the first attempt, combined with any other gates that show the same proposal.
       responses:
         '200': *approval
         default: { $ref: '#/components/responses/Error' }
@@ -1191,7 +1191,7 @@ paths:
       operationId: runSchedule
       tags: [Schedules]
       summary: Run a schedule now
-      description: Launches the schedule's workload immediately, with the caller as its requester. A schedule runs at most once a minute. A second call in that minute returns the same run if it is still active and `concurrencyPolicy` is `Allow`, and 409 otherwise.
+      description: Launches the schedule's workload immediately, with the caller as its requester. With the `concurrencyPolicy` `Forbid` or `Replace`, returns 409 while an earlier run is active. A schedule runs at most once a minute, so with `Allow`, a second call in that minute returns the same run, or 409 if it has ended.
       parameters:
         - { name: Idempotency-Key, in: header, description: 'A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original run.', schema: { type: string, minLength: 8, maxLength: 128 } }
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ScheduleRunRequest' } } } }
@@ -1224,7 +1224,7 @@ paths:
       operationId: refreshPullRequests
       tags: [Pull requests]
       summary: Refresh pull requests
-      description: Asks the backend to poll the state of these pull requests as soon as its rate limit for the Git server allows. Skips those that are merged, or that the caller may not view.
+      description: Asks the backend to poll the state of these pull requests as soon as its rate limit for the Git server allows. Skips those that are merged, or that the caller may not view. Returns 404 if the caller may view none of them, or none is tracked.
       requestBody:
         required: true
         content:
@@ -1298,7 +1298,7 @@ paths:
       operationId: runBatchTargets
       tags: [Batches]
       summary: Run selected targets
-      description: Launches or reruns the given targets of a batch, with the caller as their requester. Skips targets that are in progress. If a target can't run, its `message` says why.
+      description: Launches or reruns the given targets of a batch, with the caller as their requester. Skips targets that are in progress. A target can't run again if it was rejected, if its pull request was merged or closed, or if a newer batch has taken it over. If a target can't run, its `message` says why.
       requestBody:
         required: true
         content:
@@ -1412,7 +1412,7 @@ paths:
       operationId: listStoppedWorkloads
       tags: [Emergency stops]
       summary: List stopped workloads
-      description: Returns the runs that the emergency stop terminated, and that the caller may read.
+      description: Returns the runs that the emergency stop terminated, and that the caller may read. Omits workloads that have since been run again or deleted.
       parameters:
         - { name: cursor, in: query, allowReserved: true, description: The `nextCursor` of the previous page. Omit it to get the first page., schema: { type: string, maxLength: 1024 } }
         - { name: limit, in: query, allowReserved: true, description: The maximum number of items on a page., schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
@@ -1546,7 +1546,7 @@ components:
           properties:
             labelSelector: { type: string, minLength: 1, maxLength: 512, description: A Kubernetes label selector for the objects that may be pruned. }
             data: { type: string, enum: [keep, delete], description: 'How pruning treats stored data. `keep` keeps StatefulSets and all objects with the same names. `delete` deletes StatefulSets and their volumes. By default, StatefulSets are deleted and their volumes are kept.' }
-          description: Deletes objects that are no longer in `manifests`. It affects only objects in the same namespaces that match the selector, and that the same user or the platform applied earlier.
+          description: Deletes objects that are no longer in `manifests`. It affects only objects in the same namespaces that match the selector, and that the same user applied earlier. All users with `agentworkload.manifest.apply` count as one user.
         replaceEdits: { type: boolean, description: 'If true, overwrites manual edits made with `kubectl`. Fields that another tool manages are still protected.' }
     ManifestResult:
       type: object
@@ -1655,11 +1655,11 @@ components:
         - type: object
           required: [checks]
           properties:
-            limits: { type: object, description: "The environment's resource quotas and their usage, by resource, such as `cpu` or `memory`. Absent if the backend could not read them.", additionalProperties: { $ref: '#/components/schemas/EnvironmentLimit' } }
+            limits: { type: object, description: "The environment's resource quotas and their usage, by resource, such as `cpu` or `memory`. Empty if there are none, or if the backend could not read them.", additionalProperties: { $ref: '#/components/schemas/EnvironmentLimit' } }
             version: { type: string, enum: [current, older], description: 'Whether the environment uses the `current` environment template and agent image, or an `older` version of either.' }
             content: { $ref: '#/components/schemas/EnvironmentContent' }
             dataLoss: { type: array, items: { type: string }, description: Sentences that say which stored data removing the environment would delete or keep. Returned only to callers who may change or remove it. }
-            dataServices: { type: array, items: { type: string }, description: 'The installed services that store data, such as `postgres`, including those that the environment no longer uses.' }
+            dataServices: { type: array, items: { type: string }, description: 'The installed services that store data, such as `postgres`, including those that the environment no longer uses. Returned only to callers who may change the environment.' }
             checks: { type: array, items: { $ref: '#/components/schemas/SetupLine' }, description: The results of checking that the environment has everything that runs need. }
             form: { $ref: '#/components/schemas/TemplateForm' }
     EnvironmentTrial:
@@ -1729,7 +1729,7 @@ components:
       properties:
         state: { type: string, enum: [Planned, Removing, Removed], description: '`Planned` after a dry run, `Removing` while objects are being deleted, and `Removed` once the environment is gone.' }
         message: { type: string, description: 'The progress of the removal, as text for display.' }
-        remaining: { type: array, items: { $ref: '#/components/schemas/ObjectKey' }, description: Up to 50 of the environment's objects that still exist. }
+        remaining: { type: array, items: { $ref: '#/components/schemas/ObjectKey' }, description: Up to 50 of the environment's objects that still exist. A dry run also lists all of its schedules. }
         dataLoss: { type: array, items: { type: string }, description: Sentences that say which stored data is deleted and which is kept. Absent once the environment is gone. }
     PipelineRemoval:
       type: object
@@ -1815,14 +1815,14 @@ components:
       type: object
       description: Who approves at a workload's gates, and what happens at the deadline. Minimum requirements in app-config and on the pipeline override less strict values.
       properties:
-        mode: { type: string, enum: [Policy, PolicyThenManual, Manual], description: 'Who decides. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although the policy can still deny.' }
-        approvers: { type: array, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`.', items: { type: string, maxLength: 253 } }
-        requiredApprovals: { type: integer, minimum: 1, maximum: 10, description: How many different people must approve. A single rejection is enough to reject. }
+        mode: { type: string, enum: [Policy, PolicyThenManual, Manual], description: 'Who decides. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although the policy can still deny. A pipeline with a target parameter always uses `Manual`, but its empty proposals can be auto-approved.' }
+        approvers: { type: array, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the minimum requirements in app-config or on the pipeline name approvers, this list can only narrow theirs.', items: { type: string, maxLength: 253 } }
+        requiredApprovals: { type: integer, minimum: 1, maximum: 10, description: "How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)." }
         mustInclude: { type: array, description: The entity refs of groups from each of which at least one member must approve., maxItems: 12, items: { type: string, maxLength: 253 } }
         allowSelfApproval: { type: boolean, description: Whether the requester may approve their own run. It takes effect only if app-config allows it and the pipeline doesn't forbid it. }
         onTimeout: { type: string, description: 'What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting. `Escalate`: those in `escalateTo` can decide too, until a second deadline.', enum: [Reject, Hold, Escalate] }
         escalateTo: { type: array, maxItems: 16, description: 'The entity refs of the users and groups who can also decide after the first deadline, if `onTimeout` is `Escalate`.', items: { type: string, maxLength: 253 } }
-        threshold: { type: string, description: 'The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string from 0 to 1, such as `0.95`.' }
+        threshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string from 0 to 1, such as `0.95`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
         opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. Unlike `permissive`, `strict` checks every action's confidence, assumes that actions are destructive unless they say otherwise, and tolerates fewer failed pages." }
     GateTerms:
       description: "The approval settings in effect at a gate: the strictest combination of app-config, the pipeline and the workload's spec."
@@ -1914,8 +1914,8 @@ components:
         deadline: { type: string, format: date-time, description: 'When the time to decide runs out. `9999-12-31T00:00:00Z` if the gate has no deadline.' }
         hasQuestions: { type: boolean, description: True if an approver must enter values for the suspend step's `supplied` outputs. }
         waitingForMe: { type: boolean, description: True if the caller can decide at this gate. }
-        approvers: { type: array, items: { type: string }, description: The users and groups whose decision is still needed. Absent if only the policy decides. }
-        actions: { type: integer, description: The number of proposed actions. Absent until the policy has evaluated them. }
+        approvers: { type: array, items: { type: string }, description: 'The users and groups who can decide, without the users whose approval already counts. Absent if only the policy decides.' }
+        actions: { type: integer, description: 'The number of proposed actions, excluding those that are skipped because of an earlier attempt. Absent until the policy has evaluated them.' }
     WorkloadPage:
       type: object
       description: One page of workloads, with totals.
@@ -1964,7 +1964,7 @@ components:
           properties:
             spec: { type: object, additionalProperties: true, description: The `spec` of the `AgentWorkload` resource that this attempt runs with. }
             conditions: { type: array, description: "The workload's status conditions, such as whether the controller accepted its spec.", items: { $ref: '#/components/schemas/Condition' } }
-            attempts: { type: array, description: "The workload's attempts, newest first.", items: { $ref: '#/components/schemas/AttemptSummary' } }
+            attempts: { type: array, description: "The workload's attempts, newest first. Empty if you requested an earlier attempt.", items: { $ref: '#/components/schemas/AttemptSummary' } }
             gateHistory: { type: array, description: 'All gates that have opened in this attempt, including waiting ones, newest first.', items: { $ref: '#/components/schemas/Gate' } }
             feedback: { type: string, description: The comment with which an approver sent the previous attempt back to the agent. }
             nextAttempt: { type: integer, description: 'The number of the attempt that is about to start, because the run was sent back or somebody chose to run it again.' }
@@ -1982,7 +1982,7 @@ components:
             replacedByBatch: { type: string, description: The ID of the corrected batch that has replaced this workload. A replaced workload can't run again or be sent back. Absent for archived workloads. }
     RunControls:
       type: object
-      description: Whether the caller can rerun, stop or delete a workload, and what a rerun would use. Absent for archived workloads.
+      description: The reasons why the caller can't rerun, stop or delete a workload, and how the spec of a rerun would differ. Absent for archived workloads and earlier attempts, and in the response to a launch.
       required: [specDigest, specChanges, refusals]
       properties:
         specDigest: { type: string, description: A digest of the spec that the next attempt would use. Send it when you run the workload again. }
@@ -2005,11 +2005,11 @@ components:
         changes:
           type: object
           additionalProperties: false
-          description: Inputs to change for the new attempt. Omitted fields keep their values.
+          description: Inputs to change for the new attempt. The changes carry over to later reruns. Omitted fields keep their values.
           properties:
             objective: { type: string, minLength: 1, maxLength: 32768, description: "The task for the agent, in natural language. It also serves as the workload's title." }
-            targetUrls: { type: array, maxItems: 50, description: 'The URLs of the websites for the agent to work on, if the pipeline takes any.', items: { type: string, maxLength: 1024 } }
-            parameters: { type: object, maxProperties: 64, additionalProperties: { type: string, maxLength: 32768 }, description: "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted." }
+            targetUrls: { type: array, maxItems: 50, description: The URLs of the websites for the agent to work on. They are refused if the pipeline has no parameter `target_urls`., items: { type: string, maxLength: 1024 } }
+            parameters: { type: object, maxProperties: 64, additionalProperties: { type: string, maxLength: 32768 }, description: "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted. They replace all earlier values, so omitted parameters return to their defaults. The target parameter is kept, and can't be changed." }
     StopRequest:
       type: object
       additionalProperties: false
@@ -2090,7 +2090,7 @@ components:
           properties:
             state: { type: string, enum: [Approved, Answered, Rejected, TimedOut], description: "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that nobody decided in time." }
             by: { type: array, items: { type: string }, description: 'Who decided: the entity refs of users, or `policy` for an automatic decision.' }
-            comment: { type: string, description: "The explanation of the outcome: the first approver's comment, the rejecting user's comment, or the policy's reason." }
+            comment: { type: string, description: "The explanation of the outcome: the approvers' comments joined by line breaks, the rejecting user's comment, or the policy's reason." }
             sentBack: { type: boolean, description: 'True if an approver sent the proposal back for revision, instead of rejecting it for good.' }
             selection: { $ref: '#/components/schemas/Selection' }
             actionVerdicts: { type: string, description: "The policy's verdicts when the gate ended, as one letter per action: `a` (allow), `r` (review) or `d` (deny). Denied actions must not run. Absent if none was denied." }
@@ -2218,7 +2218,7 @@ components:
                   attempt: { type: integer, description: The number of the earlier attempt with the matching action. }
                   kind: { type: string, enum: [done, unclear, same, changed], description: 'What the earlier attempt did. `done`: it ran this action. `unclear`: it may have run it. `same`: it ran an action with the same parameters and another ID. `changed`: it ran an action with this ID, but other parameters or another kind.' }
               objection: { $ref: '#/components/schemas/Objection' }
-              runs: { allOf: [{ $ref: '#/components/schemas/ProposedAction' }], description: "The action as it will run, including the approvers' edits. While the gate is waiting, it reflects the latest approver's edits. Absent if the action will not run." }
+              runs: { allOf: [{ $ref: '#/components/schemas/ProposedAction' }], description: "The action as it will run, including the approvers' edits. While the gate is waiting, it reflects the latest approver's edits. Absent if the action is excluded, denied or skipped because of an earlier attempt. It can be present even if the gate was rejected." }
     Proposal:
       type: object
       description: The actions that an agent submits for approval, which it writes to `out/proposal.json`.
@@ -2337,8 +2337,8 @@ components:
               name: { type: string, minLength: 1, maxLength: 128, description: 'The file name that approvers see, such as `plan.md`.' }
               text: { type: string, nullable: true, description: The content of a text file. Set either this or `base64`. }
               base64: { type: string, nullable: true, description: The Base64-encoded content of a binary file. Set either this or `text`. }
-        approvers: { type: array, nullable: true, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`.', items: { type: string, maxLength: 253 } }
-        requiredApprovals: { type: integer, nullable: true, minimum: 1, maximum: 10, description: How many different people must approve. A single rejection is enough to reject. }
+        approvers: { type: array, nullable: true, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the minimum requirements in app-config or on the pipeline name approvers, this list can only narrow theirs.', items: { type: string, maxLength: 253 } }
+        requiredApprovals: { type: integer, nullable: true, minimum: 1, maximum: 10, description: "How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)." }
         mustInclude: { type: array, nullable: true, maxItems: 12, description: The entity refs of groups from each of which at least one member must approve., items: { type: string, maxLength: 253 } }
         mode: { type: string, nullable: true, enum: [Manual, PolicyThenManual, null], description: 'Who decides. With `Manual`, approvers always do. With `PolicyThenManual`, the policy can auto-approve. Default: `Manual`.' }
         timeout: { type: integer, nullable: true, minimum: 30, maximum: 604800, description: "How many seconds approvers have to decide. Default: the pipeline's setting, or else `agentWorkloads.defaults.gateSeconds` (three days)." }
@@ -2413,7 +2413,7 @@ components:
             deadline: { type: string, format: date-time, description: When the approvers' time to decide runs out. }
             proposal: { $ref: '#/components/schemas/Proposal' }
             by: { type: array, items: { type: string }, description: 'Who decided: the entity refs of users, or `policy` for an automatic decision.' }
-            comment: { type: string, description: "The explanation of the outcome: the first approver's comment, the rejecting user's comment, or the policy's reason." }
+            comment: { type: string, description: "The explanation of the outcome: the approvers' comments joined by line breaks, the rejecting user's comment, or the policy's reason." }
             comments:
               type: array
               description: All comments that approvers submitted with their decisions.
@@ -2425,7 +2425,7 @@ components:
                   text: { type: string, description: The comment as the approver wrote it. }
             actions:
               type: array
-              description: The approved actions, including the approvers' edits. The backend runs those with `use`, so the client must not. If the request was stopped, only those are listed, to report their results.
+              description: The approved actions, including the approvers' edits. The backend runs those with `use`, so the client must not. If the request was stopped or failed after the approval, only those are listed, to report their results.
               items: { $ref: '#/components/schemas/AnsweredAction' }
             early:
               type: array
@@ -2544,11 +2544,11 @@ components:
         namespace: { type: string, description: The Kubernetes namespace that the workload is in. }
         name: { type: string, description: The Kubernetes resource name of the workload. }
         pipeline: { type: string, description: The name of the pipeline that the workload ran. }
-        objective: { type: string, description: "The task for the agent, in natural language. It also serves as the workload's title." }
+        objective: { type: string, description: "The first 200 characters of the workload's task, for use as a title." }
         requester: { type: string, description: 'The entity ref of the user who started the attempt, if known.' }
         target: { type: string, description: The ref of the catalog entity that the run worked on. }
         uid: { type: string, description: The Kubernetes UID of the workload. Absent in older records. }
-        gateName: { type: string, description: The name of the gate's step in the pipeline. }
+        gateName: { type: string, description: "The gate's `title` if it has one, and otherwise the name of its step." }
         nothingProposed: { type: boolean, description: True if the gate was auto-approved because the agent proposed no actions. }
         nodeId: { type: string, description: 'The Argo node ID of the gate, which identifies it within its run.' }
         attempt: { type: integer, description: "The number of the workload's attempt, starting at 1. Each rerun is a new attempt." }
@@ -2624,7 +2624,7 @@ components:
         isCatchingUp: { type: boolean, description: 'True while the figures are incomplete because archived attempts are still being counted, for example after an upgrade.' }
         isPartial: { type: boolean, description: "True if runs may be left out, because the caller's access to them depends on a custom permission rule that can't be applied to totals." }
         unknownPullRequests: { type: integer, description: 'The number of pull requests whose state is unknown, and that may therefore be missing from `merged`.' }
-        incomplete: { type: array, description: "The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated.", items: { $ref: '#/components/schemas/Gap' } }
+        incomplete: { type: array, description: "The clusters that the backend can't read at the moment, so their data may be missing or outdated. Empty unless `weeksAgo` is 0.", items: { $ref: '#/components/schemas/Gap' } }
         total: { $ref: '#/components/schemas/InsightFigures' }
         days:
           type: array
@@ -2721,7 +2721,7 @@ components:
       description: The results of testing a draft policy without saving it.
       required: [tests]
       properties:
-        problem: { type: string, description: 'What is wrong with the policy, with line and column.' }
+        problem: { type: string, description: "Why the test couldn't be run, such as a syntax error in the policy or an invalid sample proposal." }
         warnings: *policyWarnings
         tests:
           type: array
@@ -2794,7 +2794,7 @@ components:
               source: { type: string, enum: [platform, pipeline], description: Whether the rule is in the platform policy or in the pipeline's own. }
               codes: { type: array, description: 'The reason codes that the rule can report, such as `action-confidence-low`.', items: { type: string } }
               title: { type: string, description: "The rule's title, from its `METADATA` comment in Rego." }
-              message: { type: string, description: 'The message that the rule most recently reported at a gate, if any.' }
+              message: { type: string, description: "A message that the rule gives for one of the pipeline's recent gates, if any." }
               wouldPass: { type: string, description: A hint from the policy about what would have to change for an auto-approval. }
               verdict: { type: string, enum: [allow, review, deny], description: 'The verdict that the rule produces, if that can be determined from its source.' }
               mayOverrule: { type: boolean, description: True if the platform policy lets a pipeline's auto-approval rules approve actions that this rule flags for review. }
@@ -2807,7 +2807,7 @@ components:
               properties:
                 today: &passed
                   type: object
-                  description: 'What was auto-approved in the period: the number of actions, and their total amounts.'
+                  description: The number and total amounts of auto-approved actions. `today` covers the current day, and `week` the last seven days.
                   required: [actions, sums]
                   properties:
                     actions: { type: integer, description: The number of actions that were auto-approved. }
@@ -2822,7 +2822,7 @@ components:
             withoutAmount: { type: integer, description: "How many of today's actions had neither an amount nor a cost, and are missing from the sums." }
             limits: { type: array, description: The daily limits that the platform policy and the pipeline's policy set with `autoApprovalLimits`. All of them apply., items: { $ref: '#/components/schemas/DailyLimits' } }
     TeamRule:
-      description: "An auto-approval rule: a rule in a pipeline's policy that approves actions for which the platform policy would ask people. Its verdicts have the reason code `rule:NAME`."
+      description: "An auto-approval rule: a rule in a pipeline's policy that approves actions for which the platform policy would ask people. Its verdicts have the reason code `rule:NAME`. It never applies in `Manual` mode. If the requester isn't a known user, it applies only if `agentWorkloads.unknownRequester` is `allow`."
       allOf:
         - $ref: '#/components/schemas/DailyLimits'
         - type: object
@@ -2833,7 +2833,7 @@ components:
             until: { type: string, description: 'The last day on which the rule applies unless it is renewed, as `YYYY-MM-DD`.' }
             state: { type: string, enum: [counts, ended, unknownAuthor, noFrame, paused], description: 'Whether the rule is in effect. `counts`: it is active. `ended`: it has expired. `unknownAuthor`: it is inactive until somebody saves the policy in Backstage. `noFrame`: the platform policy allows no auto-approval rules. `paused`: it is inactive until somebody resumes it.' }
             people: { type: array, description: 'The users who proposed, accepted or changed the rule. It never auto-approves their own runs.', items: { type: string } }
-            since: { type: string, format: date-time, description: When the rule took effect. It applies only to gates that opened later. }
+            since: { type: string, format: date-time, description: When the rule was created or last changed. It applies only to gates that opened later. }
             week: *passed
             examples: { type: array, description: "Some gates that the rule auto-approved in the last seven days. Returned only to the rule's authors, and to callers with `agentworkload.pipeline.govern`.", items: { $ref: '#/components/schemas/GateLink' } }
             gates: { type: array, description: "The most recent of the gates from whose decisions the rule was drafted. Returned only to the rule's authors, and to callers with `agentworkload.pipeline.govern`.", items: { $ref: '#/components/schemas/GateLink' } }
@@ -2866,7 +2866,7 @@ components:
         reason: { type: string, description: Why no auto-approval rule can be suggested for this pipeline at all. }
         kinds:
           type: array
-          description: The kinds of action that approvers decided most often.
+          description: Up to five kinds of action that approvers decided most often in the last 90 days.
           items:
             type: object
             required: [kind, decided]
@@ -2923,7 +2923,7 @@ components:
                   approved: { type: integer, description: The number of past actions with these values that people approved. }
                   rejected: { type: integer, description: The number of past actions with these values that people rejected. It includes rejections of the same command with other parameters. }
                   isSelected: { type: boolean, description: True if the drafted rule approves this combination. }
-            problem: { type: string, description: Why the rule can't be saved with these choices. The figures of the replay are then 0. }
+            problem: { type: string, description: "Why the rule can't be saved with these choices. If the rule couldn't be replayed, the figures of the replay are 0." }
             replaces: { type: string, description: The title of the rule that this one replaces. }
             overlaps: { type: string, description: The title of another rule that approves the action already. }
             isPaused: { type: boolean, description: True if this draft replaces a paused rule. The new rule is then also paused until somebody resumes it. }
@@ -3023,11 +3023,11 @@ components:
         namespace: { type: string, maxLength: 63, description: 'The namespace to launch in, which must be an environment or a connected namespace.' }
         name: { type: string, maxLength: 52, description: "The name of the workload to create. Default: the pipeline's name with a generated suffix, which is the same for the same idempotency key." }
         objective: { type: string, minLength: 1, maxLength: 32768, description: "The task for the agent, in natural language. It also serves as the workload's title." }
-        owner: { type: string, maxLength: 253, description: 'The entity ref of the user or group that owns the workload, such as `group:default/payments`.' }
+        owner: { type: string, maxLength: 253, description: 'The entity ref of the user or group that owns the workload, such as `group:default/payments`. It must be the caller, which is the default, or one of their groups. Ignored in a connected namespace.' }
         jobId: { type: string, maxLength: 63, description: "An identifier for the job that is passed to the pipeline, and stays the same across attempts. Default: the workload's name." }
-        targetUrls: { type: array, maxItems: 50, description: 'The URLs of the websites for the agent to work on, if the pipeline takes any.', items: { type: string, maxLength: 1024 } }
+        targetUrls: { type: array, maxItems: 50, description: The URLs of the websites for the agent to work on. They are refused if the pipeline has no parameter `target_urls`., items: { type: string, maxLength: 1024 } }
         targetBucket: { type: string, maxLength: 63, description: "The S3 bucket for the run's artifacts. It must be the environment's bucket, which is the default." }
-        targetPrefix: { type: string, maxLength: 200, description: The prefix of the S3 keys under which the run's artifacts are stored. }
+        targetPrefix: { type: string, maxLength: 200, description: "The prefix of the S3 keys under which the run's artifacts are stored. It is refused if the pipeline has no parameter `prefix`. Default: `runs`." }
         pipeline:
           type: object
           additionalProperties: false
@@ -3037,13 +3037,13 @@ components:
             name: { type: string, maxLength: 253, description: The name of the pipeline's WorkflowTemplate or ClusterWorkflowTemplate. }
             kind: { type: string, enum: [WorkflowTemplate, ClusterWorkflowTemplate], description: Whether the pipeline is a namespaced or a cluster-wide Argo template. }
         parameters: { type: object, maxProperties: 64, additionalProperties: { type: string, maxLength: 32768 }, description: "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted." }
-        autoApproveThreshold: { type: string, description: 'The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string such as `0.95`. Takes precedence over `approval.threshold`.' }
+        autoApproveThreshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string such as `0.95`. Takes precedence over `approval.threshold`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
         opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. Unlike `permissive`, `strict` checks every action's confidence, assumes that actions are destructive unless they say otherwise, and tolerates fewer failed pages." }
         approval: { $ref: '#/components/schemas/ApprovalRules' }
         timeouts:
           type: object
           additionalProperties: false
-          description: Time limits for the run and for its gates.
+          description: Time limits for the run and for its gates. Ignored in a connected namespace.
           properties:
             execution: { type: integer, minimum: 30, maximum: 86400, description: "How many seconds the run may take, not counting time at gates. Default: the pipeline's `runSeconds`, or else 1800." }
             suspendGate: { type: integer, minimum: 30, maximum: 604800, description: "How many seconds each gate waits for a decision. Default: 1800, or in a batch the pipeline's `gateSeconds`." }
@@ -3068,7 +3068,7 @@ components:
         objective: { type: string, description: "The task that the batch's workloads share, truncated to 200 characters." }
         createdBy: { type: string, description: The entity ref of the user who created the batch. }
         createdAt: { type: string, format: date-time, description: When the batch was created. }
-        targetCount: { type: integer, description: The number of catalog entities in the batch. }
+        targetCount: { type: integer, description: 'The number of catalog entities in the batch. Outside the list of batches, it counts only the targets that the caller may see.' }
     BatchPage:
       type: object
       description: One page of the list of batches.
@@ -3158,7 +3158,7 @@ components:
         by: { type: string, description: The entity ref of the user who created the stop. }
         at: { type: string, format: date-time, description: When the emergency stop was created. }
         state: { type: string, description: '`Draining`: the stop is active, but pods or runs in its scope may still be running. `Stopped`: it is active, and they have all ended. `Released`: it was lifted.', enum: [Draining, Stopped, Released] }
-        remainingPods: { type: integer, description: The number of pods in the stop's scope that haven't ended yet. Absent if unknown. }
+        remainingPods: { type: integer, description: The number of pods in the stop's scope that haven't ended yet. Counts only workloads that the caller may read. Absent if unknown. }
         notStopped:
           type: array
           description: What the emergency stop could not halt, such as a scaffolder task or an unreachable cluster.
@@ -3273,7 +3273,7 @@ components:
         timing: { $ref: '#/components/schemas/ScheduleTiming' }
         launch:
           allOf: [{ $ref: '#/components/schemas/LaunchRequest' }]
-          description: The workload to launch from now on. Its `name` is ignored. Omit the field to change only the timing.
+          description: The workload to launch from now on. Its `name` is ignored, and its `cluster` and `namespace` must be the schedule's. Omit the field to change only the timing.
     ScheduleRunRequest:
       type: object
       additionalProperties: false
@@ -3315,7 +3315,7 @@ components:
             kind: { type: string, enum: [WorkflowTemplate, ClusterWorkflowTemplate], description: Whether the pipeline is a namespaced or a cluster-wide Argo template. }
             title: { type: string, description: "The pipeline's display name. Absent if it has none, or no longer exists." }
         timing: { $ref: '#/components/schemas/ScheduleTiming' }
-        nextRuns: { type: array, description: Up to five upcoming launch times. Empty while the schedule is suspended., items: { type: string, format: date-time } }
+        nextRuns: { type: array, description: 'Up to five upcoming launch times. Empty while the schedule is suspended, or if its timing is invalid.', items: { type: string, format: date-time } }
         lastRun:
           type: object
           description: The schedule's most recent workload that is still in the cluster.

@@ -8,7 +8,7 @@ export type ClusterView = Schemas['Cluster'];
 export type SetupReport = Schemas['SetupReport'];
 /** The installation checks of one cluster, or of Backstage itself. @public */
 export type SetupSection = Schemas['SetupSection'];
-/** The result of one installation check, with instructions to fix a failure. @public */
+/** The result of one check of the installation or of an environment, with instructions to fix a failure. @public */
 export type SetupLine = Schemas['SetupLine'];
 /** A data source that the backend can't read at the moment, so that a list may be incomplete. @public */
 export type Gap = Schemas['Gap'];
@@ -37,7 +37,7 @@ export type PipelineActivityList = Schemas['PipelineActivityList'];
 export type WorkloadFilters = Schemas['WorkloadFilters'];
 /** A request to launch one workload for each of several catalog entities. @public */
 export type BatchRequest = Schemas['BatchRequest'];
-/** Workloads that apply one change to many catalog entities. @public */
+/** A batch, which runs one pipeline for each of several catalog entities, with the state of each. @public */
 export type Batch = Schemas['Batch'];
 /** A batch as a row of a list. @public */
 export type BatchSummary = Schemas['BatchSummary'];
@@ -95,7 +95,7 @@ export type DecisionRequest = Schemas['DecisionRequest'];
 export type DecidedGate = Schemas['DecidedGate'];
 /** Outcome statistics for a group of gates. @public */
 export type GateStatistics = Schemas['GateStatistics'];
-/** Gate outcome statistics, grouped by pipeline, approvers and rule. @public */
+/** Gate outcome statistics, grouped by pipeline, approvers and the policy's first reason. @public */
 export type GateReport = Schemas['GateReport'];
 /** Run counts, model cost and gate outcomes for a seven-day period. @public */
 export type Insights = Schemas['Insights'];
@@ -117,7 +117,7 @@ export type TeamRule = Schemas['TeamRule'];
 export type RuleOffer = Schemas['RuleOffer'];
 /** A user's adjustments to a draft auto-approval rule. @public */
 export type RuleChoices = Schemas['RuleChoices'];
-/** The auto-approval rules suggested for a pipeline, or the reason why there are none. @public */
+/** A pipeline's most often decided kinds of action, and whether an auto-approval rule is suggested for each. @public */
 export type RuleSuggestions = Schemas['RuleSuggestions'];
 /** A request to draft an auto-approval rule from an action that approvers have decided. @public */
 export type RuleRequest =
@@ -128,7 +128,7 @@ export type GateLink = Schemas['GateLink'];
 export type Objection = Schemas['Objection'];
 /** An approver's changes to a proposal, such as excluded actions and edited parameters. @public */
 export type Selection = Schemas['Selection'];
-/** A question that an agent asks the approvers. @public */
+/** A question for approvers, from a proposal or from a suspend step's `supplied` outputs. @public */
 export type AgentQuestion = Schemas['Question'];
 /** A request to launch a workload. @public */
 export type LaunchRequest = Schemas['LaunchRequest'];
@@ -137,7 +137,7 @@ export type LaunchRequest = Schemas['LaunchRequest'];
  * @public
  */
 export type LaunchPreview = Schemas['LaunchPreview'];
-/** The operations that the caller can perform on a workload, such as stopping it or running it again. @public */
+/** Why the caller can't rerun, stop or delete a workload, and how the spec of a rerun would differ. @public */
 export type RunControls = Schemas['RunControls'];
 /** A request to start another attempt of a workload. @public */
 export type RunAgainRequest = Schemas['RunAgainRequest'];
@@ -163,7 +163,7 @@ export type ScheduleChange = Schemas['ScheduleChange'];
 export type ArtifactView = Schemas['Artifact'];
 /** Identifies a Kubernetes object in a cluster. @public */
 export type ObjectKey = Schemas['ObjectKey'];
-/** Manifests to plan or apply in a namespace. @public */
+/** Manifests to plan or apply in a cluster, with options such as pruning. @public */
 export type ManifestRequest = Schemas['ManifestRequest'];
 /** The result of planning or applying manifests, with an outcome for each object. @public */
 export type ManifestResult = Schemas['ManifestResult'];

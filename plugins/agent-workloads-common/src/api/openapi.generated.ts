@@ -122,7 +122,7 @@ export interface paths {
         get: operations["getPolicy"];
         /**
          * Save a pipeline's policy
-         * @description Validates and saves the pipeline's policy. The new policy also applies to gates that are already waiting.
+         * @description Validates and saves the pipeline's policy. The new policy also applies to gates that are already waiting. Returns 400 if one of its tests fails. Requires `agentworkload.pipeline.govern`.
          */
         put: operations["putPolicy"];
         post?: never;
@@ -370,7 +370,7 @@ export interface paths {
         put?: never;
         /**
          * Test a draft policy
-         * @description Runs the tests of a draft policy, and evaluates it against past gates and an optional sample proposal. Saves nothing.
+         * @description Runs the tests of a draft policy, and evaluates it against past gates and an optional sample proposal. Saves nothing. Requires `agentworkload.pipeline.govern`.
          */
         post: operations["tryPolicy"];
         delete?: never;
@@ -408,7 +408,7 @@ export interface paths {
         };
         /**
          * Get gate statistics
-         * @description Returns the outcomes and decision times of gates in the environments that the caller may view.
+         * @description Returns the outcomes and decision times of gates in the environments that the caller may view. Reads at most the newest 10,000 gates of all environments.
          */
         get: operations["getGateReport"];
         put?: never;
@@ -758,7 +758,7 @@ export interface paths {
         put?: never;
         /**
          * Run a workload again
-         * @description Starts a new attempt, with the caller as its requester. Its gates need new approvals. Repeating the same request does not start a further attempt.
+         * @description Starts a new attempt, with the caller as its requester. Its gates need new approvals. Repeating the same request does not start a further attempt. Returns 409 for approval requests, for runs started outside Backstage, and while the current attempt can still continue.
          */
         post: operations["runAgain"];
         delete?: never;
@@ -954,7 +954,7 @@ export interface paths {
         };
         /**
          * Get a gate's signed record
-         * @description Returns signed proof of what happened at a decided or cancelled gate, as a Sigstore bundle. Returns 409 if the gate is still waiting, or if the backend can't prove what the approvers saw and decided.
+         * @description Returns signed proof of what happened at a decided or cancelled gate, as a Sigstore bundle. Returns 409 if the gate is still waiting, or if the backend can't prove what the approvers saw and decided. Returns 503 if signing isn't configured.
          */
         get: operations["getAttestation"];
         put?: never;
@@ -1252,7 +1252,7 @@ export interface paths {
         post?: never;
         /**
          * Withdraw a request
-         * @description Withdraws an approval request, and returns its state. If it had already ended, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A user must be the requester, or have `agentworkload.stop`.
+         * @description Withdraws an approval request, and returns its state. If it had already ended, or `mayProceed` was true, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A user must be the requester, or have `agentworkload.stop`.
          */
         delete: operations["withdrawApproval"];
         options?: never;
@@ -1279,7 +1279,7 @@ export interface paths {
         };
         /**
          * Get the decision on a request by its workload
-         * @description Returns the state of an approval request that was launched as a workload, for example with `kubectl`. It reports the first gate of the first attempt.
+         * @description Returns the state of an approval request that was launched as a workload, for example with `kubectl`. It reports the first gate of the first attempt, combined with any other gates that show the same proposal.
          */
         get: operations["getWorkloadApproval"];
         put?: never;
@@ -1373,7 +1373,7 @@ export interface paths {
         put?: never;
         /**
          * Run a schedule now
-         * @description Launches the schedule's workload immediately, with the caller as its requester. A schedule runs at most once a minute. A second call in that minute returns the same run if it is still active and `concurrencyPolicy` is `Allow`, and 409 otherwise.
+         * @description Launches the schedule's workload immediately, with the caller as its requester. With the `concurrencyPolicy` `Forbid` or `Replace`, returns 409 while an earlier run is active. A schedule runs at most once a minute, so with `Allow`, a second call in that minute returns the same run, or 409 if it has ended.
          */
         post: operations["runSchedule"];
         delete?: never;
@@ -1413,7 +1413,7 @@ export interface paths {
         put?: never;
         /**
          * Refresh pull requests
-         * @description Asks the backend to poll the state of these pull requests as soon as its rate limit for the Git server allows. Skips those that are merged, or that the caller may not view.
+         * @description Asks the backend to poll the state of these pull requests as soon as its rate limit for the Git server allows. Skips those that are merged, or that the caller may not view. Returns 404 if the caller may view none of them, or none is tracked.
          */
         post: operations["refreshPullRequests"];
         delete?: never;
@@ -1483,7 +1483,7 @@ export interface paths {
         put?: never;
         /**
          * Run selected targets
-         * @description Launches or reruns the given targets of a batch, with the caller as their requester. Skips targets that are in progress. If a target can't run, its `message` says why.
+         * @description Launches or reruns the given targets of a batch, with the caller as their requester. Skips targets that are in progress. A target can't run again if it was rejected, if its pull request was merged or closed, or if a newer batch has taken it over. If a target can't run, its `message` says why.
          */
         post: operations["runBatchTargets"];
         delete?: never;
@@ -1645,7 +1645,7 @@ export interface paths {
         };
         /**
          * List stopped workloads
-         * @description Returns the runs that the emergency stop terminated, and that the caller may read.
+         * @description Returns the runs that the emergency stop terminated, and that the caller may read. Omits workloads that have since been run again or deleted.
          */
         get: operations["listStoppedWorkloads"];
         put?: never;
@@ -1798,7 +1798,7 @@ export interface components {
             }[];
             /** @description The default namespace for namespaced objects that don't specify one. */
             namespace?: string;
-            /** @description Deletes objects that are no longer in `manifests`. It affects only objects in the same namespaces that match the selector, and that the same user or the platform applied earlier. */
+            /** @description Deletes objects that are no longer in `manifests`. It affects only objects in the same namespaces that match the selector, and that the same user applied earlier. All users with `agentworkload.manifest.apply` count as one user. */
             prune?: {
                 /** @description A Kubernetes label selector for the objects that may be pruned. */
                 labelSelector: string;
@@ -1928,7 +1928,7 @@ export interface components {
         };
         /** @description An environment with its quotas, health checks and current contents. */
         EnvironmentDetail: components["schemas"]["Environment"] & {
-            /** @description The environment's resource quotas and their usage, by resource, such as `cpu` or `memory`. Absent if the backend could not read them. */
+            /** @description The environment's resource quotas and their usage, by resource, such as `cpu` or `memory`. Empty if there are none, or if the backend could not read them. */
             limits?: {
                 [key: string]: components["schemas"]["EnvironmentLimit"];
             };
@@ -1940,7 +1940,7 @@ export interface components {
             content?: components["schemas"]["EnvironmentContent"];
             /** @description Sentences that say which stored data removing the environment would delete or keep. Returned only to callers who may change or remove it. */
             dataLoss?: string[];
-            /** @description The installed services that store data, such as `postgres`, including those that the environment no longer uses. */
+            /** @description The installed services that store data, such as `postgres`, including those that the environment no longer uses. Returned only to callers who may change the environment. */
             dataServices?: string[];
             /** @description The results of checking that the environment has everything that runs need. */
             checks: components["schemas"]["SetupLine"][];
@@ -2039,7 +2039,7 @@ export interface components {
             state: "Planned" | "Removing" | "Removed";
             /** @description The progress of the removal, as text for display. */
             message?: string;
-            /** @description Up to 50 of the environment's objects that still exist. */
+            /** @description Up to 50 of the environment's objects that still exist. A dry run also lists all of its schedules. */
             remaining: components["schemas"]["ObjectKey"][];
             /** @description Sentences that say which stored data is deleted and which is kept. Absent once the environment is gone. */
             dataLoss?: string[];
@@ -2169,13 +2169,13 @@ export interface components {
         /** @description Who approves at a workload's gates, and what happens at the deadline. Minimum requirements in app-config and on the pipeline override less strict values. */
         ApprovalRules: {
             /**
-             * @description Who decides. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although the policy can still deny.
+             * @description Who decides. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although the policy can still deny. A pipeline with a target parameter always uses `Manual`, but its empty proposals can be auto-approved.
              * @enum {string}
              */
             mode?: "Policy" | "PolicyThenManual" | "Manual";
-            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. */
+            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the minimum requirements in app-config or on the pipeline name approvers, this list can only narrow theirs. */
             approvers?: string[];
-            /** @description How many different people must approve. A single rejection is enough to reject. */
+            /** @description How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`). */
             requiredApprovals?: number;
             /** @description The entity refs of groups from each of which at least one member must approve. */
             mustInclude?: string[];
@@ -2188,7 +2188,7 @@ export interface components {
             onTimeout?: "Reject" | "Hold" | "Escalate";
             /** @description The entity refs of the users and groups who can also decide after the first deadline, if `onTimeout` is `Escalate`. */
             escalateTo?: string[];
-            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string from 0 to 1, such as `0.95`. */
+            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string from 0 to 1, such as `0.95`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. */
             threshold?: string;
             /**
              * @description How cautious the default policy is about auto-approving. Unlike `permissive`, `strict` checks every action's confidence, assumes that actions are destructive unless they say otherwise, and tolerates fewer failed pages.
@@ -2318,9 +2318,9 @@ export interface components {
             hasQuestions?: boolean;
             /** @description True if the caller can decide at this gate. */
             waitingForMe: boolean;
-            /** @description The users and groups whose decision is still needed. Absent if only the policy decides. */
+            /** @description The users and groups who can decide, without the users whose approval already counts. Absent if only the policy decides. */
             approvers?: string[];
-            /** @description The number of proposed actions. Absent until the policy has evaluated them. */
+            /** @description The number of proposed actions, excluding those that are skipped because of an earlier attempt. Absent until the policy has evaluated them. */
             actions?: number;
         };
         /** @description One page of workloads, with totals. */
@@ -2379,7 +2379,7 @@ export interface components {
             };
             /** @description The workload's status conditions, such as whether the controller accepted its spec. */
             conditions: components["schemas"]["Condition"][];
-            /** @description The workload's attempts, newest first. */
+            /** @description The workload's attempts, newest first. Empty if you requested an earlier attempt. */
             attempts: components["schemas"]["AttemptSummary"][];
             /** @description All gates that have opened in this attempt, including waiting ones, newest first. */
             gateHistory: components["schemas"]["Gate"][];
@@ -2408,7 +2408,7 @@ export interface components {
             /** @description The ID of the corrected batch that has replaced this workload. A replaced workload can't run again or be sent back. Absent for archived workloads. */
             replacedByBatch?: string;
         };
-        /** @description Whether the caller can rerun, stop or delete a workload, and what a rerun would use. Absent for archived workloads. */
+        /** @description The reasons why the caller can't rerun, stop or delete a workload, and how the spec of a rerun would differ. Absent for archived workloads and earlier attempts, and in the response to a launch. */
         RunControls: {
             /** @description A digest of the spec that the next attempt would use. Send it when you run the workload again. */
             specDigest: string;
@@ -2432,13 +2432,13 @@ export interface components {
             attempt: number;
             /** @description The workload's `controls.specDigest`. The request is refused if the spec has changed since, so that nothing runs in your name that you haven't seen. */
             specDigest: string;
-            /** @description Inputs to change for the new attempt. Omitted fields keep their values. */
+            /** @description Inputs to change for the new attempt. The changes carry over to later reruns. Omitted fields keep their values. */
             changes?: {
                 /** @description The task for the agent, in natural language. It also serves as the workload's title. */
                 objective?: string;
-                /** @description The URLs of the websites for the agent to work on, if the pipeline takes any. */
+                /** @description The URLs of the websites for the agent to work on. They are refused if the pipeline has no parameter `target_urls`. */
                 targetUrls?: string[];
-                /** @description Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted. */
+                /** @description Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted. They replace all earlier values, so omitted parameters return to their defaults. The target parameter is kept, and can't be changed. */
                 parameters?: {
                     [key: string]: string;
                 };
@@ -2572,7 +2572,7 @@ export interface components {
                 state: "Approved" | "Answered" | "Rejected" | "TimedOut";
                 /** @description Who decided: the entity refs of users, or `policy` for an automatic decision. */
                 by: string[];
-                /** @description The explanation of the outcome: the first approver's comment, the rejecting user's comment, or the policy's reason. */
+                /** @description The explanation of the outcome: the approvers' comments joined by line breaks, the rejecting user's comment, or the policy's reason. */
                 comment?: string;
                 /** @description True if an approver sent the proposal back for revision, instead of rejecting it for good. */
                 sentBack?: boolean;
@@ -2736,7 +2736,7 @@ export interface components {
                     kind: "done" | "unclear" | "same" | "changed";
                 };
                 objection?: components["schemas"]["Objection"];
-                /** @description The action as it will run, including the approvers' edits. While the gate is waiting, it reflects the latest approver's edits. Absent if the action will not run. */
+                /** @description The action as it will run, including the approvers' edits. While the gate is waiting, it reflects the latest approver's edits. Absent if the action is excluded, denied or skipped because of an earlier attempt. It can be present even if the gate was rejected. */
                 runs?: components["schemas"]["ProposedAction"];
             }[];
         };
@@ -2911,9 +2911,9 @@ export interface components {
                 /** @description The Base64-encoded content of a binary file. Set either this or `text`. */
                 base64?: string | null;
             }[] | null;
-            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. */
+            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the minimum requirements in app-config or on the pipeline name approvers, this list can only narrow theirs. */
             approvers?: string[] | null;
-            /** @description How many different people must approve. A single rejection is enough to reject. */
+            /** @description How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`). */
             requiredApprovals?: number | null;
             /** @description The entity refs of groups from each of which at least one member must approve. */
             mustInclude?: string[] | null;
@@ -3019,7 +3019,7 @@ export interface components {
             proposal?: components["schemas"]["Proposal"];
             /** @description Who decided: the entity refs of users, or `policy` for an automatic decision. */
             by: string[];
-            /** @description The explanation of the outcome: the first approver's comment, the rejecting user's comment, or the policy's reason. */
+            /** @description The explanation of the outcome: the approvers' comments joined by line breaks, the rejecting user's comment, or the policy's reason. */
             comment?: string;
             /** @description All comments that approvers submitted with their decisions. */
             comments: {
@@ -3028,7 +3028,7 @@ export interface components {
                 /** @description The comment as the approver wrote it. */
                 text: string;
             }[];
-            /** @description The approved actions, including the approvers' edits. The backend runs those with `use`, so the client must not. If the request was stopped, only those are listed, to report their results. */
+            /** @description The approved actions, including the approvers' edits. The backend runs those with `use`, so the client must not. If the request was stopped or failed after the approval, only those are listed, to report their results. */
             actions: components["schemas"]["AnsweredAction"][];
             /** @description Actions that the policy allowed, and that the backend started before approvers decided. They are listed in every state, even after a rejection. Don't run them yourself, or request those that are done again. */
             early?: components["schemas"]["AnsweredAction"][];
@@ -3172,7 +3172,7 @@ export interface components {
             name: string;
             /** @description The name of the pipeline that the workload ran. */
             pipeline: string;
-            /** @description The task for the agent, in natural language. It also serves as the workload's title. */
+            /** @description The first 200 characters of the workload's task, for use as a title. */
             objective: string;
             /** @description The entity ref of the user who started the attempt, if known. */
             requester?: string;
@@ -3180,7 +3180,7 @@ export interface components {
             target?: string;
             /** @description The Kubernetes UID of the workload. Absent in older records. */
             uid?: string;
-            /** @description The name of the gate's step in the pipeline. */
+            /** @description The gate's `title` if it has one, and otherwise the name of its step. */
             gateName?: string;
             /** @description True if the gate was auto-approved because the agent proposed no actions. */
             nothingProposed?: boolean;
@@ -3303,7 +3303,7 @@ export interface components {
             isPartial: boolean;
             /** @description The number of pull requests whose state is unknown, and that may therefore be missing from `merged`. */
             unknownPullRequests?: number;
-            /** @description The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated. */
+            /** @description The clusters that the backend can't read at the moment, so their data may be missing or outdated. Empty unless `weeksAgo` is 0. */
             incomplete: components["schemas"]["Gap"][];
             total: components["schemas"]["InsightFigures"];
             /** @description The figures for each day of the week. */
@@ -3395,7 +3395,7 @@ export interface components {
         };
         /** @description The results of testing a draft policy without saving it. */
         PolicyTrial: {
-            /** @description What is wrong with the policy, with line and column. */
+            /** @description Why the test couldn't be run, such as a syntax error in the policy or an invalid sample proposal. */
             problem?: string;
             /** @description Parts of the policy that fail or have no effect, such as an invalid pattern or an unused rule. Testing a draft also reports the errors from evaluating past gates. */
             warnings?: string[];
@@ -3476,7 +3476,7 @@ export interface components {
                 codes: string[];
                 /** @description The rule's title, from its `METADATA` comment in Rego. */
                 title?: string;
-                /** @description The message that the rule most recently reported at a gate, if any. */
+                /** @description A message that the rule gives for one of the pipeline's recent gates, if any. */
                 message?: string;
                 /** @description A hint from the policy about what would have to change for an auto-approval. */
                 wouldPass?: string;
@@ -3490,7 +3490,7 @@ export interface components {
             }[];
             /** @description The daily limits that the platform policy sets for the pipeline's auto-approval rules, and today's usage. Absent if it allows no such rules. */
             frame?: components["schemas"]["DailyLimits"] & {
-                /** @description What was auto-approved in the period: the number of actions, and their total amounts. */
+                /** @description The number and total amounts of auto-approved actions. `today` covers the current day, and `week` the last seven days. */
                 today: {
                     /** @description The number of actions that were auto-approved. */
                     actions: number;
@@ -3507,7 +3507,7 @@ export interface components {
             teamRules: components["schemas"]["TeamRule"][];
             /** @description Today's usage and the daily limits for all of the pipeline's auto-approvals, whether or not an auto-approval rule made them. */
             autoApprovals?: {
-                /** @description What was auto-approved in the period: the number of actions, and their total amounts. */
+                /** @description The number and total amounts of auto-approved actions. `today` covers the current day, and `week` the last seven days. */
                 today: {
                     /** @description The number of actions that were auto-approved. */
                     actions: number;
@@ -3525,7 +3525,7 @@ export interface components {
                 limits: components["schemas"]["DailyLimits"][];
             };
         };
-        /** @description An auto-approval rule: a rule in a pipeline's policy that approves actions for which the platform policy would ask people. Its verdicts have the reason code `rule:NAME`. */
+        /** @description An auto-approval rule: a rule in a pipeline's policy that approves actions for which the platform policy would ask people. Its verdicts have the reason code `rule:NAME`. It never applies in `Manual` mode. If the requester isn't a known user, it applies only if `agentWorkloads.unknownRequester` is `allow`. */
         TeamRule: components["schemas"]["DailyLimits"] & {
             /** @description Identifies the rule within the pipeline's policy. Pass it as `rule` to change the rule. */
             name: string;
@@ -3542,10 +3542,10 @@ export interface components {
             people: string[];
             /**
              * Format: date-time
-             * @description When the rule took effect. It applies only to gates that opened later.
+             * @description When the rule was created or last changed. It applies only to gates that opened later.
              */
             since?: string;
-            /** @description What was auto-approved in the period: the number of actions, and their total amounts. */
+            /** @description The number and total amounts of auto-approved actions. `today` covers the current day, and `week` the last seven days. */
             week: {
                 /** @description The number of actions that were auto-approved. */
                 actions: number;
@@ -3594,7 +3594,7 @@ export interface components {
         RuleSuggestions: {
             /** @description Why no auto-approval rule can be suggested for this pipeline at all. */
             reason?: string;
-            /** @description The kinds of action that approvers decided most often. */
+            /** @description Up to five kinds of action that approvers decided most often in the last 90 days. */
             kinds: {
                 /** @description What the actions have in common: their software template, `use` or `kind`, or else their title with `#` in place of each number. */
                 kind: string;
@@ -3657,7 +3657,7 @@ export interface components {
                 /** @description True if the drafted rule approves this combination. */
                 isSelected: boolean;
             }[];
-            /** @description Why the rule can't be saved with these choices. The figures of the replay are then 0. */
+            /** @description Why the rule can't be saved with these choices. If the rule couldn't be replayed, the figures of the replay are 0. */
             problem?: string;
             /** @description The title of the rule that this one replaces. */
             replaces?: string;
@@ -3798,15 +3798,15 @@ export interface components {
             name?: string;
             /** @description The task for the agent, in natural language. It also serves as the workload's title. */
             objective: string;
-            /** @description The entity ref of the user or group that owns the workload, such as `group:default/payments`. */
+            /** @description The entity ref of the user or group that owns the workload, such as `group:default/payments`. It must be the caller, which is the default, or one of their groups. Ignored in a connected namespace. */
             owner?: string;
             /** @description An identifier for the job that is passed to the pipeline, and stays the same across attempts. Default: the workload's name. */
             jobId?: string;
-            /** @description The URLs of the websites for the agent to work on, if the pipeline takes any. */
+            /** @description The URLs of the websites for the agent to work on. They are refused if the pipeline has no parameter `target_urls`. */
             targetUrls?: string[];
             /** @description The S3 bucket for the run's artifacts. It must be the environment's bucket, which is the default. */
             targetBucket?: string;
-            /** @description The prefix of the S3 keys under which the run's artifacts are stored. */
+            /** @description The prefix of the S3 keys under which the run's artifacts are stored. It is refused if the pipeline has no parameter `prefix`. Default: `runs`. */
             targetPrefix?: string;
             /** @description The pipeline that the workload runs. */
             pipeline: {
@@ -3822,7 +3822,7 @@ export interface components {
             parameters?: {
                 [key: string]: string;
             };
-            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string such as `0.95`. Takes precedence over `approval.threshold`. */
+            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string such as `0.95`. Takes precedence over `approval.threshold`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. */
             autoApproveThreshold?: string;
             /**
              * @description How cautious the default policy is about auto-approving. Unlike `permissive`, `strict` checks every action's confidence, assumes that actions are destructive unless they say otherwise, and tolerates fewer failed pages.
@@ -3830,7 +3830,7 @@ export interface components {
              */
             opaPolicy?: "strict" | "permissive";
             approval?: components["schemas"]["ApprovalRules"];
-            /** @description Time limits for the run and for its gates. */
+            /** @description Time limits for the run and for its gates. Ignored in a connected namespace. */
             timeouts?: {
                 /** @description How many seconds the run may take, not counting time at gates. Default: the pipeline's `runSeconds`, or else 1800. */
                 execution?: number;
@@ -3862,7 +3862,7 @@ export interface components {
              * @description When the batch was created.
              */
             createdAt: string;
-            /** @description The number of catalog entities in the batch. */
+            /** @description The number of catalog entities in the batch. Outside the list of batches, it counts only the targets that the caller may see. */
             targetCount: number;
         };
         /** @description One page of the list of batches. */
@@ -3999,7 +3999,7 @@ export interface components {
              * @enum {string}
              */
             state: "Draining" | "Stopped" | "Released";
-            /** @description The number of pods in the stop's scope that haven't ended yet. Absent if unknown. */
+            /** @description The number of pods in the stop's scope that haven't ended yet. Counts only workloads that the caller may read. Absent if unknown. */
             remainingPods?: number;
             /** @description What the emergency stop could not halt, such as a scaffolder task or an unreachable cluster. */
             notStopped: {
@@ -4130,7 +4130,7 @@ export interface components {
             /** @description The schedule's `generation`, as you last read it. The call returns 409 if the schedule has changed since. */
             generation: number;
             timing: components["schemas"]["ScheduleTiming"];
-            /** @description The workload to launch from now on. Its `name` is ignored. Omit the field to change only the timing. */
+            /** @description The workload to launch from now on. Its `name` is ignored, and its `cluster` and `namespace` must be the schedule's. Omit the field to change only the timing. */
             launch?: components["schemas"]["LaunchRequest"];
         };
         /** @description A request to launch a schedule's workload immediately. */
@@ -4191,7 +4191,7 @@ export interface components {
                 title?: string;
             };
             timing: components["schemas"]["ScheduleTiming"];
-            /** @description Up to five upcoming launch times. Empty while the schedule is suspended. */
+            /** @description Up to five upcoming launch times. Empty while the schedule is suspended, or if its timing is invalid. */
             nextRuns: string[];
             /** @description The schedule's most recent workload that is still in the cluster. */
             lastRun?: {
@@ -4772,7 +4772,7 @@ export interface operations {
             };
             cookie?: never;
         };
-        /** @description The approval request that was created for the rule. Absent if the rule was added to the policy directly. */
+        /** @description The suggested or previewed rule to add, and the gate from which it was drafted. */
         requestBody: {
             content: {
                 "application/json": {
@@ -4780,7 +4780,7 @@ export interface operations {
                     workflowUid: string;
                     /** @description The Argo node ID of the gate, which identifies it within its run. */
                     nodeId: string;
-                    /** @description The `id` of the suggested or previewed rule. The call returns 409 if newer decisions have changed that rule. */
+                    /** @description The `id` of the suggested or previewed rule. The call returns 409 if newer decisions or a policy change have changed that rule. */
                     id: string;
                     /** @description The ID of the action for which the rule was previewed. Omit it to add the rule that was suggested for the gate. */
                     actionId?: string;
@@ -4872,7 +4872,7 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
-                        /** @description False until the backend has recorded the gate's outcome. Try again shortly in that case. */
+                        /** @description False until the backend has recorded the gate's outcome, which can take a moment. Also false if the caller may not read the gate. */
                         isKnown: boolean;
                         offer?: components["schemas"]["RuleOffer"];
                         /** @description The IDs of the gate's approved actions for which the caller can draft an auto-approval rule. */
@@ -4968,7 +4968,7 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["PolicyDraft"] & {
-                    /** @description A sample proposal to evaluate, as the text of a `proposal.json`. */
+                    /** @description A sample proposal to evaluate, as the text of a `proposal.json`. The rest of the policy's input comes from the pipeline's last ended gate, so there must be one. */
                     proposal?: string;
                     /** @description How many of the pipeline's most recent gates to evaluate with the draft. Default: 200. */
                     gates?: number;

@@ -406,7 +406,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', route, { path, body }, options);
   }
 
-  /** Lists the auto-approval rules suggested for a pipeline. */
+  /** Lists a pipeline's most often decided kinds of action, and whether a rule is suggested for each. */
   listRuleSuggestions(
     path: PipelineRef,
     options?: RequestOptions,
@@ -755,7 +755,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', '/schedules', { body }, options);
   }
 
-  /** Updates a schedule. */
+  /** Replaces a schedule's timing, and optionally what it launches. The caller becomes its requester. */
   changeSchedule(
     path: ScheduleRef,
     body: ScheduleChange,

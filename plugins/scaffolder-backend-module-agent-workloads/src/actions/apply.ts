@@ -101,7 +101,7 @@ export const createApplyAction = (
                 .optional(),
             })
             .describe(
-              'Deletes objects that you or the platform applied earlier in the same namespaces, and that are no longer in the manifests. By default, nothing is deleted.',
+              'Deletes objects that you applied earlier in the same namespaces, and that are no longer in the manifests. All users with `agentworkload.manifest.apply` count as one user. By default, nothing is deleted.',
             )
             .optional(),
         basis: z =>

@@ -83,7 +83,7 @@ export const createApplyTemplateAction = (
           z
             .string()
             .describe(
-              'The version of the pipeline that the user reviewed, from the form field `AgentWorkloadChanges`, or `new` if it must not exist yet. The step fails if the pipeline was created, changed or removed since.',
+              'The version of the pipeline that the user reviewed, from the form field `AgentWorkloadChanges`, or `new` if it must not exist yet. The step fails if the pipeline was created, changed or removed since, and otherwise overwrites edits made with kubectl.',
             )
             .optional(),
         owner: z =>
@@ -137,13 +137,13 @@ export const createApplyTemplateAction = (
           z
             .boolean()
             .describe(
-              'False if the user lacks permission to launch workloads in the environment.',
+              'False if the user lacks permission to launch workloads in the environment. True if they have it, or if it could not be checked.',
             ),
         environmentOwner: z =>
           z
             .string()
             .describe(
-              "The display name of the environment's owner, escaped for Markdown.",
+              "The display name of the environment's owner, escaped for Markdown. If the owner is unknown, it is `your platform team`.",
             ),
         manifest: z =>
           z

@@ -77,7 +77,7 @@ export const createApprovalAction = (
           z
             .enum(['Manual', 'PolicyThenManual'])
             .describe(
-              "`Manual` always requires a person's approval. `PolicyThenManual` lets the policy auto-approve, and asks approvers if it requires a review. Default: `Manual`.",
+              "`Manual` always requires a person's approval. `PolicyThenManual` lets the policy auto-approve, and asks approvers if it requires a review. The step reports a confidence of 1, so it meets any confidence threshold unless an action states a lower one. Default: `Manual`.",
             )
             .optional(),
         timeout: z =>
@@ -142,7 +142,7 @@ export const createApprovalAction = (
           z
             .string()
             .describe(
-              'The comment given with the approval. Empty if there is none.',
+              'The comments of all approvers, joined by line breaks, or the reason for an auto-approval. Empty if there are none.',
             ),
         actions: z =>
           z

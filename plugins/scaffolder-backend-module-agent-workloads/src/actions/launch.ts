@@ -73,7 +73,7 @@ export const createLaunchAction = (backend: BackendOptions) =>
             .array(z.string())
             .max(50)
             .describe(
-              'The URLs for the agent to visit, if the pipeline takes any.',
+              'The URLs for the agent to visit. They are refused if the pipeline has no parameter `target_urls`.',
             )
             .optional(),
         owner: z =>
@@ -100,7 +100,9 @@ export const createLaunchAction = (backend: BackendOptions) =>
         targetPrefix: z =>
           z
             .string()
-            .describe("The prefix of the artifacts' S3 keys. Default: `runs`.")
+            .describe(
+              "The prefix of the artifacts' S3 keys. It is refused if the pipeline has no parameter `prefix`. Default: `runs`.",
+            )
             .optional(),
         parameters: z =>
           z
@@ -111,14 +113,14 @@ export const createLaunchAction = (backend: BackendOptions) =>
           z
             .string()
             .describe(
-              "The minimum confidence that the agent must report for auto-approval, as a string from `0.00` to `1.00`. Default: the pipeline's setting, or `0.95`.",
+              "The minimum confidence that the agent must report for auto-approval, as a string from `0.00` to `1.00`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. Default: the pipeline's setting, or `0.95`.",
             )
             .optional(),
         opaPolicy: z =>
           z
             .enum(['strict', 'permissive'])
             .describe(
-              "The strictness that is passed to the policy. The built-in policy requires approval if more than 20% (`strict`) or 50% (`permissive`) of the crawled pages failed. Default: the pipeline's setting, or `strict`.",
+              "The strictness that is passed to the policy. The built-in policy requires approval if more than 20% (`strict`) or 50% (`permissive`) of the crawled pages failed. With `strict`, it also checks each action's confidence, and treats actions as destructive unless they say otherwise. Default: the pipeline's setting, or `strict`.",
             )
             .optional(),
         approval: z =>
@@ -154,7 +156,7 @@ export const createLaunchAction = (backend: BackendOptions) =>
               allowSelfApproval: z
                 .boolean()
                 .describe(
-                  "Whether the user who launches the workload may also approve it. Default: the pipeline's setting, or `false`.",
+                  "Whether the user who launches the workload may also approve it. Takes effect only if `agentWorkloads.approvalFloor.allowSelfApproval` is true in app-config. Default: the pipeline's setting, or `false`.",
                 )
                 .optional(),
               onTimeout: z

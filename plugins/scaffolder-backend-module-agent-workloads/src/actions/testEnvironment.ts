@@ -111,19 +111,19 @@ export const createTestEnvironmentAction = (
           z
             .boolean()
             .describe(
-              'False if the user lacks permission to launch workloads in the environment.',
+              'False if the user lacks permission to launch workloads in the environment. True if they have it, or if it could not be checked.',
             ),
         environmentOwner: z =>
           z
             .string()
             .describe(
-              "The display name of the environment's owner, escaped for Markdown.",
+              "The display name of the environment's owner, escaped for Markdown. If the owner is unknown, it is `your platform team`.",
             ),
         mayAddPipeline: z =>
           z
             .boolean()
             .describe(
-              'False if the user lacks permission to add a pipeline to the environment.',
+              'False if the user lacks permission to add a pipeline to the environment. True if they have it, or if it could not be checked.',
             ),
         report: z =>
           z

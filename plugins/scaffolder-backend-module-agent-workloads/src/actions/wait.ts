@@ -49,7 +49,7 @@ export const createWaitAction = (
             .array(z.enum(PHASES))
             .min(1)
             .describe(
-              'The phases to wait for. `Suspended` means that the workload is waiting at a gate. The wait always ends when the workload does. Default: all three phases.',
+              'The phases to wait for. `Suspended` means that the workload is waiting at a gate. The wait also ends when the workload does, unless it failed and another attempt is about to start, as after Send back. Default: all three phases.',
             )
             .optional(),
         failOn: z =>
@@ -96,7 +96,7 @@ export const createWaitAction = (
                 deadline: z
                   .string()
                   .describe(
-                    'When the gate times out, as an ISO 8601 timestamp.',
+                    'When the gate times out, as an ISO 8601 timestamp. `9999-12-31T00:00:00Z` if it has no deadline.',
                   ),
               }),
             )
