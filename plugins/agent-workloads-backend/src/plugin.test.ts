@@ -135,6 +135,7 @@ describe('the plugin', () => {
     );
     expect(body).toEqual({
       items: [],
+      mayCreate: true,
       incomplete: [{ cluster: 'gone', message: expect.any(String) }],
     });
     await backend.stop();
