@@ -5,6 +5,7 @@ import { configure } from '@testing-library/react';
 afterEach(() => {
   localStorage.clear();
   sessionStorage.clear();
+  window.history.replaceState(null, '', '/');
 });
 
 // Queries by role compute styles from every style sheet. Backstage adds dozens on import, and each page leaves some.
