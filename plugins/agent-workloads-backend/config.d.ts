@@ -470,7 +470,7 @@ export interface Config {
        */
       key?: string;
       /**
-       * The path of a PEM file with the private key that signs audit records, instead of `key`. A
+       * The path of a PEM file with the private key that signs audit records. Ignored if `key` is set. A
        * relative path starts at the backend's working directory.
        */
       keyFile?: string;

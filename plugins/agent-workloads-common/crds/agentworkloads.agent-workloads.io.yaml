@@ -757,8 +757,8 @@ spec:
                           onTimeout:
                             type: string
                             description: >-
-                              What happens if the gate is undecided at its deadline: it expires (`Reject`), keeps
-                              waiting (`Hold`), or gets more approvers and a second deadline (`Escalate`).
+                              What happens if the gate is undecided at its deadline: it expires (`Reject`), waits
+                              until the time limit of the run (`Hold`), or gets more approvers and a second deadline (`Escalate`).
                             enum: [Reject, Hold, Escalate]
                           escalateTo:
                             type: array
@@ -822,7 +822,7 @@ spec:
                             maxLength: 128
                           evaluatedAt:
                             type: string
-                            description: When the policy returned this result.
+                            description: When the policy first returned this result. An evaluation with the same result does not update it.
                             format: date-time
                           inputDigest:
                             type: string

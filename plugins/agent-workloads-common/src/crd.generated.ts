@@ -459,7 +459,7 @@ mustInclude?: string[]
  */
 allowSelfApproval: boolean
 /**
- * What happens if the gate is undecided at its deadline: it expires (`Reject`), keeps waiting (`Hold`), or gets more approvers and a second deadline (`Escalate`).
+ * What happens if the gate is undecided at its deadline: it expires (`Reject`), waits until the time limit of the run (`Hold`), or gets more approvers and a second deadline (`Escalate`).
  */
 onTimeout: ("Reject" | "Hold" | "Escalate")
 /**
@@ -504,7 +504,7 @@ shipped?: string
  */
 decisionId?: string
 /**
- * When the policy returned this result.
+ * When the policy first returned this result. An evaluation with the same result does not update it.
  */
 evaluatedAt: string
 /**

@@ -7471,7 +7471,7 @@ export const spec = {
               },
               "actionVerdicts": {
                 "type": "string",
-                "description": "The policy's verdicts when the gate ended, as one letter per action: `a` (allow), `r` (review) or `d` (deny). Denied actions must not run. Absent if none was denied."
+                "description": "The policy's verdicts for an approved gate, as one letter per action: `a` (allow), `r` (review) or `d` (deny). An action counts as denied if it was when any approval was given. Denied actions must not run. Absent if none was denied."
               }
             }
           },
@@ -8970,7 +8970,7 @@ export const spec = {
           },
           "onPage": {
             "type": "boolean",
-            "description": "True if the user decided on the gate's own page, and not from a list of gates. Previews of auto-approval rules report how many approvals came from a list."
+            "description": "True if the user decided on the gate's own page, and not from a list of gates. Previews of auto-approval rules count a gate as approved from a list if none of its approvals set this."
           }
         }
       },
@@ -10486,7 +10486,7 @@ export const spec = {
               },
               "days": {
                 "type": "integer",
-                "description": "How many days of past gates were replayed: 90, or fewer if the pipeline is newer or had more than 2,000 gates in that time."
+                "description": "The number of days from the oldest replayed gate to today, counting both. The replay covers at most 90 days and 2,000 gates."
               },
               "gates": {
                 "type": "integer",
@@ -11689,7 +11689,7 @@ export const spec = {
           },
           "owner": {
             "type": "string",
-            "description": "The entity ref of the user or group that owns the schedule, such as `group:default/payments`."
+            "description": "The entity ref of the owner of the workloads that the schedule launches, such as `group:default/payments`."
           },
           "spec": {
             "type": "object",

@@ -2093,7 +2093,7 @@ components:
             comment: { type: string, description: "The explanation of the outcome: the approvers' comments joined by line breaks, the rejecting user's comment, or the policy's reason." }
             sentBack: { type: boolean, description: 'True if an approver sent the proposal back for revision, instead of rejecting it for good.' }
             selection: { $ref: '#/components/schemas/Selection' }
-            actionVerdicts: { type: string, description: "The policy's verdicts when the gate ended, as one letter per action: `a` (allow), `r` (review) or `d` (deny). Denied actions must not run. Absent if none was denied." }
+            actionVerdicts: { type: string, description: "The policy's verdicts for an approved gate, as one letter per action: `a` (allow), `r` (review) or `d` (deny). An action counts as denied if it was when any approval was given. Denied actions must not run. Absent if none was denied." }
         decisions: { type: array, description: The decisions that users have submitted at this gate., items: { $ref: '#/components/schemas/Decision' } }
         given: { type: array, items: { type: string }, description: The entity refs of the users whose approvals currently count. }
         outdated: { type: array, items: { type: string }, description: 'The users whose approvals no longer count, because an action that was shown to them as allowed now needs approval. They can approve again.' }
@@ -2525,7 +2525,7 @@ components:
         assignee: { type: string, maxLength: 191, pattern: '^user:[^/]+/[^/]+$', description: 'With `claim`, the entity ref of the user to assign the gate to, who must be able to decide it. Default: the caller.' }
         comment: { type: string, maxLength: 1024, description: 'An explanation of the decision, at most 1 KiB of UTF-8. Required to reject or send back. With `sendBack`, the agent receives it as feedback.' }
         evidenceDigest: { type: string, pattern: '^sha256:[0-9a-f]{64}$', description: The gate's `evidenceDigest` at the time that you reviewed it. The call returns 409 if it no longer matches. }
-        onPage: { type: boolean, description: "True if the user decided on the gate's own page, and not from a list of gates. Previews of auto-approval rules report how many approvals came from a list." }
+        onPage: { type: boolean, description: "True if the user decided on the gate's own page, and not from a list of gates. Previews of auto-approval rules count a gate as approved from a list if none of its approvals set this." }
     Selection:
       type: object
       additionalProperties: false
@@ -2958,7 +2958,7 @@ components:
                   gate: { $ref: '#/components/schemas/GateLink' }
             fromList: { type: integer, description: "The number of matching past actions that were approved only from a list of gates, and not on the gate's own page." }
             people: { type: integer, description: The number of different users who approved the matching past actions. }
-            days: { type: integer, description: 'How many days of past gates were replayed: 90, or fewer if the pipeline is newer or had more than 2,000 gates in that time.' }
+            days: { type: integer, description: 'The number of days from the oldest replayed gate to today, counting both. The replay covers at most 90 days and 2,000 gates.' }
             gates: { type: integer, description: The number of gates that people decided in the replayed period. }
             spared: { type: integer, description: 'The number of manually decided gates that the rule would have auto-approved, ignoring spot checks.' }
             until: { type: string, description: 'The last day on which the rule applies unless it is renewed, as `YYYY-MM-DD`.' }
@@ -3302,7 +3302,7 @@ components:
         generation: { type: integer, description: A number that increases whenever the schedule's spec changes. Send it when you update or run the schedule. }
         createdAt: { type: string, format: date-time, description: When the schedule was created. }
         objective: { type: string, description: "The task of the schedule's workloads. Lists truncate it to 200 characters, ending in \"…\"." }
-        owner: { type: string, description: 'The entity ref of the user or group that owns the schedule, such as `group:default/payments`.' }
+        owner: { type: string, description: 'The entity ref of the owner of the workloads that the schedule launches, such as `group:default/payments`.' }
         spec: { type: object, additionalProperties: true, description: The spec of the workloads that the schedule launches. Omitted in lists. }
         manifest: { type: string, description: "The spec of the schedule's workloads as YAML. Review it before an update, because you become their requester. Omitted in lists." }
         requester: { type: string, description: 'The user who last saved the schedule in Backstage, and in whose name its workloads run. Absent if it was last changed in another way, such as with `kubectl`.' }

@@ -153,7 +153,7 @@ export type BlockedStep = Schemas['Blocked'];
 export type ScheduleView = Schemas['Schedule'];
 /** One page of the list of schedules. @public */
 export type SchedulePage = Schemas['SchedulePage'];
-/** The settings that determine when a schedule launches workloads. @public */
+/** When a schedule launches workloads, whether they may overlap, and how many finished ones it keeps. @public */
 export type ScheduleTiming = Schemas['ScheduleTiming'];
 /** A request to create a schedule. @public */
 export type ScheduleRequest = Schemas['ScheduleRequest'];
@@ -217,7 +217,7 @@ export type AskedApproval = Schemas['AskedApproval'];
 export type ApprovalReceipt = Schemas['ApprovalReceipt'];
 /** The current state of an approval request, with the approved actions and the answers. @public */
 export type Approval = Schemas['Approval'];
-/** The Backstage action or software template that the backend runs for a proposed action with `use`. @public */
+/** The title, progress and result of the Backstage action or software template that a proposed action names in `use`. @public */
 export type PortalAction = Schemas['PortalAction'];
 /** The progress and result of an approved action that the backend runs. @public */
 export type PortalResult = Schemas['PortalResult'];

@@ -2577,7 +2577,7 @@ export interface components {
                 /** @description True if an approver sent the proposal back for revision, instead of rejecting it for good. */
                 sentBack?: boolean;
                 selection?: components["schemas"]["Selection"];
-                /** @description The policy's verdicts when the gate ended, as one letter per action: `a` (allow), `r` (review) or `d` (deny). Denied actions must not run. Absent if none was denied. */
+                /** @description The policy's verdicts for an approved gate, as one letter per action: `a` (allow), `r` (review) or `d` (deny). An action counts as denied if it was when any approval was given. Denied actions must not run. Absent if none was denied. */
                 actionVerdicts?: string;
             };
             /** @description The decisions that users have submitted at this gate. */
@@ -3142,7 +3142,7 @@ export interface components {
             comment?: string;
             /** @description The gate's `evidenceDigest` at the time that you reviewed it. The call returns 409 if it no longer matches. */
             evidenceDigest: string;
-            /** @description True if the user decided on the gate's own page, and not from a list of gates. Previews of auto-approval rules report how many approvals came from a list. */
+            /** @description True if the user decided on the gate's own page, and not from a list of gates. Previews of auto-approval rules count a gate as approved from a list if none of its approvals set this. */
             onPage?: boolean;
         };
         /** @description An approver's changes to a proposal and answers to its questions, at most 8 KiB of JSON. Several approvals add up only if their selections are identical. With `sendBack`, the agent receives it as a request for changes. */
@@ -3697,7 +3697,7 @@ export interface components {
             fromList: number;
             /** @description The number of different users who approved the matching past actions. */
             people: number;
-            /** @description How many days of past gates were replayed: 90, or fewer if the pipeline is newer or had more than 2,000 gates in that time. */
+            /** @description The number of days from the oldest replayed gate to today, counting both. The replay covers at most 90 days and 2,000 gates. */
             days: number;
             /** @description The number of gates that people decided in the replayed period. */
             gates: number;
@@ -4168,7 +4168,7 @@ export interface components {
             createdAt: string;
             /** @description The task of the schedule's workloads. Lists truncate it to 200 characters, ending in "…". */
             objective: string;
-            /** @description The entity ref of the user or group that owns the schedule, such as `group:default/payments`. */
+            /** @description The entity ref of the owner of the workloads that the schedule launches, such as `group:default/payments`. */
             owner?: string;
             /** @description The spec of the workloads that the schedule launches. Omitted in lists. */
             spec?: {

@@ -68,7 +68,7 @@ export const createEnvironmentValuesAction = (
             .object({
               s3: source
                 .describe(
-                  'The source of the S3 server that stores artifacts. Default: `bring`, which uses `values.s3Endpoint`.',
+                  'Which S3 server stores artifacts: that of the platform (`shared`), your own at `values.s3Endpoint` (`bring`), or a new one in the environment (`install`). Default: `bring`.',
                 )
                 .optional(),
               postgres: source

@@ -144,7 +144,7 @@ export const createLaunchAction = (backend: BackendOptions) =>
                 .min(1)
                 .max(10)
                 .describe(
-                  "How many different users must approve. Default: the pipeline's setting, or 1.",
+                  "How many different users must approve. An approval floor can raise it. Default: the pipeline's setting, or 1.",
                 )
                 .optional(),
               mustInclude: z
