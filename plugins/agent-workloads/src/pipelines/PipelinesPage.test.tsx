@@ -218,15 +218,13 @@ describe('an open pipeline page', () => {
 
   it('confirms that the user removed it', async () => {
     const none = { items: [], hasMore: false };
-    jest
-      .spyOn(client, 'deletePipeline')
-      .mockResolvedValue({
-        state: 'Planned',
-        uid: 'seen',
-        problems: [],
-        runs: none,
-        schedules: none,
-      });
+    jest.spyOn(client, 'deletePipeline').mockResolvedValue({
+      state: 'Planned',
+      uid: 'seen',
+      problems: [],
+      runs: none,
+      schedules: none,
+    });
     await userEvent.click(await open());
     await userEvent.click(
       await screen.findByText('Remove pipeline', {
