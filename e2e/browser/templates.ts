@@ -60,9 +60,10 @@ export async function createFrom(
     await expect(page.getByRole('table')).toContainText(inReview);
     await expect(page.getByRole('table')).not.toContainText('❌');
   }
+  // Backstage scrolls the review to its top after showing it, which can move the button away during a click.
   await page
     .getByRole('button', { name: /^(Apply|Create|Launch|Remove)$/ })
-    .click();
+    .press('Enter');
   await expect(page).toHaveURL(/\/create\/tasks\//);
   await expect(page.getByText(ending).first()).toBeVisible(TASK);
 }
