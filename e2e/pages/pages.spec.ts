@@ -121,7 +121,7 @@ for (const theme of themes) {
             if (!shown.warns)
               await expect(page.locator(WARNINGS)).toHaveCount(0);
           } else await check(page, shown, theme);
-          await page.unrouteAll();
+          await page.unrouteAll({ behavior: 'wait' });
         });
       }
     });
