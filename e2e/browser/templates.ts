@@ -56,14 +56,15 @@ export async function createFrom(
   // The form first reads what it would change.
   await expect(page.getByLabel('Loading…')).toHaveCount(0);
   await review.click();
+  // Until the form is validated, the Remove button of a list's item would match below.
+  await expect(review).toBeHidden();
   if (inReview) {
     await expect(page.getByRole('table')).toContainText(inReview);
     await expect(page.getByRole('table')).not.toContainText('❌');
   }
-  // Backstage scrolls the review to its top after showing it, which can move the button away during a click.
   await page
     .getByRole('button', { name: /^(Apply|Create|Launch|Remove)$/ })
-    .press('Enter');
+    .click();
   await expect(page).toHaveURL(/\/create\/tasks\//);
   await expect(page.getByText(ending).first()).toBeVisible(TASK);
 }

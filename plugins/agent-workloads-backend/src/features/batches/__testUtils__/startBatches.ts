@@ -37,9 +37,11 @@ type Outcome = 'change' | 'nothing' | 'crash' | 'failed-action' | 'slow-action';
 export const listRefs = (count: number): string[] =>
   Array.from({ length: count }, (_, index) => `component:default/c${index}`);
 
-function aComponent(ref: string): Entity {
+function aComponent(ref: string, repository?: string): Entity {
   const name = ref.replace(/.*\//, '');
-  const location = `url:https://git.example.com/acme/${name}/tree/main/`;
+  const location = `url:https://git.example.com/acme/${
+    repository ?? name
+  }/tree/main/`;
   return {
     apiVersion: 'backstage.io/v1alpha1',
     kind: 'Component',
@@ -64,13 +66,19 @@ export async function startBatches(db: Knex, { hasDiffs = false } = {}) {
     },
   });
   const { store, clock, artifactStore, history, controllers } = api;
+  /** The targets that share c0's repository and pull request, each with the hash of its diff. */
+  const sharedPatches = new Map<string, string>();
   const components = new Map(listRefs(200).map(ref => [ref, aComponent(ref)]));
   const getEntities = api.catalog.getEntitiesByRefs.bind(api.catalog);
   api.catalog.getEntitiesByRefs = async (query, options) => {
     const { items } = await getEntities(query, options);
     const { entityRefs } = query;
     return {
-      items: entityRefs.map((ref, i) => components.get(ref) ?? items[i]),
+      items: entityRefs.map((ref, i) =>
+        sharedPatches.has(ref)
+          ? aComponent(ref, 'c0')
+          : components.get(ref) ?? items[i],
+      ),
     };
   };
   const { parameters = [] } = aTemplate().spec.arguments ?? {};
@@ -101,8 +109,6 @@ export async function startBatches(db: Knex, { hasDiffs = false } = {}) {
   controllers.start();
 
   const outcomes = new Map<string, Outcome>();
-  /** The targets that share c0's pull request, each with the hash of its diff. */
-  const sharedPatches = new Map<string, string>();
   function advanceArgo(): void {
     for (const workflow of store.workflows.list()) {
       const { name: run, uid } = workflow.metadata;
