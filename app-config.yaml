@@ -66,7 +66,7 @@ auth:
   environment: development
   # MCP clients sign in with OAuth: docs/how-to/connect-an-ai-tool.md. Keep agentWorkloads.approvals.requiredClaim with it.
   clientIdMetadataDocuments: { enabled: true }
-  # For clients that publish no metadata document, such as scripts.
+  # For clients that publish no metadata document, such as scripts. Needs @backstage/plugin-auth-backend before 0.31.
   experimentalDynamicClientRegistration: { enabled: true }
   experimentalRefreshToken: { enabled: true }
   providers:

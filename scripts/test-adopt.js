@@ -7,7 +7,7 @@
  *   --from SOURCE         follow add-to-backstage.md on the embedded cluster instead. SOURCE is vendor, git or registry
  *   --create-app VERSION  each release of Backstage has its own
  *   --latest              raise the app's Backstage packages to their latest versions first
- *   --locked              start from this repository's lockfile. A new app gets newer libraries than an existing one has
+ *   --locked              start from a lockfile of Backstage 1.55. A new app gets newer libraries than an existing one has
  *   --keep                keep the app
  */
 const { execFileSync } = require('node:child_process');
@@ -29,6 +29,7 @@ const cluster = require('./lib/testCluster');
 const { install } = require('./lib/toolchain');
 
 const PORTS = { cluster: 23100, source: 23116, backend: 23117, pages: 23118 };
+const RELEASE_ON_1_55 = '47d01907';
 const GUIDE = fs.readFileSync(
   inRoot('docs/how-to/add-to-backstage.md'),
   'utf8',
@@ -200,7 +201,13 @@ async function test(options, temporary, signal) {
         ),
       );
     if (options.locked) {
-      fs.copyFileSync(inRoot('yarn.lock'), join(folder, 'yarn.lock'));
+      fs.writeFileSync(
+        join(folder, 'yarn.lock'),
+        execFileSync('git', ['show', `${RELEASE_ON_1_55}:yarn.lock`], {
+          cwd: root,
+          maxBuffer: Infinity,
+        }),
+      );
       // This drops the entries for the plugins' own ranges, which an existing app doesn't have.
       await step('locking its packages', () =>
         command(['yarn', 'install', '--mode=update-lockfile'], folder),

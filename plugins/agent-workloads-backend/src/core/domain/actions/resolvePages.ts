@@ -1,10 +1,13 @@
 import * as scaffolder from '@backstage/plugin-scaffolder-common/alpha';
 import type { Schema } from './formFields';
 
-type Resolve = (
-  values: Schema,
-  steps: Array<{ schema: Schema; when: unknown }>,
-) => { visible: boolean[]; values: Schema };
+/** The export that Backstage 1.57 added. */
+type Scaffolder = {
+  resolveParameterSteps?(
+    values: Schema,
+    steps: ReadonlyArray<{ schema: Schema; when?: unknown }>,
+  ): { visible: boolean[]; values: Schema };
+};
 
 /**
  * The pages whose `when` holds, and the values without those of the other pages. The installed scaffolder decides,
@@ -14,10 +17,7 @@ export function resolvePages(
   pages: readonly Schema[],
   given: Schema,
 ): { pages: readonly Schema[]; values: Schema } {
-  const resolve: Resolve | undefined = Reflect.get(
-    scaffolder,
-    'resolveParameterSteps',
-  );
+  const { resolveParameterSteps: resolve }: Scaffolder = scaffolder;
   if (!resolve) return { pages, values: given };
   const { visible, values } = resolve(
     given,
