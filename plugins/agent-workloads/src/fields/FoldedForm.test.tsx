@@ -151,6 +151,17 @@ describe('the environment template', () => {
     expect(screen.getByText('New environment')).toBeVisible();
   });
 
+  it('keeps the fold of a taken name open until the next check has ended', async () => {
+    await renderTemplate('pipeline-environment', WITH_PRICES);
+    await fill(/^Title/, 'Prices');
+    await screen.findByText(/already has this name/);
+    await waitFor(() => expect(listOpenFolds()).toEqual(['Details']));
+    await userEvent.paste(' 2');
+    expect(await screen.findByText(/^Checking/)).toBeVisible();
+    await screen.findByText(/This name is available/);
+    await waitFor(() => expect(listOpenFolds()).toEqual([]));
+  });
+
   it('says that it changes something, keeps the name, and asks about each loss', async () => {
     const { created } = await renderTemplate('pipeline-environment', {
       ...WITH_PRICES,

@@ -1,3 +1,4 @@
+import { useRef } from 'react';
 import { Link } from '@backstage/core-components';
 import TextField from '@material-ui/core/TextField';
 import { AccessibleTheme } from '../shared/components/AccessibleTheme';
@@ -97,7 +98,10 @@ function LiveCheck(props: FieldProps<string> & { name: string }) {
   const t = useText();
   const links = useLinks();
   const { state, detail = '' } = useNamespaceCheck(request) ?? {};
-  useReveal(state === 'taken' || state === 'refused' || state === 'again');
+  // Choosing an owner repeats the check. The fold must not close meanwhile, when the user is about to correct the name.
+  const hasProblem = useRef(false);
+  if (state) hasProblem.current = state !== 'free' && state !== 'unknown';
+  useReveal(hasProblem.current);
   const waiting = cluster ? 'checking' : 'first';
   return (
     <>
