@@ -9,7 +9,7 @@ backstage:
   image:
     registry: registry.example.com
     repository: agents/portal
-    tag: 0.3.0
+    tag: 0.4.0
     pullPolicy: IfNotPresent
   pdb: { create: true, minAvailable: 1 }
   extraAppConfig:
