@@ -126,7 +126,8 @@ agentWorkloads:
         actionsPerDay: 50
   integrity:
     key: ${AGENT_WORKLOADS_INTEGRITY_KEY}
-  # Signs decision records for auditors, if the Secret agent-workloads-signing exists: docs/how-to/audit-decisions.md.
+  # The key that signs decision records for auditors, from the optional Secret agent-workloads-signing. Without it,
+  # gates work, but requests for a signed record fail. See docs/how-to/audit-decisions.md.
   signing:
     key: ${AGENT_WORKLOADS_SIGNING_KEY}
   artifacts:

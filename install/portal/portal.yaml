@@ -68,7 +68,7 @@ spec:
       volumes:
         - name: config
           configMap: { name: agent-workloads-portal }
-        # Your company's CA certificates, for NODE_EXTRA_CA_CERTS.
+        # Your company's CA certificates, in the key ca.crt. To trust them, also set NODE_EXTRA_CA_CERTS=/ca/ca.crt.
         - name: ca
           configMap: { name: agent-workloads-ca, optional: true }
         # The provisioner's token. A projected volume could only hold a token of the pod's own account.

@@ -378,7 +378,8 @@ export interface Config {
       /**
        * The least strict approval mode that workloads can use. From least to most strict: `Policy`
        * (the policy decides alone), `PolicyThenManual` (people decide if the policy requires a
-       * review), and `Manual` (people always decide). Default: any mode.
+       * review), and `Manual` (people always decide). A workload that asks for a less strict mode
+       * runs with this one. Default: any mode.
        */
       mode?: 'Policy' | 'PolicyThenManual' | 'Manual';
       /**
@@ -406,7 +407,9 @@ export interface Config {
       /**
        * The least strict behavior that workloads can choose for a gate that is undecided at its
        * deadline. From least to most strict: `Hold` (keep waiting), `Escalate` (add approvers and
-       * wait once more), and `Reject` (expire). Default: any behavior.
+       * wait once more), and `Reject` (expire). A workload that asks for a less strict behavior
+       * runs with this one. `Escalate` acts as `Reject` if there is nobody to escalate to. Default:
+       * any behavior.
        */
       onTimeout?: 'Reject' | 'Escalate' | 'Hold';
       /**

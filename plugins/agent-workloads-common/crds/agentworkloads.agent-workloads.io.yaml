@@ -384,7 +384,8 @@ spec:
                 progress:
                   type: string
                   description: >-
-                    The number of finished steps and the total number of steps in the current attempt, such as `3/5`.
+                    How many of the current attempt's steps and gates have succeeded or were skipped, and their total,
+                    such as `3/5`. Failed steps count only toward the total. It can differ from Argo's own progress.
                   maxLength: 16
                   pattern: '^[0-9]+/[0-9]+$'
                 startedAt:

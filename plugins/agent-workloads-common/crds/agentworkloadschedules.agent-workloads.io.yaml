@@ -87,8 +87,8 @@ spec:
                 successfulWorkloadsHistoryLimit:
                   type: integer
                   description: >-
-                    How many completed workloads of this schedule to keep in the cluster. Older ones are deleted, but
-                    remain in Backstage's archive. Default: `3`.
+                    How many successful workloads of this schedule (phase `Completed`) to keep in the cluster. Older
+                    ones are deleted, but remain in Backstage's archive. Default: `3`.
                   minimum: 0
                   maximum: 100
                   default: 3

@@ -199,7 +199,7 @@ attempt?: number
  */
 argoPhase?: ("Pending" | "Running" | "Suspended" | "Succeeded" | "Failed" | "Error")
 /**
- * The number of finished steps and the total number of steps in the current attempt, such as `3/5`.
+ * How many of the current attempt's steps and gates have succeeded or were skipped, and their total, such as `3/5`. Failed steps count only toward the total. It can differ from Argo's own progress.
  */
 progress?: string
 /**
@@ -696,7 +696,7 @@ startingDeadlineSeconds?: number
  */
 suspend?: boolean
 /**
- * How many completed workloads of this schedule to keep in the cluster. Older ones are deleted, but remain in Backstage's archive. Default: `3`.
+ * How many successful workloads of this schedule (phase `Completed`) to keep in the cluster. Older ones are deleted, but remain in Backstage's archive. Default: `3`.
  */
 successfulWorkloadsHistoryLimit?: number
 /**

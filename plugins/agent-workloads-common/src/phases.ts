@@ -9,7 +9,7 @@ export const PHASES = [
 /** One of `PHASES`. @public */
 export type Phase = (typeof PHASES)[number];
 
-/** The states of a workload in the API: its phases, and `Rejected` if a gate ended the run. @public */
+/** The states of a workload in the API: its phases, and `Rejected` if a gate was rejected or expired. @public */
 export const WORKLOAD_STATES = [...PHASES, 'Rejected'] as const;
 
 /** The statuses that the UI shows: a workload's {@link Standing} if it has one, and otherwise its state. @public */

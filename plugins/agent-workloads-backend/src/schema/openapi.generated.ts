@@ -6721,7 +6721,7 @@ export const spec = {
           },
           "progress": {
             "type": "object",
-            "description": "How many of the run's steps have finished.",
+            "description": "How many of the run's steps and gates have succeeded or were skipped.",
             "required": [
               "done",
               "total"
@@ -6729,11 +6729,11 @@ export const spec = {
             "properties": {
               "done": {
                 "type": "integer",
-                "description": "The number of steps that have finished."
+                "description": "The number of steps and gates that succeeded or were skipped. Failed ones don't count."
               },
               "total": {
                 "type": "integer",
-                "description": "The number of steps in the run."
+                "description": "The number of steps and gates in the run."
               }
             }
           },
@@ -9624,15 +9624,15 @@ export const spec = {
                 },
                 "text": {
                   "type": "string",
-                  "description": "The Rego source of the leftover policy. Empty if the backend can't read it."
+                  "description": "The Rego source of the policy that a deleted or renamed pipeline left behind. Empty if the backend can't decode it as text."
                 },
                 "tests": {
                   "type": "string",
-                  "description": "The Rego source of the leftover policy's tests."
+                  "description": "The Rego source of the tests that a deleted or renamed pipeline left behind with its policy."
                 },
                 "isAsked": {
                   "type": "boolean",
-                  "description": "True if the leftover policy may be meant for this pipeline, as after a rename. The pipeline auto-approves nothing until somebody says whether it is."
+                  "description": "True if this policy of a former pipeline may be meant for the requested pipeline, as after a rename. The pipeline auto-approves nothing until somebody says whether it is."
                 }
               }
             }
@@ -11534,7 +11534,7 @@ export const spec = {
             "type": "integer",
             "minimum": 0,
             "maximum": 100,
-            "description": "How many completed workloads to keep in the cluster. Older ones remain in the archive. Default: 3."
+            "description": "How many successful workloads (phase `Completed`) to keep in the cluster. Older ones remain in the archive. Default: 3."
           },
           "failedWorkloadsHistoryLimit": {
             "type": "integer",

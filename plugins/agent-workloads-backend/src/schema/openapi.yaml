@@ -1874,11 +1874,11 @@ components:
         message: { type: string, description: "An explanation of the workload's state, such as what it is waiting for or why it failed." }
         progress:
           type: object
-          description: How many of the run's steps have finished.
+          description: How many of the run's steps and gates have succeeded or were skipped.
           required: [done, total]
           properties:
-            done: { type: integer, description: The number of steps that have finished. }
-            total: { type: integer, description: The number of steps in the run. }
+            done: { type: integer, description: The number of steps and gates that succeeded or were skipped. Failed ones don't count. }
+            total: { type: integer, description: The number of steps and gates in the run. }
         blocked: { type: string, description: Why the run or one of its steps can't start. Absent if nothing is blocked. }
         attempt: { type: integer, description: "The number of the workload's attempt, starting at 1. Each rerun is a new attempt." }
         createdAt: { type: string, format: date-time, description: When the workload was created. }
@@ -2713,9 +2713,9 @@ components:
             required: [pipeline, text, tests, isAsked]
             properties:
               pipeline: { type: string, description: The name of the former pipeline that the policy belonged to. }
-              text: { type: string, description: The Rego source of the leftover policy. Empty if the backend can't read it. }
-              tests: { type: string, description: The Rego source of the leftover policy's tests. }
-              isAsked: { type: boolean, description: 'True if the leftover policy may be meant for this pipeline, as after a rename. The pipeline auto-approves nothing until somebody says whether it is.' }
+              text: { type: string, description: The Rego source of the policy that a deleted or renamed pipeline left behind. Empty if the backend can't decode it as text. }
+              tests: { type: string, description: The Rego source of the tests that a deleted or renamed pipeline left behind with its policy. }
+              isAsked: { type: boolean, description: 'True if this policy of a former pipeline may be meant for the requested pipeline, as after a rename. The pipeline auto-approves nothing until somebody says whether it is.' }
     PolicyTrial:
       type: object
       description: The results of testing a draft policy without saving it.
@@ -3251,7 +3251,7 @@ components:
         concurrencyPolicy: { type: string, enum: [Allow, Forbid, Replace], description: 'What happens if the previous workload is still active. `Allow` launches another, `Forbid` skips this run, and `Replace` stops the previous one first. Default: `Allow`.' }
         startingDeadlineSeconds: { type: integer, minimum: 10, maximum: 31536000, description: 'How many seconds late a missed run may still be launched. By default, there is no limit.' }
         suspend: { type: boolean, description: 'If true, pauses the schedule. Runs missed during the pause are not launched later. Default: false.' }
-        successfulWorkloadsHistoryLimit: { type: integer, minimum: 0, maximum: 100, description: 'How many completed workloads to keep in the cluster. Older ones remain in the archive. Default: 3.' }
+        successfulWorkloadsHistoryLimit: { type: integer, minimum: 0, maximum: 100, description: 'How many successful workloads (phase `Completed`) to keep in the cluster. Older ones remain in the archive. Default: 3.' }
         failedWorkloadsHistoryLimit: { type: integer, minimum: 0, maximum: 100, description: 'How many failed workloads to keep in the cluster. Older ones remain in the archive. Default: 3.' }
     ScheduleRequest:
       type: object

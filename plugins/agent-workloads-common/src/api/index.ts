@@ -24,7 +24,7 @@ export type PipelineParameter = Schemas['PipelineParameter'];
 export type ApprovalRules = Schemas['ApprovalRules'];
 /** A workload as a row of a list. @public */
 export type WorkloadSummary = Schemas['WorkloadSummary'];
-/** The phase of a workload, or `Rejected` if a gate ended its run. @public */
+/** The phase of a workload, or `Rejected` if it failed because a gate was rejected or expired. @public */
 export type WorkloadState = Schemas['WorkloadState'];
 /**
  * A more specific status, such as `Blocked` or `Expired`, that the UI shows instead of the workload's state.

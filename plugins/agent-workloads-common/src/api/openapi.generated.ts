@@ -2254,11 +2254,11 @@ export interface components {
             argoPhase?: string;
             /** @description An explanation of the workload's state, such as what it is waiting for or why it failed. */
             message?: string;
-            /** @description How many of the run's steps have finished. */
+            /** @description How many of the run's steps and gates have succeeded or were skipped. */
             progress?: {
-                /** @description The number of steps that have finished. */
+                /** @description The number of steps and gates that succeeded or were skipped. Failed ones don't count. */
                 done: number;
-                /** @description The number of steps in the run. */
+                /** @description The number of steps and gates in the run. */
                 total: number;
             };
             /** @description Why the run or one of its steps can't start. Absent if nothing is blocked. */
@@ -3385,11 +3385,11 @@ export interface components {
             leftOvers?: {
                 /** @description The name of the former pipeline that the policy belonged to. */
                 pipeline: string;
-                /** @description The Rego source of the leftover policy. Empty if the backend can't read it. */
+                /** @description The Rego source of the policy that a deleted or renamed pipeline left behind. Empty if the backend can't decode it as text. */
                 text: string;
-                /** @description The Rego source of the leftover policy's tests. */
+                /** @description The Rego source of the tests that a deleted or renamed pipeline left behind with its policy. */
                 tests: string;
-                /** @description True if the leftover policy may be meant for this pipeline, as after a rename. The pipeline auto-approves nothing until somebody says whether it is. */
+                /** @description True if this policy of a former pipeline may be meant for the requested pipeline, as after a rename. The pipeline auto-approves nothing until somebody says whether it is. */
                 isAsked: boolean;
             }[];
         };
@@ -4114,7 +4114,7 @@ export interface components {
             startingDeadlineSeconds?: number;
             /** @description If true, pauses the schedule. Runs missed during the pause are not launched later. Default: false. */
             suspend?: boolean;
-            /** @description How many completed workloads to keep in the cluster. Older ones remain in the archive. Default: 3. */
+            /** @description How many successful workloads (phase `Completed`) to keep in the cluster. Older ones remain in the archive. Default: 3. */
             successfulWorkloadsHistoryLimit?: number;
             /** @description How many failed workloads to keep in the cluster. Older ones remain in the archive. Default: 3. */
             failedWorkloadsHistoryLimit?: number;

@@ -14,9 +14,9 @@ const MAX_LEVELS = 64;
 export type ProposalReading = { proposal: Proposal } | { problem: string };
 
 /**
- * Parses and validates a proposal's JSON. Any invalid part rejects the whole proposal, so that nobody approves
- * something that can't be displayed. Gates seal the result and can wait for weeks, so later releases must parse
- * an accepted text in the same way.
+ * Parses and validates a proposal's JSON. Returns `{ proposal }`, or `{ problem }` with the reason if any part is
+ * invalid, so that nobody approves something that can't be displayed. Gates seal the result and can wait for weeks,
+ * so later releases must parse an accepted text in the same way.
  * @public
  */
 export function parseProposal(text: string): ProposalReading {

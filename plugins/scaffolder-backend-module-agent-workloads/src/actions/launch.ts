@@ -185,7 +185,7 @@ export const createLaunchAction = (backend: BackendOptions) =>
                 .optional(),
             })
             .describe(
-              "The approval rules for the workload's gates. They can't weaken the minimum rules of the pipeline or the platform.",
+              "The approval rules for the workload's gates. A rule that is weaker than the approval floor of the pipeline or the platform is raised to that floor.",
             )
             .optional(),
         timeouts: z =>

@@ -80,7 +80,7 @@ export const createWaitAction = (
           z
             .string()
             .describe(
-              "The workload's phase, or `Rejected` if a gate ended the run.",
+              "The workload's phase, or `Rejected` if the run failed because a gate was rejected or expired.",
             ),
         shown: z =>
           z
