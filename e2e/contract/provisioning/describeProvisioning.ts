@@ -474,6 +474,10 @@ export function describeProvisioning(
           expect(
             (await change(by, { note: 'portal' }, 'synced'))?.conflicts,
           ).toMatchObject([{ manager: 'argocd-controller' }]);
+        expect(await change(member, { added: 'x' }, 'synced')).toMatchObject({
+          outcome: 'failed',
+          message: expect.stringContaining('managed by argocd-controller'),
+        });
       });
     });
 

@@ -5,8 +5,10 @@ import {
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  findPipelineManager,
   isPartOfEnvironment,
   listEditableManagers,
+  listPipelineManagers,
   mayEditPipeline,
   type ClusterObjects,
   type KubeObject,
@@ -53,14 +55,11 @@ export async function changePipeline(
   });
   const result = classifyWrite(before, after);
 
-  if (!mayEditPipeline(before, author)) {
+  const refusal = findRefusal(before, author);
+  if (refusal) {
     // Even a write that changes nothing would make the caller one of its authors.
     if (result.outcome === 'unchanged') return result;
-    throw new NotAllowedError(
-      isPartOfEnvironment(before)
-        ? 'This pipeline is part of its environment. Change the environment instead'
-        : `Only its author, members of its owner and users with the permission ${GOVERN} can change this pipeline. Ask one of them, or use another name`,
-    );
+    throw new NotAllowedError(refusal);
   }
   assertGovernanceChangeAllowed(before, after, author);
   const reserved = isGovernor
@@ -81,6 +80,24 @@ export async function changePipeline(
         message: `Warning: This changes ${reserved}, which only its author can do without the permission ${GOVERN}`,
       }
     : result;
+}
+
+function findRefusal(
+  pipeline: KubeObject,
+  author: ApplyPlan['author'],
+): string | undefined {
+  if (!mayEditPipeline(pipeline, author))
+    return isPartOfEnvironment(pipeline)
+      ? 'This pipeline is part of its environment. Change the environment instead'
+      : `Only its author, members of its owner and users with the permission ${GOVERN} can change this pipeline. Ask one of them, or use another name`;
+  // The API server protects only the fields that the tool has set. An added one, such as podSpecPatch, would skip its review.
+  const tool = findPipelineManager(pipeline);
+  const isOnlyMember =
+    !author.mayGovern(pipeline.metadata.namespace) &&
+    !listPipelineManagers(pipeline).includes(author.fieldManager);
+  return tool && isOnlyMember
+    ? `This pipeline is managed by ${tool}. Change it in the files that ${tool} applies`
+    : undefined;
 }
 
 /** Changes that need a governor. Released versions allow them to the author, who only gets a warning. */
