@@ -36,8 +36,9 @@ data:
   # The image of the steps (packages/agent-steps). Pin it by digest if you can.
   agent_image: ${{ values.agentImage | dump }}
 {%- if values.pipeline == "change-component" %}
-  # Image with Git and a shell (packages/change-steps), and the image built from it in which changes are made.
+  # The image of the steps that clone, compute the diff and open the pull request (packages/change-steps).
   change_image: ${{ values.changeImage | dump }}
+  # The image in which the command or coding agent edits the code. It must be built from change_image.
   coding_agent_image: ${{ (values.codingAgentImage or values.changeImage) | dump }}
   # The coding agent, which runs if a workload has no command. It gets the variables PROMPT and PROMPT_FILE.
   coding_agent_command: ${{ values.codingAgentCommand | dump }}
