@@ -11,14 +11,25 @@ const PLACEHOLDER =
 /** True for a page that shows only a few words, or asks the visitor to wait. */
 export function isNearlyEmpty(markdown: string): boolean {
   const text = markdown.slice(0, 5000);
-  // A Chinese character says about as much as three letters.
-  const letters = text
-    .replace(/\p{sc=Han}/gu, '$&$&$&')
-    .replace(/[^\p{L}\p{N}]/gu, '').length;
+  const letters = countLetters(text);
   return (
     letters < MIN_LETTERS ||
     (letters < MAX_PLACEHOLDER_LETTERS && PLACEHOLDER.test(text))
   );
+}
+
+/** True if a page lost most of its text, and only a notice's worth is left. Error pages with status 200 do that, in any language. */
+export function hasCollapsed(before: string, after: string): boolean {
+  const letters = countLetters(after);
+  return (
+    letters < MAX_PLACEHOLDER_LETTERS && letters * 2 < countLetters(before)
+  );
+}
+
+function countLetters(text: string): number {
+  // A Chinese character says about as much as three letters.
+  return text.replace(/\p{sc=Han}/gu, '$&$&$&').replace(/[^\p{L}\p{N}]/gu, '')
+    .length;
 }
 
 /** The pages whose own content the run has seen. Their order gives them the numbers that an answer cites. */

@@ -4,28 +4,31 @@ import { formatTime } from '../analysis/format';
 import type { ScreenshotStore } from '../baseline/ScreenshotStore';
 import type { PublishedPage } from '../model/baseline';
 import { EARLIER_SCREENSHOTS, SHOT_KINDS } from '../model/captures';
+import type { FactsPage } from '../model/facts';
 import type { ScreenshotFiles, TextChanges } from '../model/textChanges';
 import type { DomOptions } from '../options';
 import type { Log } from '../ports';
 import { diffPages } from '../textChanges/diffPages';
+import { markCollapsedPages } from '../textChanges/markCollapsedPages';
 import type { CrawledText } from '../textChanges/nextTextBaseline';
 import { MAX_SHOWN_PAGES } from '../textChanges/renderTextChanges';
 import type { WorkFolder } from '../WorkFolder';
 import { choosePages, nameScreenshots } from './screenshot';
 
-/** Finds what changed in the pages' text, and the screenshots that show it. */
+/** Finds what changed in the pages' text, and the screenshots that show it. The comparison can reveal that a page is unread. */
 export async function compareText(
   run: CrawledText,
   options: DomOptions,
   folder: WorkFolder,
   log: Log,
-): Promise<TextChanges | undefined> {
+): Promise<{ pages: FactsPage[]; textChanges?: TextChanges }> {
   const observedAt = lastFetch(run.pages);
-  if (!options.ANALYZE_SITE || !observedAt) return undefined;
+  if (!options.ANALYZE_SITE || !observedAt) return { pages: [...run.pages] };
   const { text, screenshots } = await openBaselines(options, log);
   const { baselines, unreadable } = await text.readBefore(observedAt, 1);
   const [baseline] = baselines;
-  const changes = diffPages(baseline, run);
+  const pages = markCollapsedPages(baseline, run.pages);
+  const changes = diffPages(baseline, { ...run, pages });
   // The screenshot step runs at the same time, but its file names follow from the crawl.
   const captured = choosePages(run.crawl.pages, options.MAX_CAPTURES ?? 0);
   for (const [index, page] of changes.pages
@@ -43,7 +46,10 @@ export async function compareText(
       after: position < 0 ? {} : nameScreenshots(position, page.url),
     };
   }
-  return { ...changes, isBaselineUnreadable: unreadable.length > 0 };
+  return {
+    pages,
+    textChanges: { ...changes, isBaselineUnreadable: unreadable.length > 0 },
+  };
 }
 
 /** The UI shows only images that are among the run's own files. */

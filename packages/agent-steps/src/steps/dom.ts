@@ -65,13 +65,9 @@ export async function extractFacts(
       reader: (await expectsSiteAnalysis(pages, options)) ? reader : undefined,
     });
     if (options.ANALYZE_SITE) pages = await reader.addContent(pages);
-    const textChanges = await compareText(
-      { crawl, pages },
-      options,
-      folder,
-      log,
-    );
-    analysis = await analyzeRun({ crawl, pages, textChanges }, options, log);
+    const compared = await compareText({ crawl, pages }, options, folder, log);
+    pages = compared.pages;
+    analysis = await analyzeRun({ crawl, ...compared }, options, log);
     // Without the parameter, only the prices tell whether the text is needed.
     if (!options.ANALYZE_SITE && analysis.facts.analyzesSite) {
       pages = await reader.addContent(pages);

@@ -11,6 +11,7 @@ import {
 } from './describeTextChanges';
 import { diffPages } from './diffPages';
 import { diffSections } from './diffSections';
+import { markCollapsedPages } from './markCollapsedPages';
 import {
   type CrawledText,
   MAX_BASELINE_CHARACTERS,
@@ -78,6 +79,30 @@ function compare(...runs: Found[]) {
 
 const repeat = (length: number, write: (index: number) => string) =>
   Array.from({ length }, (_, index) => write(index)).join('\n');
+
+it('takes an error page with status 200 for unread, and keeps the earlier text', () => {
+  const text = `${TEAM}\n${JOBS}\n## Workshop\nWe build steel frames by hand, and repair them for life.`;
+  const publish = (previous: TextBaseline | undefined, run: CrawledText) =>
+    nextTextBaseline(previous, {
+      ...run,
+      observedAt: TIME,
+      screenshots: new Map(),
+    });
+  const baseline = publish(undefined, aCrawl({ a: text, b: TEAM }));
+  const { crawl, pages } = aCrawl({
+    a: '# Etwas ging schief\n\nBitte später erneut versuchen.',
+    b: JOBS,
+  });
+  const run = { crawl, pages: markCollapsedPages(baseline, pages) };
+  expect(run.pages[0]?.unreadReason).toContain('Etwas ging schief');
+  expect(diffPages(baseline, run)).toMatchObject({
+    pages: [{ url: `${SITE}b` }],
+    notCompared: [{ url: `${SITE}a`, reason: 'It could not be read' }],
+  });
+  expect(
+    diffPages(publish(baseline, run), aCrawl({ a: text, b: JOBS })),
+  ).toMatchObject({ unchanged: 2, pages: [] });
+});
 
 describe('sections', () => {
   it.each([
