@@ -62,6 +62,17 @@ const PAGES: Record<string, string> = {
   )}<div class="off">${toPlan('Firm', 50)}</div>`,
   '/loading': '<p>Loading your workspace and all its boards…</p>',
 };
+const ENCODED: Record<string, Buffer> = {
+  '/utf-8': Buffer.from('<p>料金のご案内'),
+  '/windows-1252': Buffer.from(
+    '<p>Größere Teams zahlen für Prüfpfade',
+    'latin1',
+  ),
+  '/shift-jis': Buffer.from(
+    '<meta charset="Shift_JIS"><p>\x97\xbf\x8b\xe0',
+    'latin1',
+  ),
+};
 
 const worker = new DomWorker({
   script: join(__dirname, '../dist/dom-worker.js'),
@@ -78,7 +89,11 @@ beforeAll(async () => {
   const chrome = await openChrome(folder.path);
   cleanups.push(() => chrome.stop());
   site = await openSite((path, response) =>
-    html(response, STYLE + PAGES[path]),
+    path in ENCODED
+      ? response
+          .writeHead(200, { 'content-type': 'text/html' })
+          .end(ENCODED[path])
+      : html(response, STYLE + PAGES[path]),
   );
   cleanups.push(site.close);
   browser = await openBrowser(
@@ -172,6 +187,17 @@ it('leaves a hidden plan out of the offers and the text, in one visit', async ()
     markdown: '# Plans\n\n### Solo\n\n$5 per month\n\n### Team\n\n$9 per month',
   });
   expect(site.requests.filter(path => path === '/plans')).toHaveLength(1);
+});
+
+it.each([
+  ['/utf-8', '料金のご案内'],
+  ['/utf-8#prices', '料金のご案内'],
+  ['/windows-1252', 'Größere Teams zahlen für Prüfpfade'],
+  ['/shift-jis', '料金'],
+])('decodes %s without a charset in the header', async (path, text) => {
+  expect(
+    await browser.render(site.origin + path, { maxLength: 1000, waitMs: 0 }),
+  ).toMatchObject({ html: expect.stringContaining(text) });
 });
 
 it('says so if the text comes from the HTML', async () => {

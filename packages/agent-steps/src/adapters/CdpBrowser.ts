@@ -17,6 +17,7 @@ import { describeError } from '../StepError';
 import { BrowserFailure, firstLine } from './BrowserFailure';
 import { markHidden } from './markHidden';
 import { hideConsentBanners, loadLazyContent } from './preparePage';
+import { reloadAsUtf8 } from './reloadAsUtf8';
 import { snapshotPage } from './snapshotPage';
 import { withDeadline } from './withDeadline';
 
@@ -275,6 +276,7 @@ export class CdpBrowser implements PageBrowser {
       );
       return { kind: 'failure', message };
     }
+    await reloadAsUtf8(page, this.limits.settleMs);
     // Slow images or scripts must not fail the whole page.
     await page
       .waitForLoadState('load', { timeout: this.limits.settleMs })
