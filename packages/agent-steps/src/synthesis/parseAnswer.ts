@@ -20,12 +20,14 @@ const MAX_COLUMNS = 60;
 const OUTER_FENCE = /^```(?:markdown|md)?\n([^]*)\n```$/;
 /** As emphasis, 20*12*3 would read 20123. */
 const TIMES = /(?<=[a-z\d)%\p{Sc}])\*(?=[\d(\p{Sc}])/giu;
+/** A noncharacter, which hides such an asterisk from the parser. An escape would show in code. */
+const ASTERISK = '\ufdd0';
 
 /** Reads a model's Markdown. Only paragraphs, headings, lists, tables and emphasis remain, and all else becomes text. */
 export function parseAnswer(text: string): BlockContent[] {
   const markdown = text
     .replace(OUTER_FENCE, '$1')
-    .replace(TIMES, '×')
+    .replace(TIMES, ASTERISK)
     .replace(/<br ?\/?>/gi, ' ');
   try {
     const { children } = fromMarkdown(markdown, {
@@ -82,10 +84,14 @@ function toBlocks(nodes: readonly Content[], depth: number): BlockContent[] {
   });
 }
 
+function toShownText(text: string): string {
+  return removeInvisible(text).replaceAll(ASTERISK, '*');
+}
+
 function toParagraphs(text: string): BlockContent[] {
   return text
     .split('\n')
-    .map(line => removeInvisible(line).trim())
+    .map(line => toShownText(line).trim())
     .filter(Boolean)
     .map(value => ({ type: 'paragraph', children: [{ type: 'text', value }] }));
 }
@@ -104,7 +110,7 @@ function toPhrasing(
       result.push({ ...node, children: toPhrasing(node.children, depth + 1) });
       continue;
     }
-    const value = node.type === 'break' ? ' ' : removeInvisible(toString(node));
+    const value = node.type === 'break' ? ' ' : toShownText(toString(node));
     const last = result.at(-1);
     // Joined, so that an address can't hide in two halves.
     if (last?.type === 'text') last.value += value;

@@ -11,7 +11,7 @@ const { pages } = selectText(
   aSiteAnalysis([
     '# Plans\n\nIt’s **free** for\n25 users.\n\n- Unlimited boards\n- $10.99 a seat\n\n| Plan | A | B |\n| --- | --- | --- |\n| Guests | 1 | 0 |\n\n三人まで無料です',
     'Built for large companies that need an audit log, single sign-on and a contract of their own.',
-    `Our "Zen" mode hides everything. A non-refundable deposit. We're at 5–10 seats. Now ~~$20~~ $15.`,
+    `Our "Zen" mode hides everything. A non-refundable deposit. We're at 5–10 seats. Now ~~$20~~ $15. Use 2*3 or 4*5 grids.`,
   ]),
 );
 
@@ -76,6 +76,11 @@ it('lets no claim borrow the check of another', () => {
   ]);
 });
 
+it('finds a quotation with asterisks between numbers', () => {
+  const read = render('It says "2*3 or 4*5 grids" [3].');
+  expect(read('a')).toEqual(['"2*3 or 4*5 grids"']);
+});
+
 it('keeps tables and arithmetic', () => {
   const read = render(
     '| Price | Source |\n|-|-|\n| "$10.99 a seat" | [1] |\n| 2*12*10.99 | a \\| b |',
@@ -83,7 +88,7 @@ it('keeps tables and arithmetic', () => {
   expect(read('blockquote td')).toEqual([
     '"$10.99 a seat"',
     '[1]',
-    '2×12×10.99',
+    '2*12*10.99',
     'a | b (not checked)',
   ]);
   expect(read('td a')).toEqual(['"$10.99 a seat"']);
