@@ -1,9 +1,14 @@
 export interface Config {
-  /** The settings of the Agent Workloads backend plugin and its scaffolder module. */
+  /**
+   * The settings of the Agent Workloads backend plugin and its scaffolder module. If a value is
+   * invalid or out of range, the backend plugin logs an error and stays disabled, while the rest of
+   * Backstage starts.
+   */
   agentWorkloads?: {
     /**
      * The Kubernetes clusters in which the backend runs workloads. List at least one, and give each
-     * exactly one of `kubeconfig`, `inCluster` and `url`.
+     * exactly one of `kubeconfig`, `inCluster` and `url`. Otherwise, the plugin logs an error and
+     * stays disabled.
      */
     clusters: Array<{
       /**
@@ -20,7 +25,7 @@ export interface Config {
       context?: string;
       /**
        * Set it to `true` to connect to the cluster in which the backend runs, with the service
-       * account of its pod. Otherwise omit it, because `false` isn't accepted.
+       * account of its pod. Otherwise omit it, because `false` is a config error.
        */
       inCluster?: boolean;
       /** The URL of the cluster's Kubernetes API server. It requires `serviceAccountToken`. */
@@ -52,8 +57,8 @@ export interface Config {
          */
         url: string;
         /**
-         * The bearer token with which the backend authenticates to Argo Server. It can't be
-         * combined with `tokenFile`. Default: the backend's token for the cluster.
+         * The bearer token with which the backend authenticates to Argo Server. Setting both this
+         * and `tokenFile` is a config error. Default: the backend's token for the cluster.
          * @visibility secret
          */
         token?: string;
@@ -117,13 +122,14 @@ export interface Config {
     provisioning?: {
       /**
        * The namespaces that software templates may create or change. `*` matches any characters, as
-       * in `team-*`. Default: none, so nothing can be provisioned.
+       * in `team-*`. Manifests for any other namespace are refused. Default: none, so nothing can
+       * be provisioned.
        */
       namespaces?: string[];
       /**
        * The Kubernetes kinds that software templates may apply in addition to those of a standard
        * environment, such as `apps/v1/DaemonSet`. The provisioner also needs RBAC permissions for
-       * them. Default: none.
+       * them. Manifests of any other kind are refused. Default: none.
        */
       kinds?: string[];
       /**
@@ -136,21 +142,24 @@ export interface Config {
       secrets?: { [name: string]: { [key: string]: string } };
       /**
        * Limits which namespaces can receive each entry of `secrets`. It maps the entry's name to a
-       * list of namespaces, in which `*` matches any characters. An entry that isn't listed is
-       * available to everybody who can apply manifests in any of `provisioning.namespaces`.
+       * list of namespaces, in which `*` matches any characters. A Secret that asks for the entry
+       * in another namespace is refused. An entry of `secrets` that has no list here is available
+       * to everybody who can apply manifests in any of `provisioning.namespaces`.
        */
       secretNamespaces?: { [name: string]: string[] };
     };
     /**
-     * The namespaces in which the backend watches and runs workloads. It can't be combined with
-     * `namespaceSelector`. Default: all namespaces, which requires cluster-wide permissions.
+     * The namespaces in which the backend watches and runs workloads. Launches in other namespaces
+     * are refused, unless they are in `connectedNamespaces`. Setting both this and
+     * `namespaceSelector` is a config error. Default: all namespaces, which requires cluster-wide
+     * permissions.
      */
     namespaces?: string[];
     /**
      * A label selector for the namespaces to watch, such as `agent-workloads.io/environment=true`.
      * Namespaces are picked up and dropped as their labels change, without a restart. The backend
-     * needs permission to list and watch Namespaces. It can't be combined with `namespaces`.
-     * Default: none.
+     * needs permission to list and watch Namespaces. Setting both this and `namespaces` is a config
+     * error. Default: none.
      */
     namespaceSelector?: string;
     /**
@@ -176,13 +185,13 @@ export interface Config {
       owner: string;
       /**
        * The entity refs of up to 16 users and groups who can approve or reject the namespace's
-       * runs. If `agentWorkloads.approvalFloor` names approvers, this list can only select some of
-       * them.
+       * runs. If `agentWorkloads.approvalFloor` names approvers, entries that aren't among them are
+       * ignored. If none is left, the floor's approvers decide instead.
        */
       approvers: string[];
       /**
-       * How many different people must approve at each gate in this namespace, from 1 to 10.
-       * Default: `1`.
+       * How many different people must approve at each gate in this namespace, from 1 to 10. A
+       * higher number in `agentWorkloads.approvalFloor` takes precedence. Default: `1`.
        */
       requiredApprovals?: number;
       /**
@@ -265,13 +274,16 @@ export interface Config {
     defaults?: {
       /**
        * The entity refs of the users and groups who decide at a gate if neither the workload nor an
-       * approval floor names any approvers. Default: nobody.
+       * approval floor names any approvers. Default: nobody, so such a launch is refused, unless
+       * its pipeline has no gate or its mode is `Policy`.
        */
       approvers?: string[];
       /**
        * How long a gate waits for a decision, from 30 to 604800 seconds, for workloads from the
-       * launch form, software templates and batches. A timeout set at launch, or the pipeline's
-       * annotation `agent-workloads.io/gate-seconds`, takes precedence. Other workloads, such as
+       * launch form, `agent-workload:launch` and batches, and for approval requests through the
+       * API. A value above `reconciler.longestHoldSeconds` is a config error. A timeout set at
+       * launch, or the pipeline's annotation `agent-workloads.io/gate-seconds`, takes precedence.
+       * The step `agent-workload:approval` has its own default of 3 days. Other workloads, such as
        * those from kubectl, get 30 minutes. Default: `259200` (3 days), or
        * `reconciler.longestHoldSeconds` if that is less.
        */
@@ -290,13 +302,14 @@ export interface Config {
     approvals?: {
       /**
        * The cluster in which approval requests are created, unless a request names another. Must
-       * match a name in `agentWorkloads.clusters`. If unset, each request must name its cluster.
+       * match a name in `agentWorkloads.clusters`. If unset, a request that names no cluster is
+       * refused.
        */
       cluster?: string;
       /**
        * The namespace in which approval requests are created, unless a request names another. It
-       * must be an environment that has the approval pipeline. If unset, each request must name its
-       * namespace.
+       * must be an environment that has the approval pipeline. If unset, a request that names no
+       * namespace is refused.
        */
       namespace?: string;
       /**
@@ -307,7 +320,8 @@ export interface Config {
       /**
        * The services that can create approval requests with their own token instead of a user's.
        * Each entry is the token's subject, such as `nightly-job` or `plugin:catalog`.
-       * `agentWorkloads.unknownRequester` applies to their requests. Default: none.
+       * `agentWorkloads.unknownRequester` applies to their requests. Other services' own requests
+       * are refused with HTTP 403. Default: none.
        */
       services?: string[];
       /**
@@ -323,9 +337,10 @@ export interface Config {
       maxOpenRequests?: number;
       /**
        * The name of a claim that a user's token must have to decide at gates, continue paused
-       * actions and save auto-approval rules. Your sign-in resolver must add it to browser
-       * sessions. Set it if MCP clients sign in with OAuth, so that they can't approve in their
-       * user's name. Default: no claim is required.
+       * actions and save auto-approval rules. With a token that lacks it, these operations are
+       * refused. Your sign-in resolver must add it to browser sessions. Set it if MCP clients sign
+       * in with OAuth, so that they can't approve in their user's name. Default: no claim is
+       * required.
        */
       requiredClaim?: string;
       /**
@@ -389,8 +404,9 @@ export interface Config {
        */
       approvers?: string[];
       /**
-       * The minimum number of people who must approve at each gate. Unless the mode is `Manual`,
-       * the policy can still auto-approve without them. Default: `1`.
+       * The minimum number of people who must approve at each gate. A workload that asks for fewer
+       * runs with this number. Unless the mode is `Manual`, the policy can still auto-approve
+       * without them. Default: `1`.
        */
       requiredApprovals?: number;
       /**
@@ -400,8 +416,8 @@ export interface Config {
       mustInclude?: string[];
       /**
        * Whether users can approve workloads that they launched themselves. The workload must also
-       * set `spec.approval.allowSelfApproval`, and its pipeline must not forbid it. Default:
-       * `false`.
+       * set `spec.approval.allowSelfApproval`, and its pipeline must not forbid it. If `false`, a
+       * workload that asks for self-approval still runs, but without it. Default: `false`.
        */
       allowSelfApproval?: boolean;
       /**
@@ -414,8 +430,9 @@ export interface Config {
       onTimeout?: 'Reject' | 'Escalate' | 'Hold';
       /**
        * The entity refs of the users and groups who become additional approvers when a gate
-       * escalates after its first deadline. If this list or `approvers` is set, workloads can only
-       * escalate to entries of the two lists. Default: none.
+       * escalates after its first deadline. If this list or `approvers` is set, a workload's own
+       * entries are ignored unless they are in one of the two. If none is left, this list is used.
+       * Default: none.
        */
       escalateTo?: string[];
       /**
@@ -439,8 +456,9 @@ export interface Config {
     unknownRequester?: 'allow' | 'twoApprovers' | 'refuse';
     /**
      * The secret key with which the backend seals the gates, decisions and requesters that it
-     * stores in the cluster, so that it can detect forgeries. Set `key` or `keyFile`. All replicas
-     * need the same key, and changing it invalidates existing seals.
+     * stores in the cluster, so that it can detect forgeries. Set `key` or `keyFile`. Without a
+     * key, the plugin logs an error and stays disabled. All replicas need the same key, and
+     * changing it invalidates existing seals.
      */
     integrity: {
       /**
@@ -462,8 +480,8 @@ export interface Config {
     };
     /**
      * The private key with which the backend signs the records of decided gates, so that auditors
-     * can verify them. Set `key` or `keyFile`. Without this section, signed records aren't
-     * available.
+     * can verify them. Set `key` or `keyFile`. Without this section, gates work, but requests for a
+     * signed record fail.
      */
     signing?: {
       /**
@@ -500,8 +518,8 @@ export interface Config {
        */
       engine?: string;
       /**
-       * The connection to the OPA server that evaluates the policy. It is required with
-       * `engine: opa`, and not allowed otherwise.
+       * The connection to the OPA server that evaluates the policy. It is required with `engine:
+       * opa`. Setting it with another engine is a config error.
        */
       opa?: {
         /**
@@ -522,14 +540,16 @@ export interface Config {
        */
       timeZone?: string;
       /**
-       * How long one policy evaluation may take, from 100 to 60000 milliseconds. An evaluation that
-       * times out never approves anything. Default: `5000`.
+       * How long one policy evaluation may take, from 100 to 60000 milliseconds. A timeout is a
+       * policy error, not a denial: the gate keeps waiting, and people's approval takes effect only
+       * once an evaluation succeeds. Default: `5000`.
        */
       timeoutMs?: number;
       /**
        * The path of a Rego file with your own platform policy, for `engine: built-in`. Changes to
-       * the file apply without a restart. A relative path starts at the backend's working
-       * directory. Default: the policy that comes with the plugin.
+       * the file apply without a restart. While it doesn't compile, gates keep waiting, and no
+       * approval takes effect. A relative path starts at the backend's working directory. Default:
+       * the policy that comes with the plugin.
        */
       file?: string;
       /**
@@ -564,13 +584,14 @@ export interface Config {
           reasons: string[];
           /**
            * The total amount of money that teams' rules can auto-approve per pipeline and day, by
-           * currency, such as `EUR: 500`. They can't approve amounts in a currency that isn't
-           * listed.
+           * currency, such as `EUR: 500`. People decide about an action that would exceed the
+           * total, or whose currency isn't listed.
            */
           amountPerDay?: { [currency: string]: number };
           /**
-           * How many actions teams' rules can auto-approve per pipeline and day, up to 10000. If
-           * unset, they can only approve actions that have an amount of money.
+           * How many actions teams' rules can auto-approve per pipeline and day, up to 10000.
+           * People decide about further actions. If unset, the rules can only approve actions that
+           * have an amount of money.
            */
           actionsPerDay?: number;
         };
@@ -633,7 +654,8 @@ export interface Config {
          */
         accessKeyId?: string;
         /**
-         * The secret of the S3 access key in `accessKeyId`. Set both or neither.
+         * The secret of the S3 access key in `accessKeyId`. Setting only one of the two is a config
+         * error.
          * @visibility secret
          */
         secretAccessKey?: string;
@@ -671,7 +693,8 @@ export interface Config {
          */
         accessKeyId?: string;
         /**
-         * The secret of the S3 access key in `accessKeyId`. Set both or neither.
+         * The secret of the S3 access key in `accessKeyId`. Setting only one of the two is a config
+         * error.
          * @visibility secret
          */
         secretAccessKey?: string;

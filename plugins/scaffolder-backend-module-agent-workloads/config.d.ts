@@ -1,5 +1,9 @@
 export interface Config {
-  /** The settings of the Agent Workloads backend plugin and its scaffolder module. */
+  /**
+   * The settings of the Agent Workloads backend plugin and its scaffolder module. If a value is
+   * invalid or out of range, the backend plugin logs an error and stays disabled, while the rest of
+   * Backstage starts.
+   */
   agentWorkloads?: {
     /**
      * The settings for approval requests from scripts, agents and software templates, and for the
@@ -8,13 +12,14 @@ export interface Config {
     approvals?: {
       /**
        * The cluster in which approval requests are created, unless a request names another. Must
-       * match a name in `agentWorkloads.clusters`. If unset, each request must name its cluster.
+       * match a name in `agentWorkloads.clusters`. If unset, a request that names no cluster is
+       * refused.
        */
       cluster?: string;
       /**
        * The namespace in which approval requests are created, unless a request names another. It
-       * must be an environment that has the approval pipeline. If unset, each request must name its
-       * namespace.
+       * must be an environment that has the approval pipeline. If unset, a request that names no
+       * namespace is refused.
        */
       namespace?: string;
       /**

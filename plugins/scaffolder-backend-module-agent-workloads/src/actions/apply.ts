@@ -52,14 +52,14 @@ export const createApplyAction = (
             .string()
             .max(63)
             .describe(
-              "The namespace for namespaced objects that don't specify one. If a kustomization sets a namespace, the two must match.",
+              "The namespace for namespaced objects that don't specify one. The step fails if a kustomization sets a different namespace.",
             )
             .optional(),
         path: z =>
           z
             .string()
             .describe(
-              'A file, directory or glob in the workspace. If a directory has a `kustomization.yaml`, its resources are applied. Set exactly one of `path`, `paths`, `manifest` and `manifests`.',
+              'A file, directory or glob in the workspace. If a directory has a `kustomization.yaml`, its resources are applied. The step fails unless exactly one of `path`, `paths`, `manifest` and `manifests` is set.',
             )
             .optional(),
         paths: z =>
@@ -122,7 +122,7 @@ export const createApplyAction = (
                   .min(1)
                   .max(86_400)
                   .describe(
-                    'How many seconds to wait before the step fails. Default: 300.',
+                    'How many seconds to wait before the step fails. The objects stay applied. Default: 300.',
                   )
                   .optional(),
               }),

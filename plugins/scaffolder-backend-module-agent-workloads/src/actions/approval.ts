@@ -53,7 +53,7 @@ export const createApprovalAction = (
           z
             .array(z.string())
             .describe(
-              'The entity refs of the users and groups who can approve. Default: the approvers of the approval pipeline.',
+              "The entity refs of the users and groups who can approve. If an approval floor names approvers, entries that aren't among them are ignored. If none is left, the floor's approvers decide. Default: the approvers of the approval pipeline.",
             )
             .optional(),
         requiredApprovals: z =>
@@ -77,7 +77,7 @@ export const createApprovalAction = (
           z
             .enum(['Manual', 'PolicyThenManual'])
             .describe(
-              "`Manual` always requires a person's approval. `PolicyThenManual` lets the policy auto-approve, and asks approvers if it requires a review. The step reports a confidence of 1, so it meets any confidence threshold unless an action states a lower one. Default: `Manual`.",
+              "`Manual` always requires a person's approval, and an approval floor can enforce it. `PolicyThenManual` lets the policy auto-approve, and asks approvers if it requires a review. The step reports a confidence of 1, so it meets any confidence threshold unless an action states a lower one. Default: `Manual`.",
             )
             .optional(),
         timeout: z =>
@@ -87,7 +87,7 @@ export const createApprovalAction = (
             .min(30)
             .max(604_800)
             .describe(
-              'How many seconds approvers have to decide. Default: 259200 (three days).',
+              'How many seconds approvers have to decide. After that, the request expires and the later steps never run, unless the approval pipeline holds or escalates it. Default: 259200 (three days).',
             )
             .optional(),
         parameters: z =>

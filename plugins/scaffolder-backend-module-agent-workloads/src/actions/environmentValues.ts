@@ -88,7 +88,7 @@ export const createEnvironmentValuesAction = (
                 .optional(),
             })
             .describe(
-              "The source of each service: `shared` uses the platform's, `bring` uses your own at the address in `values`, `install` installs it in the environment, and `none` omits it.",
+              "The source of each service: `shared` uses the platform's, `bring` uses your own at the address in `values`, `install` installs it in the environment, and `none` omits it. The step fails if you choose `shared` for a service that the platform doesn't share, or `none` for one that the environment needs.",
             )
             .optional();
         },
@@ -96,7 +96,7 @@ export const createEnvironmentValuesAction = (
           z
             .string()
             .describe(
-              "The version of the environment that the user reviewed, from the form field `AgentWorkloadChanges`. If set, an existing environment keeps the settings that the form doesn't show. API clients can pass an empty string, but then can't change the owner, bucket, S3 endpoint or database.",
+              "The version of the environment that the user reviewed, from the form field `AgentWorkloadChanges`. If set, an existing environment keeps the settings that the form doesn't show. API clients can pass an empty string, but the step then fails if it would change the owner, bucket, S3 endpoint or database.",
             )
             .optional(),
       },

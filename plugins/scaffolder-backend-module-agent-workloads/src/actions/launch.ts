@@ -73,14 +73,14 @@ export const createLaunchAction = (backend: BackendOptions) =>
             .array(z.string())
             .max(50)
             .describe(
-              'The URLs for the agent to visit. They are refused if the pipeline has no parameter `target_urls`.',
+              'The URLs for the agent to visit. The step fails if you set them and the pipeline has no parameter `target_urls`.',
             )
             .optional(),
         owner: z =>
           z
             .string()
             .describe(
-              'The entity ref of the user or group that owns the workload. Must be the user who runs the template, which is the default, or one of their groups.',
+              'The entity ref of the user or group that owns the workload. The step fails unless it is the user who runs the template, which is the default, or one of their groups. Ignored in a connected namespace.',
             )
             .optional(),
         jobId: z =>
@@ -94,26 +94,28 @@ export const createLaunchAction = (backend: BackendOptions) =>
           z
             .string()
             .describe(
-              "The S3 bucket for artifacts. Must be the environment's bucket, which is the default.",
+              "The S3 bucket for artifacts. The step fails unless it is the environment's bucket, which is the default.",
             )
             .optional(),
         targetPrefix: z =>
           z
             .string()
             .describe(
-              "The prefix of the artifacts' S3 keys. It is refused if the pipeline has no parameter `prefix`. Default: `runs`.",
+              "The prefix of the artifacts' S3 keys. The step fails if you set it and the pipeline has no parameter `prefix`. Default: `runs`.",
             )
             .optional(),
         parameters: z =>
           z
             .record(z.string())
-            .describe("Values for the pipeline's user parameters, by name.")
+            .describe(
+              "Values for the pipeline's user parameters, by name. The step fails if a name isn't one of them.",
+            )
             .optional(),
         autoApproveThreshold: z =>
           z
             .string()
             .describe(
-              "The minimum confidence that the agent must report for auto-approval, as a string from `0.00` to `1.00`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. Default: the pipeline's setting, or `0.95`.",
+              "The minimum confidence that the agent must report for auto-approval, as a string from `0.00` to `1.00`. A value below an approval floor's threshold is raised to it. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. Default: the pipeline's setting, or `0.95`.",
             )
             .optional(),
         opaPolicy: z =>
@@ -135,7 +137,7 @@ export const createLaunchAction = (backend: BackendOptions) =>
               approvers: z
                 .array(z.string())
                 .describe(
-                  "The entity refs of the users and groups who can approve. Default: the pipeline's approvers.",
+                  "The entity refs of the users and groups who can approve. If an approval floor names approvers, entries that aren't among them are ignored. If none is left, the floor's approvers decide. Default: the pipeline's approvers.",
                 )
                 .optional(),
               requiredApprovals: z
@@ -156,13 +158,13 @@ export const createLaunchAction = (backend: BackendOptions) =>
               allowSelfApproval: z
                 .boolean()
                 .describe(
-                  "Whether the user who launches the workload may also approve it. Takes effect only if `agentWorkloads.approvalFloor.allowSelfApproval` is true in app-config. Default: the pipeline's setting, or `false`.",
+                  "Whether the user who launches the workload may also approve it. Takes effect only if `agentWorkloads.approvalFloor.allowSelfApproval` is true in app-config. Otherwise, the workload runs without self-approval. Default: the pipeline's setting, or `false`.",
                 )
                 .optional(),
               onTimeout: z
                 .enum(['Reject', 'Hold', 'Escalate'])
                 .describe(
-                  "What happens if nobody decides in time: `Reject` ends the run, `Hold` keeps waiting, and `Escalate` adds the approvers in `escalateTo` until a second deadline. Default: the pipeline's setting, or `Reject`.",
+                  "What happens if nobody decides in time: `Reject` ends the run, `Hold` keeps waiting, and `Escalate` adds the approvers in `escalateTo` until a second deadline. Without anybody to escalate to, `Escalate` acts as `Reject`. Default: the pipeline's setting, or `Reject`.",
                 )
                 .optional(),
               escalateTo: z
@@ -195,14 +197,14 @@ export const createLaunchAction = (backend: BackendOptions) =>
                 .number()
                 .int()
                 .describe(
-                  "How many seconds the run may take, not counting time at gates. Default: the pipeline's run timeout, or 1800.",
+                  "How many seconds the run may take, not counting time at gates. After that, the controller stops it. Default: the pipeline's run timeout, or 1800.",
                 )
                 .optional(),
               suspendGate: z
                 .number()
                 .int()
                 .describe(
-                  "How many seconds approvers have to decide at each gate. Default: the pipeline's approval timeout.",
+                  "How many seconds approvers have to decide at each gate before `approval.onTimeout` applies. Default: the pipeline's approval timeout, or `agentWorkloads.defaults.gateSeconds` in app-config.",
                 )
                 .optional(),
             })

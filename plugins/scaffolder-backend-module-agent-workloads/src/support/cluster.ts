@@ -15,7 +15,7 @@ export const clusterInput = {
     z
       .string()
       .describe(
-        'The name of the cluster, as listed in `agentWorkloads.clusters` in app-config. Set either `cluster` or `clusterRef`.',
+        'The name of the cluster, as listed in `agentWorkloads.clusters` in app-config. The step fails if neither this nor `clusterRef` is set, or if they name different clusters.',
       )
       .optional(),
   clusterRef: (z: typeof zod) =>

@@ -22,15 +22,27 @@ const urlSchema = z
 
 /** The result of one action. */
 export const resultEntrySchema = z.object({
-  id: z.string().min(1).max(128),
-  ok: z.boolean(),
+  id: z
+    .string()
+    .min(1)
+    .max(128)
+    .describe('The ID of the action in the proposal.'),
+  ok: z
+    .boolean()
+    .describe('True if the action succeeded, and false if it failed.'),
   recorded: z
     .boolean()
     .optional()
     .describe(
-      'The step has only written the action down, e.g. in a report or a dry run.',
+      'True if the step only recorded the action instead of running it, for example in a report or a dry run.',
     ),
-  message: z.string().max(MAX_MESSAGE_LENGTH).optional(),
+  message: z
+    .string()
+    .max(MAX_MESSAGE_LENGTH)
+    .optional()
+    .describe(
+      'What happened, or why the action failed. A message that is too long is truncated, not refused.',
+    ),
   url: urlSchema,
 });
 
