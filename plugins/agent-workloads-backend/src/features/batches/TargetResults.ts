@@ -11,12 +11,15 @@ import {
   type CoreServices,
   type WorkloadSnapshot,
 } from '../../core';
+import { findReported, type TrackedPullRequest } from '../pullRequests';
 
 export type TargetResult = Pick<
   BatchTarget,
   'message' | 'url' | 'failedCheck'
 > & {
   hasFailed?: boolean;
+  /** The pull request that the run opened or updated. The tracker may not know that yet. */
+  reported?: TrackedPullRequest;
 };
 
 const MAX_CACHE_ENTRIES = 5_000;
@@ -115,6 +118,7 @@ export class TargetResults {
       throw new Error(problem.problem);
     const done = all.filter(({ ok }) => ok);
     const { message, url } = done.find(one => one.url) ?? done.at(-1) ?? {};
-    return { message, url };
+    const urls = done.flatMap(one => one.url ?? []);
+    return { message, url, reported: findReported(record, urls) };
   }
 }

@@ -258,6 +258,43 @@ describe('a corrected batch', () => {
     ]);
   });
 
+  it("doesn't show the previous commit's state right after a push", async () => {
+    git.replies.set('/', { body: { ...OPEN, mergeable_state: 'clean' } });
+    const id = await createWaiting();
+    await approveAndTrack(listRefs(1));
+    await deleteWorkloads();
+    await portal.clock.advance(120_000);
+    const next = await copy(id, ['c0']);
+    const readPullRequest = async () =>
+      (await portal.get(next.id)).targets[0]?.pullRequest;
+    const before = await readPullRequest();
+    expect(before).toMatchObject({ state: 'open', ci: 'notFailing' });
+    await portal.decide(listRefs(1)[0]);
+    expect(await readPullRequest()).toEqual({
+      url: PULL_REQUEST,
+      number: 1,
+      state: 'unknown',
+      openedAt: before?.openedAt,
+      problem: "It hasn't been checked yet",
+    });
+    await approveAndTrack([]);
+    expect(await readPullRequest()).toMatchObject({ state: 'open' });
+  });
+
+  it("shows the original's pull request, even if that was tracked only after the copy", async () => {
+    const id = await createWaiting();
+    await portal.decide(listRefs(1)[0]);
+    await portal.finish(listRefs(1), 'nothing');
+    const next = await copy(id, ['c0']);
+    await approveAndTrack([]);
+    expect((await portal.get(next.id)).targets).toMatchObject([
+      {
+        pullRequest: { url: PULL_REQUEST },
+        message: expect.stringContaining('still has the earlier diff'),
+      },
+    ]);
+  });
+
   it('counts a shared pull request only for those who approved its current diff', async () => {
     const targets = listRefs(2);
     targets.forEach(ref => portal.sharedPatches.set(ref, 'a'.repeat(64)));

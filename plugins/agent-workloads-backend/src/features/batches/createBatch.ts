@@ -101,7 +101,10 @@ async function linkToOriginal(
       );
       if (!original && !isCreator && permitted.length < batch.targets.length)
         throw refusal;
-      const { tracked } = original ?? {};
+      const { state, run, tracked, unapproved } = original ?? {};
+      // The tracker learns of a pull request a little after its run has ended.
+      if (state === 'Done' && run && !tracked && !unapproved)
+        return { ...target, otherUids: [run.uid] };
       return tracked && !hasEnded(tracked.pullRequest.state)
         ? { ...target, otherUids: [tracked.uid] }
         : target;

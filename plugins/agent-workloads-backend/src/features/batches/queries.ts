@@ -5,6 +5,7 @@ import {
   type BatchPage,
   type BatchSummary,
   type BatchTarget,
+  type PullRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { BackstageUserPrincipal } from '@backstage/backend-plugin-api';
 import {
@@ -15,6 +16,7 @@ import {
   type HttpCaller,
   type WorkloadSnapshot,
 } from '../../core';
+import { toPullRequestView, type WorkloadPullRequest } from '../pullRequests';
 import { readVisibleBatch, type VisibleBatch } from './access';
 import { describeDiffMismatch } from './describeDiffMismatch';
 import { findRunRefusal } from './findRunRefusal';
@@ -72,7 +74,12 @@ export async function getBatch(
     canControl: isCreator || targets.some(({ may }) => may.copy),
     targets: await mapLimited(targets, READ_CONCURRENCY, async status => {
       const { state, run, tracked, unapproved, may, error } = status;
-      const target = await toTarget(context, status, caller, signal);
+      const { reported, ...target } = await toTarget(
+        context,
+        status,
+        caller,
+        signal,
+      );
       const check =
         run && run.attempt === status.attempt && mayReadResults(run)
           ? await context.results.getCheck(
@@ -82,7 +89,9 @@ export async function getBatch(
             )
           : NO_RESULT;
       const pullRequest =
-        tracked && mayReadResults(tracked) ? tracked.pullRequest : undefined;
+        tracked && mayReadResults(tracked)
+          ? getCurrentPullRequest(tracked, reported)
+          : undefined;
       const linked = tracked ?? unapproved;
       const note =
         linked && mayReadResults(linked) && describeDiffMismatch(status);
@@ -111,12 +120,28 @@ export async function getBatch(
   };
 }
 
+/** The tracker learns of a push a little later. Until then, its state is that of the previous commit. */
+function getCurrentPullRequest(
+  { pullRequest, reportedAt }: WorkloadPullRequest,
+  reported: TargetResult['reported'],
+): PullRequest {
+  if (
+    !reported ||
+    reported.reportedAt <= reportedAt ||
+    pullRequest.state === 'merged'
+  )
+    return pullRequest;
+  const { openedAt } =
+    reported.url === pullRequest.url ? pullRequest : reported;
+  return toPullRequestView({ ...reported, openedAt });
+}
+
 async function toTarget(
   context: BatchContext,
   { target: { entityRef, name }, run, state, message }: TargetStatus,
   caller: VisibleBatch['caller'],
   signal: AbortSignal,
-): Promise<BatchTarget> {
+): Promise<BatchTarget & Pick<TargetResult, 'reported'>> {
   if (!run) return { entityRef, state, message };
   if (!caller.readable.includes(run.resource)) {
     const denial = "You don't have permission to view this workload";
@@ -138,23 +163,35 @@ async function toTarget(
     state === 'Stopped' &&
     run.status.gates?.some(gate => gate.state === 'Approved')
   ) {
-    const { url, message: done } =
-      mayReadResults && isFinalPhase(run.status.phase)
-        ? await context.results.get(run, signal)
-        : NO_RESULT;
+    const {
+      url,
+      reported,
+      message: done,
+    } = mayReadResults && isFinalPhase(run.status.phase)
+      ? await context.results.get(run, signal)
+      : NO_RESULT;
     const outcome = url
       ? done
       : 'It had been approved, so a pull request may exist';
-    return { ...target, message: joinMessages([message, outcome]), url };
+    return {
+      ...target,
+      message: joinMessages([message, outcome]),
+      url,
+      reported,
+    };
   }
   const hasResult =
     (state === 'Done' || state === 'Failed') && run.status.argoWorkflow;
   if (!hasResult || !mayReadResults) return target;
   const result = await context.results.get(run, signal);
-  const reported = { ...target, message: result.message ?? message };
-  if (result.hasFailed) return { ...reported, state: 'Failed' };
+  const withResult = { ...target, message: result.message ?? message };
+  if (result.hasFailed) return { ...withResult, state: 'Failed' };
   // A step's report of success must not hide why the run failed.
-  return { ...(state === 'Done' ? reported : target), url: result.url };
+  return {
+    ...(state === 'Done' ? withResult : target),
+    url: result.url,
+    reported: result.reported,
+  };
 }
 
 /** Messages from steps may already end with a full stop. */

@@ -51,6 +51,8 @@ export interface WorkloadPullRequest {
   resource: WorkloadResource;
   objective: string;
   pullRequest: PullRequest;
+  /** The end of the last run that is known to have opened or updated it. */
+  reportedAt: string;
   /** False if another component has replaced the diff with one that this component's owner hasn't approved. */
   isApproved: boolean;
 }
@@ -286,7 +288,8 @@ export class PullRequestStore {
         row.owner ?? undefined,
         row.requester ?? undefined,
       ];
-      const pullRequest = toPullRequestView(parseRow(row).pull);
+      const { pull } = parseRow(row);
+      const pullRequest = toPullRequestView(pull);
       if (
         pullRequest.checkedAt &&
         !pullRequest.isOutdated &&
@@ -306,6 +309,7 @@ export class PullRequestStore {
         objective,
         resource,
         pullRequest,
+        reportedAt: pull.reportedAt,
         isApproved: Boolean(row.is_approved),
       });
     }

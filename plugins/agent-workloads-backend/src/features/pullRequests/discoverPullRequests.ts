@@ -7,11 +7,17 @@ import {
   type CoreServices,
 } from '../../core';
 import type { PullRequestStore } from './PullRequestStore';
-import { parseReportedUrl } from './tracking';
+import { parseReportedUrl, type TrackedPullRequest } from './tracking';
 
 const PAGE_SIZE = 50;
 const READ_CONCURRENCY = 4;
 const MIN_RETRY_MS = 60_000;
+
+const getEndedAt = ({ finishedAt, createdAt }: AttemptRecord): Date =>
+  new Date(finishedAt ?? createdAt);
+
+const wasApproved = ({ status }: AttemptRecord): boolean =>
+  status.gates?.some(({ state }) => state === 'Approved') ?? false;
 
 /** Starts to track the pull requests that ended runs have reported. */
 export async function discoverPullRequests(
@@ -23,19 +29,12 @@ export async function discoverPullRequests(
   const now = clock.now();
   const records = await history.listResultsDue(now, PAGE_SIZE);
   await mapLimited(records, READ_CONCURRENCY, async record => {
-    const at = new Date(record.finishedAt ?? record.createdAt);
+    const at = getEndedAt(record);
     try {
       const files = openApprovedRun(services, record, signal);
-      const [found] = (files ? await readUrls(files) : []).flatMap(
-        url => parseReportedUrl(url, record.repository) ?? [],
-      );
-      const reportedAt = at.toISOString();
+      const found = files && findReported(record, await readUrls(files));
       if (files && found)
-        await store.add(
-          { ...found, reportedAt, openedAt: reportedAt },
-          record,
-          await readPatchSha256(files, record),
-        );
+        await store.add(found, record, await readPatchSha256(files, record));
       await history.setResultsDue(record, undefined);
     } catch (error) {
       logger.warn("Failed to read a run's pull request", {
@@ -49,14 +48,26 @@ export async function discoverPullRequests(
   });
 }
 
+/** The pull request that is tracked for a run whose steps have reported these links. */
+export function findReported(
+  record: AttemptRecord,
+  urls: readonly string[],
+): TrackedPullRequest | undefined {
+  const [found] = urls.flatMap(
+    url => parseReportedUrl(url, record.repository) ?? [],
+  );
+  if (!found || !wasApproved(record)) return undefined;
+  const reportedAt = getEndedAt(record).toISOString();
+  return { ...found, reportedAt, openedAt: reportedAt };
+}
+
 function openApprovedRun(
   { getArtifactStore, execution, artifactTimeoutMs: timeoutMs }: CoreServices,
   record: AttemptRecord,
   signal: AbortSignal,
 ): RunFiles | undefined {
-  const { workflow, status } = record;
-  if (!workflow || !status.gates?.some(({ state }) => state === 'Approved'))
-    return undefined;
+  const { workflow } = record;
+  if (!workflow || !wasApproved(record)) return undefined;
   const artifacts = getArtifactStore(record);
   if (!artifacts) throw new Error('No S3 storage is configured');
   return new RunFiles(artifacts, toArchivedRun(record, workflow.uid), {

@@ -1,4 +1,6 @@
 export { PullRequestStore, type WorkloadPullRequest } from './PullRequestStore';
-export { hasEnded } from './tracking';
+export { findReported } from './discoverPullRequests';
+export { toPullRequestView } from './toPullRequestView';
+export { hasEnded, type TrackedPullRequest } from './tracking';
 export { checkTracking, checkTrackingCredentials } from './checkTracking';
 export { GitServers } from './GitServers';
