@@ -1,7 +1,8 @@
 'use strict';
 /**
  * Writes what each plugin package exports to its `report.api.md`, with API Extractor like Backstage's own packages. With
- * `--check` it writes nothing, and fails if a report is out of date.
+ * `--check` it writes nothing, and fails if a report is out of date. Either way, it fails if a report lists an export or
+ * a member without a doc comment.
  */
 const fs = require('node:fs');
 const path = require('node:path');
@@ -59,7 +60,7 @@ function configOf(entry) {
         compilerMessageReporting: { default: NONE },
         extractorMessageReporting: {
           default: REPORTED,
-          // Field names mostly say enough.
+          // The report marks these members itself, and `main` fails on them.
           'ae-undocumented': NONE,
           // In the workspace, packages find the sources of others.
           'ae-wrong-input-file-type': NONE,
@@ -91,6 +92,14 @@ function main() {
         message.handled = true;
       },
     });
+    // The temporary report is always current, even with `--check`.
+    const report = fs.readFileSync(config.reportTempFilePath, 'utf8');
+    if (report.includes('(undocumented)')) {
+      process.exitCode = 1;
+      console.log(
+        `Some exports or members in ${file} have no doc comment. \`npm run api-reports\` marks them "(undocumented)" there.`,
+      );
+    }
     if (!apiReportChanged) continue;
     if (isCheck) process.exitCode = 1;
     console.log(

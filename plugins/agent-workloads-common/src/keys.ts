@@ -4,9 +4,13 @@
  * @public
  */
 export interface RunScope {
+  /** The start of every S3 key, without a trailing slash, such as {@link DEFAULT_PREFIX}. */
   prefix: string;
+  /** The Kubernetes namespace of the workload. */
   namespace: string;
+  /** The workload's `metadata.uid`, so that a recreated workload with the same name gets other keys. */
   workloadUid: string;
+  /** The ID that all attempts share: the workload's `spec.jobId`, or its name if that is unset. */
   jobId: string;
 }
 

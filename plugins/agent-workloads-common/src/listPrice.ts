@@ -9,11 +9,13 @@ export interface ListPriceOptions {
   context?: Readonly<Record<string, string>>;
   /** The URL of the model API. It identifies the provider if the entry doesn't. */
   url?: string;
+  /** When the calls were made, for prices that depend on the date or the time of day. Default: now. */
   at?: Date;
 }
 
 /** The cost of model calls at the provider's list prices, in US dollars. @public */
 export interface ListPrice {
+  /** The total for all calls of the entry, not rounded. It is 0 for a model's `:free` variant. */
   usd: number;
   /** The details and settings that the price leaves out. */
   unpriced: string[];

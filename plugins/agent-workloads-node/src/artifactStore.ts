@@ -2,12 +2,15 @@ import type { Readable } from 'node:stream';
 
 /** Where an artifact is stored. @public */
 export interface ArtifactLocation {
+  /** The name of the S3 bucket, without `s3://`. */
   bucket: string;
+  /** The full S3 key of an object. For `list`, it can also be the key of a directory artifact. */
   key: string;
 }
 
 /** The content of a stored file, or of the requested byte range. @public */
 export interface ArtifactObject {
+  /** The content as a stream. Read it to the end or destroy it, so that its connection is released. */
   body: Readable;
   /** Size of `body` in bytes. */
   contentLength: number;
@@ -19,7 +22,9 @@ export interface ArtifactObject {
 
 /** An entry in a listing of stored files. @public */
 export interface ListedArtifact {
+  /** The object's full S3 key, not one relative to the listed location. */
   key: string;
+  /** The size of the stored object, in bytes. */
   bytes: number;
   /** An opaque value that changes whenever the object is written. */
   version: string;
@@ -31,6 +36,7 @@ export interface ListedArtifact {
  * @public
  */
 export interface ArtifactStore {
+  /** Opens one object for reading. `range` selects a part of it in HTTP's syntax, such as `bytes=0-99`. */
   read(
     location: ArtifactLocation,
     options: { signal: AbortSignal; range?: string },

@@ -2,9 +2,13 @@
  * Identifies one gate of one run. It never matches another attempt or a recreated Workflow with the same name. @public
  */
 export interface GateAddress {
+  /** The Kubernetes namespace of the Argo Workflow. */
   namespace: string;
+  /** The name of the attempt's Argo Workflow, not that of the workload. */
   workflowName: string;
+  /** The Workflow's `metadata.uid`. If the Workflow with this name has another one, the gate counts as `gone`. */
   workflowUid: string;
+  /** The ID of the gate's suspend node, as in the Workflow's `status.nodes`. */
   nodeId: string;
   /** The version of the Workflow that the decision is based on. The resolver resolves the gate only on this version. */
   resourceVersion?: string;
@@ -19,6 +23,7 @@ export interface GateResolution {
   phase: 'Succeeded' | 'Failed';
   /** Message of the node. It has the resolution id and its seal. */
   message: string;
+  /** The time to record as the end of the node, as an RFC 3339 timestamp. */
   finishedAt: string;
   /** The values of the node's supplied output parameters, by name. */
   outputs?: Record<string, string>;

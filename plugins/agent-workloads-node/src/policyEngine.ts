@@ -8,6 +8,7 @@ export interface PolicyEngine extends PolicyEvaluator {
    * no server.
    */
   probe?(options: { signal: AbortSignal }): Promise<void>;
+  /** Releases the engine's resources, such as workers and connections. The backend calls it at shutdown. */
   stop(): Promise<void>;
 }
 

@@ -4,14 +4,22 @@ import type { PolicyInput } from './policyEvaluator';
 
 /** An engine to check, with an input that its policy allows and one that it denies. @public */
 export interface CheckedPolicyEngine {
+  /** A running engine. The checks don't stop it. */
   engine: PolicyEngine;
+  /** An input for which the engine's policy returns `allow`. */
   allowed: PolicyInput;
+  /** An input for which the engine's policy returns `deny`, not `review`. */
   denied: PolicyInput;
 }
 
 /** One conformance test for a policy engine. `check` rejects if the engine fails it. @public */
 export interface PolicyEngineCheck {
+  /** The behavior that is checked, for use as a test's title. */
   name: string;
+  /**
+   * Runs the test. Resolves if the engine passes, and rejects with an assertion error or the engine's own error if
+   * not.
+   */
   check(checked: CheckedPolicyEngine): Promise<void>;
 }
 

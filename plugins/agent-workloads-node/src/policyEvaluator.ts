@@ -8,8 +8,11 @@ import type {
  * @public
  */
 export interface PolicyAction {
+  /** The ID that the agent gave the action. It is unique in the proposal, and an {@link ActionVerdict} refers to it. */
   id: string;
+  /** The agent's short summary of the action, which approvers see. It isn't checked against `parameters`. */
   title: string;
+  /** The agent's longer explanation for approvers. It isn't verified either. */
   description?: string;
   /** The type of action according to the agent, such as the name of a tool. It isn't verified. */
   kind?: string;
@@ -29,7 +32,12 @@ export interface PolicyAction {
    * `template` for it, so the agent can't set them.
    */
   use?: string;
+  /** Whether Backstage's actions registry declares that the action changes nothing. Absent without `use`. */
   readOnly?: boolean;
+  /**
+   * Whether Backstage's actions registry declares that repeating the action has no further effect. Absent without
+   * `use`.
+   */
   idempotent?: boolean;
   /** The entity ref of the software template that the action runs, in lowercase. */
   template?: string;
@@ -37,6 +45,7 @@ export interface PolicyAction {
   readsUser?: boolean;
   /** True if the agent declares that this action depends on no other. */
   independent?: boolean;
+  /** A name that the agent chose for related actions, which the UI shows together. */
   group?: string;
 }
 
@@ -46,6 +55,7 @@ export interface PolicyAction {
  * @public
  */
 export interface PolicyInput {
+  /** The workload's identity and what it asks for. `jobId` defaults to its name, and `targetUrls` to an empty list. */
   workload: {
     namespace: string;
     name: string;
@@ -54,6 +64,7 @@ export interface PolicyInput {
     jobId: string;
     targetUrls: string[];
   };
+  /** The pipeline that the workload runs. `name` is the name of its Argo template. */
   pipeline: {
     name: string;
     /** True if people have approved a run with exactly these steps before. */
@@ -66,9 +77,14 @@ export interface PolicyInput {
     repository: string;
     treePath: string;
   };
+  /** The gate that is being evaluated. `terms` are its approval rules, after all approval floors have been applied. */
   gate: { name: string; attempt: number; terms: GateTerms };
   /** Outputs by the display name of the step. Values are strings, as in Argo. */
   steps: Record<string, { outputs: Record<string, string> }>;
+  /**
+   * The output artifacts of the steps before the gate, without their content. `bytes` is absent if the size is
+   * unknown.
+   */
   artifacts: Array<{ step: string; name: string; uri: string; bytes?: number }>;
   /** The actions that the agent proposes. */
   actions: PolicyAction[];
@@ -87,14 +103,22 @@ export interface PolicyInput {
    * the whole proposal through prompt injection, including `confidence` and `destructive`.
    */
   modelReadsInternet: boolean;
+  /** The entity ref of the user who asked for the attempt. Absent if unknown, as for a workload from kubectl. */
   requester?: string;
+  /** The name of the workload's cluster, as listed in `agentWorkloads.clusters` in app-config. */
   cluster: string;
+  /**
+   * The time of the evaluation. `iso` is in UTC. `weekday` (such as `Monday`) and `minuteOfDay` (0 to 1439) are in
+   * `timeZone`, which `agentWorkloads.policy.timeZone` sets.
+   */
   now: { iso: string; weekday: string; minuteOfDay: number; timeZone: string };
 }
 
 /** A reason for the verdict. @public */
 export interface PolicyReason {
+  /** A stable identifier for rules and scripts to match, such as `confidence-low`. */
   code: string;
+  /** The explanation that people see at the gate. */
   message: string;
   /** A hint that says what would have to change for auto-approval. */
   wouldPass?: string;
@@ -102,8 +126,14 @@ export interface PolicyReason {
 
 /** The policy's verdict on one action. @public */
 export interface ActionVerdict {
+  /** The `id` of an action in the policy's input. */
   id: string;
+  /**
+   * Whether the policy lets this action be auto-approved (`allow`), wants people to decide (`review`), or forbids it
+   * (`deny`).
+   */
   verdict: 'allow' | 'deny' | 'review';
+  /** Why this action got its verdict. The list can be empty. */
   reasons: PolicyReason[];
 }
 
@@ -122,7 +152,12 @@ export interface TeamFrame {
 
 /** The result of a policy evaluation. @public */
 export interface PolicyVerdict {
+  /**
+   * Whether the policy lets the proposal be auto-approved (`allow`), wants people to decide (`review`), or forbids it
+   * (`deny`). In the mode `Manual`, proposed actions still need people's approval.
+   */
   verdict: 'allow' | 'deny' | 'review';
+  /** Why the proposal as a whole got its verdict. The list can be empty. */
   reasons: PolicyReason[];
   /** Verdicts on individual actions. An action that isn't listed gets the overall verdict. */
   actions?: ActionVerdict[];
@@ -151,6 +186,10 @@ export interface PolicyVerdict {
    * change it.
    */
   shipped?: string;
+  /**
+   * The ID of this evaluation in the engine's own log, such as OPA's `decision_id`. Absent if the engine reports
+   * none.
+   */
   decisionId?: string;
 }
 
@@ -162,6 +201,10 @@ export interface PolicyVerdict {
 export interface PolicyEvaluator {
   /** Name of the engine, e.g. `opa`. */
   readonly engine: string;
+  /**
+   * Returns the policy's verdict without changing `input`. A denial is a verdict, not an error. If `signal` is
+   * aborted, it rejects with the signal's reason.
+   */
   evaluate(
     input: PolicyInput,
     options: { signal: AbortSignal },

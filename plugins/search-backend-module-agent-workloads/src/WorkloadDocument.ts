@@ -6,12 +6,20 @@ import type { IndexableDocument } from '@backstage/plugin-search-common';
  * @public
  */
 export interface WorkloadDocument extends IndexableDocument {
+  /** The name of the workload's cluster, as listed in `agentWorkloads.clusters` in app-config. */
   cluster: string;
+  /** The Kubernetes namespace of the workload, not a namespace of the catalog. */
   namespace: string;
+  /** The name of the AgentWorkload resource. It is also the document's `title`. */
   name: string;
+  /**
+   * The workload's state when it was indexed: `Pending`, `Running`, `Suspended` (waiting at a gate), `Completed`,
+   * `Failed` or `Rejected`.
+   */
   state: string;
   /** A more specific status, such as `Blocked` or `Expired`, to show instead of `state`. */
   standing?: string;
+  /** The name of the Argo template that the workload runs, not its display title. */
   pipeline: string;
   /** The entity ref of the workload's owner. Empty if it has none. */
   owner: string;

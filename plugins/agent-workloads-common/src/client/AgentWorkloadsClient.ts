@@ -79,7 +79,9 @@ import {
  * @public
  */
 export interface Listed<T> {
+  /** The items from all sources that the backend could read. */
   items: T[];
+  /** The sources that the backend couldn't read. Empty if `items` is complete. */
   incomplete: Gap[];
 }
 
@@ -97,16 +99,23 @@ export type PipelineRef = EnvironmentRef & { name: string };
 
 /** Identifies a stored file of an attempt. @public */
 export interface ArtifactRef {
+  /** The workload whose run stored the file. */
   workload: WorkloadRef;
+  /** The number of the attempt, starting at 1. Each rerun is a new attempt. */
   attempt: number;
+  /** The Argo node ID of the step that stored the file. */
   nodeId: string;
+  /** The name of the step's output artifact in Argo. */
   artifact: string;
+  /** The path of the file inside a directory artifact. Omit it if the artifact is a single file. */
   file?: string;
 }
 
 /** Identifies the log of a step. @public */
 export interface LogRef {
+  /** The workload whose run contains the step. */
   workload: WorkloadRef;
+  /** The number of the attempt, starting at 1. Each rerun is a new attempt. */
   attempt: number;
   /** The Argo node ID of a step, or of one of its retries. */
   nodeId: string;
@@ -134,6 +143,7 @@ export interface OnceOptions extends RequestOptions {
  * @public
  */
 export interface ClientOptions {
+  /** Finds the backend plugin's base URL. Pass Backstage's discovery API, or its discovery service in a backend. */
   discoveryApi: { getBaseUrl(pluginId: string): Promise<string> };
   /** Sends the HTTP requests. Default: the global `fetch`. */
   fetchApi?: { fetch: typeof fetch };

@@ -5,18 +5,29 @@ export const CHANGE_PIPELINE = 'change-component';
 
 /** Values of an environment with the pipeline `change-component`. @public */
 export interface ChangeEnvironmentValues {
+  /** The kind of Git server: `github`, `gitlab`, `gitea`, or `git`, which pushes a branch but opens no pull request. */
   gitProvider: string;
+  /** The URL of the Git provider's API. If empty, it is derived from the repository's URL. */
   gitApiUrl: string;
   /** Comma-separated URLs of the repositories or organizations that the pipeline may change. */
   allowedRepositories: string;
+  /** The container image with the pipeline's steps, built from `packages/change-steps`. */
   changeImage: string;
+  /** The container image in which commands and the coding agent run. If empty, they run in `changeImage`. */
   codingAgentImage: string;
+  /** The shell command that starts the coding agent. If empty, every launch needs a command of its own. */
   codingAgentCommand: string;
+  /** The shell command with which the launch form is prefilled. Default: none. */
   defaultCommand: string;
+  /** The description that the launch form shows for the pipeline. Default: a general one. */
   pipelineDescription: string;
+  /** The author's name in the commits that the pipeline pushes. Default: `Agent Workloads`. */
   commitAuthorName: string;
+  /** The author's email address in the commits that the pipeline pushes. Default: `agent-workloads@noreply.invalid`. */
   commitAuthorEmail: string;
+  /** The start of the names of pushed branches. It must end with `/`, `-` or `_`. Default: `agent-workloads/`. */
   branchPrefix: string;
+  /** Whether to add a `Signed-off-by` line to commit messages. Default: `false`. */
   signOff: boolean;
   /** Whether to sign commits with the SSH key in the Secret `agent-workloads-git-signing`. */
   signCommits: boolean;

@@ -42,21 +42,35 @@ export type EnvironmentService =
   | 'opa';
 
 /**
- * Values for the skeleton of a pipeline environment (`templates/pipeline-environment/skeleton`). The README of that
- * folder explains each value.
+ * Values for the skeleton of a pipeline environment (`templates/pipeline-environment/skeleton`). The README in
+ * `templates/pipeline-environment` has examples.
  * @public
  */
 export interface EnvironmentValues
   extends Partial<ChangeEnvironmentValues>,
     Partial<NetworkValues>,
     Partial<PlatformValues> {
+  /** The name of the environment's cluster, as listed in `agentWorkloads.clusters` in app-config. */
   cluster: string;
+  /** The Kubernetes namespace to create for the environment. It must be a DNS label. */
   namespace: string;
+  /** The environment's display name in the UI and the catalog. */
   title: string;
+  /** The environment's description in the catalog. Empty if it has none. */
   description: string;
+  /** The entity ref of the user or group that owns the environment and its first pipeline. */
   owner: string;
+  /** The entity ref of the catalog system that the environment belongs to. Empty if there is none. */
   system: string;
+  /**
+   * Whether a repository registers the environment's entities. If true, the output includes a `catalog-info.yaml`,
+   * and the catalog module skips the environment. Default: `false`.
+   */
   external: boolean;
+  /**
+   * The entity refs of the approvers in the approval floor of `visual-analysis-template`. Other pipelines ignore
+   * them. Default: `group:default/approvers`.
+   */
   approvers: string[];
   /** The environment's first pipeline: `visual-analysis-template`, `change-component` or `none`. */
   pipeline?: string;
@@ -64,35 +78,80 @@ export interface EnvironmentValues
   restrictPipelines?: boolean;
   /** Limits for the model usage of the first pipeline. */
   budget?: { runUsd?: number; runTokens?: number; monthUsd?: number };
+  /**
+   * The container image built from `packages/agent-steps`. It runs the steps of `visual-analysis-template`, and the
+   * Job that creates the bucket in every environment.
+   */
   agentImage: string;
+  /** The model that steps request from the gateway at `litellmUrl`. Default: `agent-vision`. */
   modelName: string;
+  /** The private hosts that steps can reach, as comma-separated `host:port` pairs. Default: none. */
   allowedHosts: string;
   /** The URL of the HTTP proxy that steps use. `noProxy` lists the hosts that bypass it. */
   proxyUrl?: string;
+  /**
+   * Comma-separated hosts, domains and CIDRs that steps reach without the proxy, in addition to those inside the
+   * cluster. Default: none.
+   */
   noProxy?: string;
   /** The proxy settings derived for the manifests. Absent if there is no proxy. */
   proxy?: { port: number; noProxy: string; isForModel: boolean };
+  /** The S3 bucket for artifacts and logs. The prepare Job creates it if it is missing. */
   bucket: string;
+  /** Whether to install an S3 server in the namespace. If true, its address replaces `s3Endpoint`. Default: `false`. */
   installS3: boolean;
   /** The server that `installS3` installs. MinIO is no longer updated, and is supported for existing environments. */
   s3Server?: 'minio' | 'versitygw';
+  /**
+   * Whether to install PostgreSQL and PgBouncer in the namespace. If true, their address replaces `postgresDsn`.
+   * Default: `false`.
+   */
   installPostgres: boolean;
+  /**
+   * Whether to install a headless browser in the namespace. If true, its address replaces `browserlessUrl`. Default:
+   * `false`.
+   */
   installBrowserless: boolean;
+  /**
+   * Whether to install a LiteLLM gateway in the namespace. If true, its address replaces `litellmUrl`. Default:
+   * `false`.
+   */
   installLitellm: boolean;
+  /** Whether to install an OPA server with the default policy in the namespace. Default: `false`. */
   installOpa: boolean;
+  /** The HTTP or HTTPS URL at which pods reach the S3 server. A URL with credentials is refused. */
   s3Endpoint: string;
+  /** The region for which S3 requests are signed. Default: `us-east-1`. */
   s3Region: string;
-  /** Whether Argo reads the keys `sessiontoken` and `cacert` of the store's Secret. It fails if they are missing. */
+  /** Whether Argo also reads the key `sessiontoken` of the Secret `agent-workloads-s3`. It fails if that is missing. */
   s3TemporaryKeys?: boolean;
+  /**
+   * Whether the S3 server uses a private CA, whose PEM certificate is in the key `cacert` of the Secret
+   * `agent-workloads-s3`. Default: `false`.
+   */
   s3OwnAuthority?: boolean;
+  /**
+   * The `postgresql://` URL of the database for agent checkpoints, without user and password. Empty if the
+   * environment has no database.
+   */
   postgresDsn: string;
+  /** The WebSocket or HTTP URL of the headless browser, without a token. Empty if the environment has no browser. */
   browserlessUrl: string;
+  /** The URL of the model gateway, without an API key. Empty if the environment has no model. */
   litellmUrl: string;
   /** Ports of the services, for network policies. */
   ports: Record<'s3' | 'postgres' | 'browserless' | 'litellm', number>;
   /** The destinations that the skeleton's network policies allow. Its shape is private to the skeleton. */
   egress?: object;
+  /**
+   * The models that an installed LiteLLM offers, and where it sends their requests. Default: `modelName`, sent to
+   * `openai/<modelName>`.
+   */
   litellmModels: Array<{ name: string; model: string; apiBase: string }>;
+  /**
+   * Where each Secret's values come from: `generate` (random values), `config:<name>` (app-config) or `existing` (you
+   * create the Secret). Default: `generate` for an installed service's own credentials, and otherwise `existing`.
+   */
   secrets: {
     s3: string;
     postgres: string;
@@ -102,10 +161,27 @@ export interface EnvironmentValues
     gitRead?: string;
     gitWrite?: string;
   };
+  /** The namespaces of existing services in the cluster, which the network policies let steps reach. Default: none. */
   serviceNamespaces: string[];
+  /**
+   * The IP ranges of existing services with private addresses, which the network policies let steps reach. Default:
+   * none.
+   */
   serviceCidrs: string[];
+  /**
+   * The IP ranges of the Kubernetes API server's endpoints. If empty, `strict` rules use the discovered ones. Without
+   * either, its ports are open to any address.
+   */
   apiServerCidrs: string[];
+  /**
+   * The namespace of the backend's service account. Its pods can reach an installed S3 or OPA server. Default:
+   * `agent-workloads-system`.
+   */
   portalNamespace: string;
+  /**
+   * The limits of the namespace's ResourceQuota, as Kubernetes quantities. Default: 16 CPUs, 24Gi of memory, 40 pods,
+   * 20Gi of storage, and no load balancers or node ports.
+   */
   quota: {
     cpu: string;
     memory: string;
@@ -116,14 +192,21 @@ export interface EnvironmentValues
   };
   /** Comma-separated names of the Secrets that steps may use before a gate. */
   secretsBeforeGate?: string;
+  /** The volume sizes of the installed services. Default: `5Gi` for PostgreSQL and `10Gi` for S3. */
   storage: { postgres: string; s3: string };
+  /** The StorageClass of the installed services' volumes. If empty, the cluster's default is used. */
   storageClass: string;
+  /** The container images of the installed services. Default: {@link ENVIRONMENT_IMAGES}. */
   images: Record<
     'postgres' | 'pgbouncer' | 'minio' | 'browserless' | 'litellm' | 'opa',
     string
   > & { versitygw?: string };
   /** The name of the environment's entity in `catalog-info.yaml`. The catalog module uses the same name. */
   environmentEntity: string;
+  /**
+   * The name of the first pipeline's entity in `catalog-info.yaml`. It is derived from the cluster, namespace and
+   * pipeline.
+   */
   pipelineEntity: string;
   /** The version of the skeleton. It changes whenever one of its files does. */
   templateVersion: string;

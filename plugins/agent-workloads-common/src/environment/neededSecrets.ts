@@ -1,6 +1,8 @@
 /** A Secret with the keys that it must have. @public */
 export interface NeededSecret {
+  /** The Secret's name in the environment's namespace, such as `agent-workloads-s3`. */
   name: string;
+  /** The keys that its `data` must contain, such as `accesskey`. Empty if they aren't known. */
   keys: string[];
 }
 

@@ -5,6 +5,10 @@ import { CIDR, DNS_LABEL, list, object, port, text } from './valueSchemas';
 export interface NetworkValues {
   /** `legacy` renders the rules of 0.3.0 and earlier, which leave ports open to every address. */
   networkRules: 'strict' | 'legacy';
+  /**
+   * The ports of the Kubernetes API server's endpoints, for `strict` rules. If empty, the discovered ports are used,
+   * or else 443 and 6443.
+   */
   apiServerPorts: number[];
   /** The API server's endpoints when the template ran. `apiServerCidrs` and `apiServerPorts` take precedence. */
   discoveredApiServer: { cidrs: string[]; ports: number[] };
@@ -14,9 +18,16 @@ export interface NetworkValues {
     | { cidr: string; port: number }
     | { namespace: string; port: number }
   >;
+  /**
+   * The IP ranges of an S3 server outside the cluster, for `strict` rules. If empty, and the server's URL has a host
+   * name, its port is open to all public addresses.
+   */
   s3Cidrs: string[];
+  /** The IP ranges of a PostgreSQL server outside the cluster. An empty list acts as in `s3Cidrs`. */
   postgresCidrs: string[];
+  /** The IP ranges of a Browserless server outside the cluster. An empty list acts as in `s3Cidrs`. */
   browserlessCidrs: string[];
+  /** The IP ranges of a model gateway outside the cluster. An empty list acts as in `s3Cidrs`. */
   litellmCidrs: string[];
   /** Whether the trial run tests isolation. */
   testIsolation: boolean;

@@ -4,10 +4,24 @@ import { CIDR, flag, list, object, objects, text, url } from './valueSchemas';
 
 /** Values that only the platform can set. They apply to every environment and pipeline of a cluster. @public */
 export interface PlatformValues {
+  /**
+   * Labels for the Namespace and every pod. Keys that the environment's rules, Argo or Pod Security depend on are
+   * refused.
+   */
   labels: Record<string, string>;
+  /**
+   * Annotations for the Namespace and every pod. The same keys as in `labels` are refused, and so are values that
+   * contain `{{`.
+   */
   annotations: Record<string, string>;
+  /** The labels that a node must have to run the environment's pods. If empty, any node can. */
   nodeSelector: Record<string, string>;
+  /** The tolerations of every pod, as in a pod's spec. They let the pods run on tainted nodes. */
   tolerations: Array<Record<string, string | number | undefined>>;
+  /**
+   * The names of Secrets with registry credentials. With `config:<name>`, the backend creates the Secret from
+   * `agentWorkloads.provisioning.secrets`. Others must exist in the namespace.
+   */
   imagePullSecrets: string[];
   /** The `instanceID` of Argo's controller. */
   instanceID: string;

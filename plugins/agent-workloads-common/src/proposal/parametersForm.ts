@@ -3,12 +3,17 @@ import { withoutOwnNulls } from './withoutNulls';
 
 /** The subset of JSON Schema that is supported for editing an action's parameters. @public */
 export interface FormSchema {
+  /** The value's JSON type. It is always a single type, because `nullable` says whether `null` is allowed. */
   type: 'string' | 'number' | 'integer' | 'boolean' | 'array' | 'object';
   /** True if the value can be `null`. */
   nullable?: boolean;
+  /** The only values that are allowed. A `const` in the original schema becomes a list of one. */
   enum?: Array<string | number | null>;
+  /** The schema of each element, if `type` is `array`. */
   items?: FormSchema;
+  /** The schemas of the editable fields by name, if `type` is `object`. */
   properties?: Record<string, FormSchema>;
+  /** Other supported JSON Schema keywords, such as `title`, `default` and `maxLength`. */
   [keyword: string]: unknown;
 }
 

@@ -1,9 +1,12 @@
 /** The fields of an ended gate that {@link gateEndText} needs. @public */
 export interface GateEnd {
+  /** How the gate ended, such as `Approved`, `Rejected` or `TimedOut`. */
   state: string;
   /** The recorded reason why the gate ended. Used if there is no `outcome`. */
   reason?: string;
+  /** The timestamp by which approvers had to decide. Used only if `state` is `TimedOut`. */
   deadline: string;
+  /** True if the evidence changed after the gate opened, so no approval counted. Used only if `state` is `TimedOut`. */
   evidenceChanged?: boolean;
   /** The entity refs of the users whose approvals count. */
   given: readonly string[];

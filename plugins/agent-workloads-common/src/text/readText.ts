@@ -2,6 +2,7 @@ import { analyse } from 'chardet';
 
 /** The decoded text of a file, with its encoding. @public */
 export interface TextReading {
+  /** The file's content, without a byte-order mark. */
   text: string;
   /** The encoding, such as `utf-8` or `windows-1252`. */
   encoding: string;

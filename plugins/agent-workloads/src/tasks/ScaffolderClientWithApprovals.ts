@@ -15,6 +15,9 @@ import { createWaitingEventMapper } from './createWaitingEventMapper';
  * @public
  */
 export class ScaffolderClientWithApprovals extends ScaffolderClient {
+  /**
+   * Streams a task's events like `ScaffolderClient`, but rewrites those that report a wait for approval as a failure.
+   */
   override streamLogs(
     ...given: [ScaffolderStreamLogsOptions, { token?: string }?]
   ): Observable<LogEvent> {

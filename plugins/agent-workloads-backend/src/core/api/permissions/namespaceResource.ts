@@ -6,7 +6,9 @@ import { createPermissionResourceRef } from '@backstage/plugin-permission-node';
 
 /** Identifies a namespace by its cluster and name. The namespace need not exist yet. @public */
 export interface NamespaceRef {
+  /** The name of the cluster, as listed in `agentWorkloads.clusters` in app-config. */
   cluster: string;
+  /** The name of a Kubernetes namespace, not of a namespace of the catalog. */
   namespace: string;
 }
 
@@ -18,7 +20,9 @@ export interface NamespaceResource extends NamespaceRef {
 
 /** A permission filter that matches namespaces whose `property` has one of the `values`. @public */
 export interface NamespaceFilter {
+  /** Which fact about the namespace is compared with `values`. */
   property: keyof NamespaceResource;
+  /** The accepted values. One of them must match, so an empty list matches no namespace. */
   values: string[];
 }
 

@@ -7,8 +7,11 @@ import type { HistoryFilter } from '../../storage/history/History';
 
 /** Identifies a workload by its cluster, namespace and name. @public */
 export interface WorkloadRef {
+  /** The name of the workload's cluster, as listed in `agentWorkloads.clusters` in app-config. */
   cluster: string;
+  /** The Kubernetes namespace of the workload, not a namespace of the catalog. */
   namespace: string;
+  /** The name of the AgentWorkload resource. It can be reused after the workload is deleted. */
   name: string;
   /** Selects one of several workloads that have had this name. Default: the newest. */
   uid?: string;
