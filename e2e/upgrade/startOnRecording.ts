@@ -42,12 +42,15 @@ export async function startOnRecording(file: string) {
     throw error;
   });
   const portal = `http://127.0.0.1:${settings.portalPort}`;
-  const people = await signInAll(portal);
   const stop = async () => {
     await product.stop();
     await server.stop();
     rmSync(dataDir, { recursive: true });
   };
+  const people = await signInAll(portal).catch(async (error: unknown) => {
+    await stop();
+    throw error;
+  });
   return { people, recorded, server, stop };
 }
 

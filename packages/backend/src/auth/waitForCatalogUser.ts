@@ -1,7 +1,7 @@
 import { NotFoundError } from '@backstage/errors';
 
-/** How long a first sign-in waits until the catalog has read the example users. */
-const PATIENCE_MS = 20_000;
+/** How long a first sign-in waits until the catalog has read the example users. A busy machine needs over 20 s. */
+const PATIENCE_MS = 50_000;
 const PAUSE_MS = 500;
 
 /**
