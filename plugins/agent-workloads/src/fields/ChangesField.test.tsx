@@ -71,6 +71,25 @@ describe('AgentWorkloadChanges', () => {
     );
   });
 
+  it('fills the review of something new before the lookup ends', async () => {
+    const api = new RecordedPortal();
+    jest.spyOn(api, 'listWorkloads').mockReturnValue(new Promise(() => {}));
+    const form = page({
+      namespace: { type: 'string' },
+      ...createForm({}).schema.properties,
+      summary: {
+        type: 'array',
+        items: { type: 'string' },
+        'ui:field': 'AgentWorkloadSummary',
+      },
+    });
+    await renderForm([form], { api, initial: PLACE });
+    await press('Review');
+    expect(
+      await screen.findByRole('row', { name: /^Summary/ }),
+    ).toHaveTextContent('This is new.');
+  });
+
   it('says that nothing exists, or that nothing changes', async () => {
     const { answers: initial } = FORM;
     const { created } = await renderForm([PIPELINE], { initial });

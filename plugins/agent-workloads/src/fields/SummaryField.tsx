@@ -2,7 +2,7 @@ import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-
 import { useEnvironment } from '../shared/hooks/useEnvironments';
 import { useText } from '../shared/hooks/useText';
 import { formatChangesTitle, listChangeWarnings } from './ChangeList';
-import { readLinkedValues } from './fieldProps';
+import { NEW, readLinkedValues } from './fieldProps';
 import { trimCommonLines } from './listChanges';
 import { listRemovalEffects } from './RemovalField';
 import { type ChangeOptions, useChanges } from './useChanges';
@@ -40,8 +40,10 @@ function RemovalSummary(props: Props) {
 
 function ChangeSummary(props: Props) {
   const t = useText();
-  const { query, changes } = useChanges(props);
+  const { query, answers, changes } = useChanges(props);
   const { existing, refusal } = query.data ?? {};
+  // The review can open before the lookup ends, but only if the name is free.
+  const isNew = query.data !== undefined || answers.basis === NEW;
   const shorten = (text: string) =>
     text.length > MAX_VALUE_LENGTH
       ? `${text.slice(0, MAX_VALUE_LENGTH)}…`
@@ -49,7 +51,7 @@ function ChangeSummary(props: Props) {
   const listLines = () => {
     if (refusal !== undefined)
       return [t('fields.changes.unreadable', { reason: refusal })];
-    if (!existing) return query.data ? [t('fields.changes.new')] : [];
+    if (!existing) return isNew ? [t('fields.changes.new')] : [];
     const lines = [
       ...changes.map(({ title, before, after }) => {
         const texts = trimCommonLines(before, after).map(shorten);
