@@ -103,6 +103,26 @@ describe('LaunchPage', () => {
     expect(launch.mock.calls[0]?.[0].parameters).toEqual({ suffix: '' });
   });
 
+  it('links to the form of a pipeline only if the user may change it', async () => {
+    const path = '/pipelines/embedded/agent-workloads-demo';
+    const { api } = await renderPages(`${LAUNCH}/ours`, {
+      pipelines: [
+        aPipeline({ name: 'ours', title: 'Ours', mayChange: true }),
+        aPipeline({ name: 'theirs', title: 'Theirs', mayChange: false }),
+      ],
+      answers: new Map([
+        [`${path}/ours/form`, {}],
+        [`${path}/theirs/form`, { locked: true }],
+      ]),
+    });
+    await screen.findByRole('link', { name: 'Change this pipeline' });
+    const getForm = jest.spyOn(api, 'getPipelineForm');
+    await choosePipeline(/Theirs/);
+    expect(screen.queryByText('Change this pipeline')).toBeNull();
+    // Otherwise the link could still appear when the form has loaded.
+    expect(getForm).not.toHaveBeenCalled();
+  });
+
   it('folds parameters that have a default', async () => {
     const parameters = [
       { name: 'customer', required: true },

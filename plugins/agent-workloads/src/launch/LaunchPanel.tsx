@@ -323,6 +323,7 @@ export const LaunchPanel = (props: {
         </ButtonRow>
         {pipeline?.kind === 'WorkflowTemplate' &&
           !pipeline.connected &&
+          pipeline.mayChange &&
           !schedule && <ChangeLink {...pipeline} pipeline={pipeline.name} />}
         {JSON.stringify({ typed, repeat }) !== JSON.stringify(initial) && (
           <Button
