@@ -1,4 +1,4 @@
-import { copyFile, readFile } from 'node:fs/promises';
+import { chmod, copyFile, readFile } from 'node:fs/promises';
 import { agentPath, type Environment, reportProgress } from '../environment';
 import { readRequest, writeOutput } from '../files';
 import { Git } from '../git/Git';
@@ -30,5 +30,8 @@ export async function checkout(environment: Environment): Promise<void> {
   }
   const source: Source = { repository, baseBranch, baseCommit, folder };
   await writeOutput(environment, 'source.json', source);
-  await copyFile(pack, agentPath(environment, 'out/source.pack'));
+  const output = agentPath(environment, 'out/source.pack');
+  await copyFile(pack, output);
+  // Git's packs are read-only, so only root could repeat this step in the same folder.
+  await chmod(output, 0o644);
 }
