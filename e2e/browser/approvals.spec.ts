@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { parse } from 'yaml';
 import { hasEnded, Person } from '../Person';
 import { EmbeddedApi } from './EmbeddedApi';
@@ -17,6 +17,10 @@ async function applyPipeline(cluster = new EmbeddedApi()): Promise<void> {
   if (!(await cluster.get(`${PIPELINES}/approvals`)))
     await cluster.create(PIPELINES, parse(readFileSync(PIPELINE, 'utf8')));
 }
+
+/** Our link, which every supported Backstage shows. Since 1.57, its own button stays visible too. */
+const selectRetry = (page: Page) =>
+  page.getByTestId('output-box').getByRole('button', { name: 'Retry' }).click();
 
 test('a template waits for a decision, and goes on with the answer of the approver', async ({
   rita,
@@ -42,7 +46,7 @@ test('a template waits for a decision, and goes on with the answer of the approv
     petra.getByText('Approved. Select Retry to finish'),
   ).toBeVisible();
 
-  await rita.getByRole('button', { name: 'Retry', exact: true }).click();
+  await selectRetry(rita);
   await expect(
     rita.getByText(`The database ${name} is created in us-east with 100 GB.`),
   ).toBeVisible();
@@ -71,6 +75,6 @@ for (const [decision, says] of [
     if (decision === 'none') await petra.until(workload, hasEnded);
     else await petra.decide(workload, { decision, comment: 'Too large' });
 
-    await rita.getByRole('button', { name: 'Retry', exact: true }).click();
+    await selectRetry(rita);
     await expect(rita.getByText(says).first()).toBeVisible();
   });

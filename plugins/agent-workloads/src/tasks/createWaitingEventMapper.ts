@@ -5,8 +5,8 @@ const UNDECIDED = 'UndecidedError';
 
 /**
  * Returns a stateful mapper for one task's events, which rewrites the failure
- * events of a task that is only waiting for approval. Backstage hides its Retry
- * button if a task has no error, so the output gets a Retry link.
+ * events of a task that is only waiting for approval. Before 1.57, Backstage
+ * hides its Retry button if a task has no error, so the output gets a Retry link.
  */
 export function createWaitingEventMapper(
   retryUrl: string,
