@@ -192,7 +192,7 @@ async function writeOutputs(
 ): Promise<void> {
   const title = `${count(file.pagesTotal, 'page')}, ${
     file.pagesFailed
-  } not read`;
+  } not fetched`;
   await folder.writeJsonArtifact(
     { artifact: 'pages', title },
     'pages.json',
