@@ -31,7 +31,12 @@ function registerListEnvironments({
     schema: {
       input: z =>
         z.object({
-          cluster: z.string().optional().describe('Only those of this cluster'),
+          cluster: z
+            .string()
+            .optional()
+            .describe(
+              'Lists only the environments in this cluster. Default: all clusters',
+            ),
         }),
       output: z =>
         z.object({
@@ -41,8 +46,15 @@ function registerListEnvironments({
               namespace: z.string(),
               title: z.string(),
               description: z.string().optional(),
-              owner: z.string().optional().describe('Entity ref'),
-              pipelines: z.array(z.string()),
+              owner: z
+                .string()
+                .optional()
+                .describe(
+                  'The entity ref of the group or user that owns the environment',
+                ),
+              pipelines: z
+                .array(z.string())
+                .describe('The names of its pipelines'),
               mayLaunch: z.boolean().describe('Whether you may launch there'),
             }),
           ),
@@ -56,7 +68,9 @@ function registerListEnvironments({
               }),
             )
             .optional()
-            .describe("Namespaces with a team's own Argo templates"),
+            .describe(
+              "Namespaces in which a team's existing Argo WorkflowTemplates are offered as pipelines",
+            ),
         }),
     },
     async action({ input, credentials }) {
@@ -97,28 +111,49 @@ function registerGetWorkload(services: CoreServices): void {
     name: 'get-workload',
     title: 'Get an agent workload',
     description:
-      'Tells how far a workload is: its phase, what it waits for, and why it failed.',
+      'Returns the status of a workload: its phase, the gates at which it is waiting, and the reason if it failed.',
     attributes: { readOnly: true, idempotent: true },
     schema: {
       input: z =>
         z.object({
-          cluster: z.string(),
-          namespace: z.string(),
-          name: z.string(),
+          cluster: z
+            .string()
+            .describe(
+              'The name of the cluster, as list-environments returns it',
+            ),
+          namespace: z.string().describe("The workload's namespace"),
+          name: z
+            .string()
+            .describe("The workload's name, as launch-workload returns it"),
         }),
       output: z =>
         z.object({
-          phase: z.string(),
+          phase: z
+            .string()
+            .describe(
+              'Pending, Running, Suspended (waiting at a gate), Completed or Failed',
+            ),
           state: z
             .string()
-            .describe('The phase, or Rejected when its gate ended the run'),
+            .describe(
+              "The same as the phase, except that it is Rejected instead of Failed if a gate wasn't approved",
+            ),
           shown: z
             .string()
-            .describe('The word that people see, e.g. NothingFound'),
-          objective: z.string(),
-          attempt: z.number(),
-          message: z.string().optional(),
-          waitingGates: z.array(z.string()).describe('Names of its gates'),
+            .describe(
+              'The status that Backstage displays, which can be more specific than the state, such as Blocked or Expired',
+            ),
+          objective: z.string().describe("The agent's task"),
+          attempt: z
+            .number()
+            .describe('The number of the current attempt, starting at 1'),
+          message: z
+            .string()
+            .optional()
+            .describe('What the workload is waiting for, or why it failed'),
+          waitingGates: z
+            .array(z.string())
+            .describe('The names of the gates that are waiting for a decision'),
         }),
     },
     async action({ input, credentials }) {
@@ -134,7 +169,7 @@ function registerLaunchWorkload(services: CoreServices): void {
     name: 'launch-workload',
     title: 'Launch an agent workload',
     description:
-      'Starts a pipeline of an environment in the name of the person who asks. Its gates wait for people and policy as always. When an answer is lost, call again with the same idempotencyKey: the result is the workload of the first call.',
+      "Runs a pipeline on behalf of the current user. The run still pauses at its gates until the policy or approvers decide. If you get no response, call again with the same idempotencyKey, which returns the first call's workload instead of launching another.",
     // It creates something but deletes nothing.
     attributes: { readOnly: false, destructive: false, idempotent: true },
     schema: {
@@ -145,24 +180,54 @@ function registerLaunchWorkload(services: CoreServices): void {
             .min(8)
             .max(128)
             .describe(
-              'A new random text for each launch, e.g. a UUID; the same one only to repeat a call',
+              'A unique value for each launch, such as a UUID. Reuse it only to retry the same call',
             ),
-          cluster: z.string(),
-          namespace: z.string(),
-          pipeline: z.string().describe('One of the environment'),
-          objective: z.string().min(1).max(32_768),
-          targetUrls: z.array(z.string().max(1024)).max(50).optional(),
+          cluster: z
+            .string()
+            .describe(
+              'The name of the cluster, as list-environments returns it',
+            ),
+          namespace: z
+            .string()
+            .describe(
+              'The namespace to launch in, as list-environments returns it',
+            ),
+          pipeline: z
+            .string()
+            .describe('The name of a pipeline in that namespace'),
+          objective: z
+            .string()
+            .min(1)
+            .max(32_768)
+            .describe('The task for the agent, in natural language'),
+          targetUrls: z
+            .array(z.string().max(1024))
+            .max(50)
+            .optional()
+            .describe(
+              'The websites for the agent to work on, if the pipeline takes any',
+            ),
           owner: z
             .string()
             .optional()
-            .describe('Entity ref: you or a group of yours'),
-          parameters: z.record(z.string(), z.string().max(32_768)).optional(),
+            .describe(
+              "The entity ref of the workload's owner: the current user, which is the default, or one of their groups",
+            ),
+          parameters: z
+            .record(z.string(), z.string().max(32_768))
+            .optional()
+            .describe("Values for the pipeline's parameters, by name"),
         }),
       output: z =>
         z.object({
-          name: z.string(),
-          uid: z.string(),
-          warnings: z.array(z.string()).optional(),
+          name: z
+            .string()
+            .describe("The workload's name. Pass it to get-workload"),
+          uid: z.string().describe("The workload's Kubernetes UID"),
+          warnings: z
+            .array(z.string())
+            .optional()
+            .describe('Possible problems that did not prevent the launch'),
         }),
     },
     async action({ input, credentials }) {
@@ -176,7 +241,6 @@ function registerLaunchWorkload(services: CoreServices): void {
         const { workload, warnings = [] } = await launchWorkload(
           { ...services, credentials },
           { cluster, namespace, pipeline: { name: pipeline }, ...rest },
-
           idempotencyKey,
         );
         const { name, uid } = workload.metadata;

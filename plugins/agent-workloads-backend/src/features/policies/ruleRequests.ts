@@ -98,7 +98,7 @@ export function registerAddRule(context: PolicyServices): void {
     name: ADD_RULE,
     title: 'Add a rule that somebody asked for',
     description:
-      'Adds a rule to the policy of a pipeline. Only for the requests that the portal makes when an approver asks for an offered rule.',
+      "Adds an auto-approval rule to a pipeline's policy. Backstage proposes this action when an approver selects Request this rule. Do not call it yourself.",
     attributes: { readOnly: false, destructive: false, idempotent: true },
     schema: {
       input: z =>

@@ -7,20 +7,38 @@ export function registerDeleteEnvironment(services: CoreServices): void {
     name: 'delete-environment',
     title: 'Delete a pipeline environment',
     description:
-      'Removes an environment with everything in its namespace, after its workloads are archived. That includes all files of an S3 server or database installed in it. Call it again until the state is Removed. With dryRun it only tells what would go: show its dataLoss to the user first.',
+      'Removes an environment with everything in its namespace, after its workloads are archived. That includes all files of an S3 server or database installed in it. Call it again until the state is Removed. Call it with dryRun first, and show the returned dataLoss to the user.',
     attributes: { readOnly: false, destructive: true, idempotent: true },
     schema: {
       input: z =>
         z.object({
-          cluster: z.string(),
-          namespace: z.string(),
-          dryRun: z.boolean().default(false),
+          cluster: z
+            .string()
+            .describe(
+              'The name of the cluster, as list-environments returns it',
+            ),
+          namespace: z.string().describe("The environment's namespace"),
+          dryRun: z
+            .boolean()
+            .default(false)
+            .describe('If true, only lists what would be deleted'),
         }),
       output: z =>
         z.object({
-          state: z.enum(['Planned', 'Removing', 'Removed']),
-          message: z.string().optional(),
-          remaining: z.array(z.string()).describe('Kind and name'),
+          state: z
+            .enum(['Planned', 'Removing', 'Removed'])
+            .describe(
+              'Planned after a dry run, Removing while objects are being deleted, and Removed once the environment is gone',
+            ),
+          message: z
+            .string()
+            .optional()
+            .describe('The progress of the removal'),
+          remaining: z
+            .array(z.string())
+            .describe(
+              "The kinds and names of the environment's objects that still exist",
+            ),
           dataLoss: z
             .array(z.string())
             .optional()

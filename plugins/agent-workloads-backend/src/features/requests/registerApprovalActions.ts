@@ -24,7 +24,7 @@ function registerRequestApproval(services: CoreServices): void {
     name: 'request-approval',
     title: 'Ask people for an approval',
     description:
-      'Asks other people before something happens. After their approval, the portal runs each action that has "use". Use this to run a software template: {"id": "db", "title": "New database", "use": "scaffolder:execute-template", "parameters": {"templateRef": "template:default/database", "values": {"name": "shop"}}}. Give the user the url, and read the answer later with get-approval. People can take days. The whole call must stay below 100 KiB, including files: for more, give a link.',
+      'Requests approval for a list of actions. After the approval, Backstage runs each action that has "use". Use this to run a software template: {"id": "db", "title": "New database", "use": "scaffolder:execute-template", "parameters": {"templateRef": "template:default/database", "values": {"name": "shop"}}}. Give the user the url, and read the decision later with get-approval. Approvers can take days. The whole call must be smaller than 100 KiB, so link to larger files instead of sending them.',
     attributes: { readOnly: false, destructive: false, idempotent: true },
     schema: {
       input: z =>
@@ -35,43 +35,59 @@ function registerRequestApproval(services: CoreServices): void {
               .min(8)
               .max(128)
               .describe(
-                'A new random text for each request, e.g. a UUID; the same one only to repeat a call',
+                'A unique value for each request, such as a UUID. Reuse it only to retry the same call',
               ),
             title: z
               .string()
               .min(1)
               .max(1024)
-              .describe('What people decide about'),
-            description: z.string().max(4096).nullish().describe('Why'),
-            confidence: optional(z, z.number().min(0).max(1)),
-            actions: z.array(
-              z
-                .object({
-                  id: z.string(),
-                  title: z.string().describe('What happens, in a few words'),
-                  kind: z
-                    .string()
-                    .nullish()
-                    .describe('Without "use": the tool that you will call'),
-                  use: z
-                    .string()
-                    .nullish()
-                    .describe(
-                      'An action that the portal runs, as plugin:name, with a colon where the name of its tool has a dot. Without it, you do the action yourself after the approval',
-                    ),
-                  parameters: z
-                    .record(z.unknown())
-                    .nullish()
-                    .describe('The input of the action'),
-                  independent: z
-                    .boolean()
-                    .nullish()
-                    .describe(
-                      'True if it needs no other action. If it has "use" and the rules allow it, it runs before people decide about the others',
-                    ),
-                })
-                .passthrough(),
+              .describe(
+                'What is to be approved. Approvers see it as the heading',
+              ),
+            description: z
+              .string()
+              .max(4096)
+              .nullish()
+              .describe('Background that helps approvers decide'),
+            confidence: optional(z, z.number().min(0).max(1)).describe(
+              'Your confidence in the actions, from 0 to 1, for the policy',
             ),
+            actions: z
+              .array(
+                z
+                  .object({
+                    id: z
+                      .string()
+                      .describe('An ID that is unique in this request'),
+                    title: z
+                      .string()
+                      .describe('What the action does, in a few words'),
+                    kind: z
+                      .string()
+                      .nullish()
+                      .describe(
+                        'For an action without "use", the name of the tool that you will call',
+                      ),
+                    use: z
+                      .string()
+                      .nullish()
+                      .describe(
+                        'The Backstage action to run after the approval, as plugin:name. That is the name of its tool, with a colon instead of the dot. If you omit this, you carry out the action yourself',
+                      ),
+                    parameters: z
+                      .record(z.unknown())
+                      .nullish()
+                      .describe('The input of the action'),
+                    independent: z
+                      .boolean()
+                      .nullish()
+                      .describe(
+                        'True if the action does not depend on the others. If it has "use" and the policy allows it, it runs before approvers decide on the rest',
+                      ),
+                  })
+                  .passthrough(),
+              )
+              .describe('The actions to approve'),
             questions: z
               .array(
                 z
@@ -83,44 +99,98 @@ function registerRequestApproval(services: CoreServices): void {
                   .passthrough(),
               )
               .nullish()
-              .describe('What approvers must answer'),
+              .describe(
+                'Questions that an approver must answer in order to approve',
+              ),
             files: z
               .array(
                 z.object({
-                  name: z.string().min(1).max(128).describe('E.g. plan.md'),
-                  text: z.string().nullish(),
-                  base64: z.string().nullish(),
+                  name: z
+                    .string()
+                    .min(1)
+                    .max(128)
+                    .describe('The file name, such as plan.md'),
+                  text: z
+                    .string()
+                    .nullish()
+                    .describe('The content of a text file'),
+                  base64: z
+                    .string()
+                    .nullish()
+                    .describe('The Base64-encoded content of a binary file'),
                 }),
               )
               .max(20)
               .nullish()
-              .describe('Evidence for the approvers'),
+              .describe('Supporting files for approvers to review'),
             approvers: optional(
               z,
               z.array(z.string().max(253)).max(40),
-            ).describe('Entity refs of users and groups. There is a default'),
-            requiredApprovals: optional(z, z.number().int().min(1).max(10)),
-            mustInclude: optional(z, z.array(z.string().max(253)).max(12)),
-            mode: optional(z, z.enum(['Manual', 'PolicyThenManual'])),
+            ).describe(
+              'The entity refs of the users and groups who may decide. Omit this to use the configured approvers',
+            ),
+            requiredApprovals: optional(
+              z,
+              z.number().int().min(1).max(10),
+            ).describe('How many different people must approve'),
+            mustInclude: optional(
+              z,
+              z.array(z.string().max(253)).max(12),
+            ).describe(
+              'The entity refs of groups that must each have a member approve',
+            ),
+            mode: optional(z, z.enum(['Manual', 'PolicyThenManual'])).describe(
+              'With Manual, the default, approvers decide. With PolicyThenManual, the policy can auto-approve',
+            ),
             timeout: optional(
               z,
               z.number().int().min(30).max(604_800),
-            ).describe('Seconds that people have; default: three days'),
-            webhook: z.string().max(2048).nullish(),
-            metadata: optional(z, z.record(z.unknown())).describe(
-              'Your own data, at most 4 KiB. It comes back in the answer',
+            ).describe(
+              'How many seconds approvers have to decide. Default: three days, unless configured otherwise',
             ),
-            cluster: z.string().max(63).nullish(),
-            namespace: z.string().max(63).nullish(),
-            pipeline: z.string().max(253).nullish(),
+            webhook: z
+              .string()
+              .max(2048)
+              .nullish()
+              .describe(
+                'A URL that receives the decision. Its origin must be allowed in app-config',
+              ),
+            metadata: optional(z, z.record(z.unknown())).describe(
+              'Your own data, at most 4 KiB, which get-approval returns unchanged',
+            ),
+            cluster: z
+              .string()
+              .max(63)
+              .nullish()
+              .describe('Omit this to use the default cluster for requests'),
+            namespace: z
+              .string()
+              .max(63)
+              .nullish()
+              .describe('Omit this to use the default namespace for requests'),
+            pipeline: z
+              .string()
+              .max(253)
+              .nullish()
+              .describe(
+                'The pipeline whose policy applies. Omit this to use the default one for requests',
+              ),
           })
           .strict(),
       output: z =>
         z.object({
-          id: z.string().describe('For get-approval'),
-          url: z.string().describe('The page where people decide'),
-          isNew: z.boolean().describe('False if this key has asked before'),
-          warnings: z.array(z.string()),
+          id: z.string().describe("The request's ID. Pass it to get-approval"),
+          url: z
+            .string()
+            .describe('The URL of the page on which approvers decide'),
+          isNew: z
+            .boolean()
+            .describe(
+              'False if an earlier call with the same idempotencyKey created the request',
+            ),
+          warnings: z
+            .array(z.string())
+            .describe('Possible problems that did not prevent the request'),
         }),
     },
     async action({ input: { idempotencyKey, ...sent }, credentials }) {
@@ -148,14 +218,17 @@ function registerGetApproval(services: CoreServices, polls: LongPolls): void {
     name: 'get-approval',
     title: 'Get the answer to a request for approval',
     description:
-      'Returns the answer to a request. Go ahead as planned only if mayProceed is true. While isHeld is true, do nothing, and tell the user the message. Otherwise, if the state is Approved without mayProceed, actions are still running or have failed, or approvers edited or excluded some: wait for isEnded, and tell the user. Never do more than the actions in the answer, with the parameters that they have there. The portal runs those with "use": do not run them again. Their "result" says how far it is. The portal has begun those in "early" in any state, also after a rejection.',
+      'Returns the state of an approval request, and its decision. Go ahead as planned only if mayProceed is true. While isHeld is true, do nothing, and tell the user the message. Otherwise, if the state is Approved without mayProceed, actions are still running or have failed, or approvers edited or excluded some: wait for isEnded, and tell the user. Never do more than the actions in the answer, with the parameters that they have there. Backstage runs the actions that have "use", and reports their progress in "result", so do not run them yourself. It has already started those in "early", even if the request was rejected.',
     attributes: { readOnly: true, idempotent: true },
     schema: {
       input: z =>
         z.object({
-          id: z.string().max(253),
+          id: z
+            .string()
+            .max(253)
+            .describe('The ID that request-approval returned'),
           wait: optional(z, z.number().int().min(0)).describe(
-            'Seconds to wait for the final answer, at most 25',
+            'How many seconds to wait for the request to end, at most 25',
           ),
         }),
       output: createApprovalSchema,
@@ -178,7 +251,13 @@ function registerWithdrawApproval(services: CoreServices): void {
       'Withdraws a request that is no longer needed. People can no longer decide, and no further action starts. Actions that already ran are not undone. If isStopped is false in the answer, the request had already ended.',
     attributes: { readOnly: false, destructive: true, idempotent: true },
     schema: {
-      input: z => z.object({ id: z.string().max(253) }),
+      input: z =>
+        z.object({
+          id: z
+            .string()
+            .max(253)
+            .describe('The ID that request-approval returned'),
+        }),
       output: createApprovalSchema,
     },
     async action({ input: { id }, credentials }) {
@@ -208,46 +287,74 @@ function createApprovalSchema(z: typeof zod) {
       .describe(
         'Pending, Waiting, Approved, Rejected, SentBack, Expired or Failed',
       ),
-    message: z.string(),
+    message: z
+      .string()
+      .describe('What the request is waiting for, or how it ended'),
     mayProceed: z
       .boolean()
       .describe(
-        'Approved with nothing edited or excluded, not stopped, and all actions with "use" are done',
+        'True if you may go ahead exactly as proposed: the request is approved, nothing was edited or excluded, it is not stopped or on hold, and all actions with "use" are done',
       ),
     isStopped: z
       .boolean()
-      .describe('Withdrawn, stopped, or revoked by a deletion'),
+      .describe(
+        'True if somebody withdrew the request, stopped its workload, or revoked it by deleting the workload',
+      ),
     isEnded: z
       .boolean()
       .describe(
-        'False while people decide, while actions run, and while it is held',
+        'True once the request has finished. False while it is undecided or on hold, and while Backstage runs its actions',
       ),
     isHeld: z
       .boolean()
       .optional()
       .describe(
-        'An emergency stop, or the policy after one, holds the request, even if it is approved',
+        'True while the request is on hold, even if it is approved. An emergency stop causes a hold, which the policy can extend after the stop',
       ),
-    url: z.string(),
+    url: z.string().describe("The URL of the request's page in Backstage"),
     policyReasons: z
       .array(z.string())
       .optional()
-      .describe('Why the policy did not approve'),
-    by: z.array(z.string()).describe('Who decided'),
-    comments: z.array(z.object({ by: z.string(), text: z.string() })),
-    actions: z.array(z.record(z.unknown())).describe('What is approved'),
-    excluded: z.array(z.string()).describe('Ids of actions that must not run'),
+      .describe(
+        'Why the policy denied the request or some of its actions, or did not auto-approve it',
+      ),
+    by: z
+      .array(z.string())
+      .describe('Who decided: the entity refs of users, or "policy"'),
+    comments: z
+      .array(z.object({ by: z.string(), text: z.string() }))
+      .describe("The approvers' comments"),
+    actions: z
+      .array(z.record(z.unknown()))
+      .describe("The approved actions, including the approvers' edits"),
+    excluded: z
+      .array(z.string())
+      .describe(
+        'The IDs of the actions that were excluded or denied, and must not run',
+      ),
     early: z
       .array(z.record(z.unknown()))
       .optional()
-      .describe('What the portal began before people decided'),
+      .describe(
+        'Actions that the policy allowed, and that Backstage started before approvers decided',
+      ),
     changes: z
       .record(z.unknown())
       .optional()
-      .describe('With SentBack: what the approver edited and excluded'),
-    answers: z.record(z.unknown()),
-    metadata: z.record(z.unknown()).optional(),
-    webhookProblem: z.string().optional(),
+      .describe(
+        'If the state is SentBack, the edits and exclusions that the approver wants in the next request',
+      ),
+    answers: z
+      .record(z.unknown())
+      .describe("The approvers' answers, by question ID"),
+    metadata: z
+      .record(z.unknown())
+      .optional()
+      .describe('The metadata that you sent with the request'),
+    webhookProblem: z
+      .string()
+      .optional()
+      .describe('Why the last call of the webhook failed'),
   });
 }
 
