@@ -605,7 +605,8 @@ export interface Config {
     artifacts?: {
       /**
        * How long the backend waits when it reads a proposal, a result or other evidence from S3,
-       * from 100 to 120000 milliseconds. Default: `10000`.
+       * from 100 to 120000 milliseconds. A read that times out is retried, and never counts as a
+       * missing file. Default: `10000`.
        */
       timeoutMs?: number;
       /**
