@@ -6562,7 +6562,7 @@ export const spec = {
               "strict",
               "permissive"
             ],
-            "description": "How cautious the default policy is about auto-approving. Unlike `permissive`, `strict` checks every action's confidence, assumes that actions are destructive unless they say otherwise, and tolerates fewer failed pages."
+            "description": "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%."
           }
         }
       },
@@ -10820,7 +10820,7 @@ export const spec = {
               "strict",
               "permissive"
             ],
-            "description": "How cautious the default policy is about auto-approving. Unlike `permissive`, `strict` checks every action's confidence, assumes that actions are destructive unless they say otherwise, and tolerates fewer failed pages."
+            "description": "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%."
           },
           "approval": {
             "$ref": "#/components/schemas/ApprovalRules"

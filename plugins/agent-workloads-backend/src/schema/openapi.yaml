@@ -1823,7 +1823,7 @@ components:
         onTimeout: { type: string, description: 'What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting. `Escalate`: those in `escalateTo` can decide too, until a second deadline.', enum: [Reject, Hold, Escalate] }
         escalateTo: { type: array, maxItems: 16, description: 'The entity refs of the users and groups who can also decide after the first deadline, if `onTimeout` is `Escalate`.', items: { type: string, maxLength: 253 } }
         threshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string from 0 to 1, such as `0.95`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
-        opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. Unlike `permissive`, `strict` checks every action's confidence, assumes that actions are destructive unless they say otherwise, and tolerates fewer failed pages." }
+        opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%." }
     GateTerms:
       description: "The approval settings in effect at a gate: the strictest combination of app-config, the pipeline and the workload's spec."
       allOf:
@@ -3038,7 +3038,7 @@ components:
             kind: { type: string, enum: [WorkflowTemplate, ClusterWorkflowTemplate], description: Whether the pipeline is a namespaced or a cluster-wide Argo template. }
         parameters: { type: object, maxProperties: 64, additionalProperties: { type: string, maxLength: 32768 }, description: "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted." }
         autoApproveThreshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string such as `0.95`. Takes precedence over `approval.threshold`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
-        opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. Unlike `permissive`, `strict` checks every action's confidence, assumes that actions are destructive unless they say otherwise, and tolerates fewer failed pages." }
+        opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%." }
         approval: { $ref: '#/components/schemas/ApprovalRules' }
         timeouts:
           type: object

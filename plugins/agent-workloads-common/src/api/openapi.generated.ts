@@ -2191,7 +2191,7 @@ export interface components {
             /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string from 0 to 1, such as `0.95`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. */
             threshold?: string;
             /**
-             * @description How cautious the default policy is about auto-approving. Unlike `permissive`, `strict` checks every action's confidence, assumes that actions are destructive unless they say otherwise, and tolerates fewer failed pages.
+             * @description How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%.
              * @enum {string}
              */
             opaPolicy?: "strict" | "permissive";
@@ -3825,7 +3825,7 @@ export interface components {
             /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string such as `0.95`. Takes precedence over `approval.threshold`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. */
             autoApproveThreshold?: string;
             /**
-             * @description How cautious the default policy is about auto-approving. Unlike `permissive`, `strict` checks every action's confidence, assumes that actions are destructive unless they say otherwise, and tolerates fewer failed pages.
+             * @description How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%.
              * @enum {string}
              */
             opaPolicy?: "strict" | "permissive";
