@@ -1,5 +1,5 @@
-# Like ../approvals, but without the parts for agents: the provisioner, and the roles for pods, buckets and kubectl.
-# A release has it as approvals.yaml. Guide: docs/how-to/add-approvals.md.
+# Installs ../approvals without what only agents need: the service account that creates namespaces, and the roles for
+# pods, S3 buckets and kubectl users. Releases ship it as approvals.yaml. Guide: docs/how-to/add-approvals.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,5 +1,5 @@
-# Steps after a gate read the approved actions from a ConfigMap, so only the backend may create it. Updates need no rule,
-# because the backend makes the ConfigMap immutable.
+# The steps after an approval gate run the actions that are listed in a ConfigMap, so only the Backstage backend may
+# create that ConfigMap. Updates need no rule, because the backend makes it immutable.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,6 +1,6 @@
-# A trial run shows that an environment is isolated, so the namespace's editors must not be able to influence it. This
-# reserves its WorkflowTemplate, Workflows and pods for the backend, for whoever manages the Namespace itself, and for
-# controllers with cluster-wide permissions, such as Argo's.
+# A trial run is a Workflow that tests whether a namespace's NetworkPolicies are enforced. So that the namespace's
+# editors can't fake its result, this policy reserves its WorkflowTemplate, Workflows and pods for the Backstage
+# backend, for whoever manages the Namespace itself, and for controllers with cluster-wide permissions, such as Argo's.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -22,7 +22,7 @@ spec:
         resources: [pods, pods/attach, pods/ephemeralcontainers, pods/exec]
   matchConditions:
     - name: trial
-      # A request with generateName has no name, but its object does.
+      # On CREATE, reads the name from the object, because request.name is empty if the client uses generateName.
       expression: >-
         (request.operation == 'CREATE' ? object.metadata.name : request.name).startsWith('agent-workloads-trial')
   variables:

@@ -1,5 +1,6 @@
-# Only the backend may create the Workflows of workloads, and their approval terms can't change afterwards. This policy
-# can't protect their nodes, which Argo updates in the same object. The backend's seals detect tampering there.
+# Only the Backstage backend may create the Workflow of an AgentWorkload, or write its approval rules (the annotation
+# agent-workloads.io/terms). This policy can't protect status.nodes, which Argo updates in the same object. The backend
+# detects forged approvals there, because it signs its own with a secret key.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -32,7 +33,8 @@ spec:
       expression: 'oldObject == null ? optional.none() : oldObject.metadata.?labels[?variables.uid]'
     - name: uidAfter
       expression: object.metadata.?labels[?variables.uid]
-    # "argo retry" removes this label to restart a finished run.
+    # "argo retry" removes the completed label to restart a finished run. A validation below forbids that, because the
+    # steps would act again without a new approval.
     - name: completed
       expression: "'workflows.argoproj.io/completed'"
     - name: completedBefore
@@ -45,13 +47,15 @@ spec:
       expression: 'oldObject == null ? optional.none() : oldObject.metadata.?annotations[?variables.prefix]'
     - name: prefixAfter
       expression: object.metadata.?annotations[?variables.prefix]
-    # Argo builds S3 keys from these parameters, and stores a log under them even if the step refuses to start.
+    # The allowed values of the Workflow parameters job_id and prefix. They are checked at admission, because Argo
+    # builds S3 keys from them, and stores a log under such a key even if the step itself refuses the value.
     - name: storageKeys
       expression: >-
         {'job_id': '^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$',
         'prefix': '^[a-zA-Z0-9_][-a-zA-Z0-9_]*([.][-a-zA-Z0-9_]+)*(/[a-zA-Z0-9_][-a-zA-Z0-9_]*([.][-a-zA-Z0-9_]+)*)*$'}
   validations:
-    # Runs in a connected namespace have no prefix annotation, and these names mean nothing special there.
+    # Checks job_id and prefix only in Workflows with the prefix annotation. Those from a team's own templates (in a
+    # connected namespace) don't have it, and may use these parameter names for something else.
     - expression: >-
         request.operation != 'CREATE' || !variables.prefixAfter.hasValue() ||
         !has(object.spec.arguments) || !has(object.spec.arguments.parameters) ||
@@ -65,7 +69,8 @@ spec:
       reason: Forbidden
       messageExpression: >-
         'only the portal writes the annotation ' + variables.terms + '; to run a workload again, ask in the portal'
-    # Otherwise, somebody could write the terms while the label is absent, and so bypass this policy.
+    # Only the backend may add or remove the workload-uid label, because this policy matches Workflows by it. Otherwise,
+    # somebody could remove the label, change the approval rules, and put the label back.
     - expression: variables.uidBefore == variables.uidAfter || variables.portal
       reason: Forbidden
       messageExpression: >-

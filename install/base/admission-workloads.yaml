@@ -73,8 +73,8 @@ spec:
   policyName: agent-workloads-requester
   validationActions: [Deny]
 ---
-# Warns about a workload outside an environment, because the backend reports nothing in namespaces that it doesn't watch. It
-# is only a warning, because the backend's config can also list namespaces by name.
+# Warns whoever applies a workload in a namespace without the label agent-workloads.io/environment, where the backend
+# would silently ignore it. It is only a warning, because the backend's config can also list namespaces by name.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

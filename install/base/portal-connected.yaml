@@ -18,18 +18,19 @@ rules:
   - apiGroups: [agent-workloads.io]
     resources: [agentworkloads/finalizers]
     verbs: [update]
-  # create: launches. update, patch: decisions and stops, because Argo keeps a Workflow's status in the object itself.
+  # The backend creates a Workflow to launch a run. It needs update and patch to record an approval or to stop the run,
+  # because Workflows have no status subresource.
   - apiGroups: [argoproj.io]
     resources: [workflows]
     verbs: [get, list, watch, create, update, patch]
   - apiGroups: [argoproj.io]
     resources: [workflowtemplates]
     verbs: [list, watch]
-  # The logs of steps whose pods still exist.
+  # Lets Backstage show a step's log for as long as its pod exists.
   - apiGroups: ['']
     resources: [pods/log]
     verbs: [get]
-  # After a stop, the backend checks that the pods have ended.
+  # After a user stops a run, the backend lists its pods to check that they have ended.
   - apiGroups: ['']
     resources: [pods]
     verbs: [list]

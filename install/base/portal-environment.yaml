@@ -9,7 +9,8 @@ metadata:
 rules:
   - apiGroups: [agent-workloads.io]
     resources: [agentworkloads]
-    # patch: to manage the archive finalizer. delete: for users who delete workloads in Backstage
+    # patch: for the finalizer that keeps a workload until its runs are archived. delete: for users who delete workloads
+    # in Backstage.
     verbs: [get, list, watch, create, patch, delete]
   # Users create, change and delete schedules in Backstage.
   - apiGroups: [agent-workloads.io]
@@ -22,22 +23,24 @@ rules:
   - apiGroups: [agent-workloads.io]
     resources: [agentworkloads/finalizers]
     verbs: [update]
-  # Ending a gate needs update and patch, because a Workflow has no status subresource.
+  # To resume a Workflow that waits for approval, the backend needs update and patch on the Workflow itself, because
+  # Workflows have no status subresource.
   - apiGroups: [argoproj.io]
     resources: [workflows]
     verbs: [get, list, watch, create, update, patch, delete]
   - apiGroups: [argoproj.io]
     resources: [workflowtemplates]
-    # get: to fill in the form that changes a pipeline
+    # get: the form "Change this pipeline" is prefilled from the pipeline's WorkflowTemplate.
     verbs: [get, list, watch]
   - apiGroups: ['']
     resources: [configmaps]
     resourceNames: [agent-workloads-environment]
     verbs: [list, watch]
-  # The backend passes the request and the approved actions to steps in ConfigMaps, which it can't change later.
+  # The backend passes a run's inputs and its approved actions to the steps in ConfigMaps. It gets no update permission,
+  # so it can't change them later.
   - apiGroups: ['']
     resources: [configmaps]
-    # list: to find policy ConfigMaps that Kustomize has renamed
+    # list: to find a ConfigMap with Rego policies even if Kustomize has added a hash to its name.
     verbs: [get, list, create]
   # Users edit the policies of pipelines in Backstage.
   - apiGroups: ['']
@@ -48,7 +51,8 @@ rules:
   - apiGroups: ['']
     resources: [pods/log]
     verbs: [get]
-  # After a stop, the backend checks that the pods have ended, and deletes the Workflows of those that ignore SIGTERM.
+  # After a user stops a run, the backend checks that its pods have ended. If one ignores SIGTERM, the backend deletes
+  # the Workflow.
   - apiGroups: ['']
     resources: [pods]
     verbs: [list]
@@ -61,7 +65,8 @@ rules:
     resources: [events]
     verbs: [get, list, create, update]
 ---
-# Needed only with `agentWorkloads.clusterTemplates: true`. The overlay cluster-wide binds it.
+# Lets the backend read ClusterWorkflowTemplates, which it needs only with `agentWorkloads.clusterTemplates: true`. The
+# overlay install/cluster-wide binds this role.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -13,8 +13,8 @@ metadata:
   name: agent-workloads-portal
 rules:
   # get: to check whether a namespace was deleted, and to read the UID of kube-system, which identifies the cluster in
-  # seals. list, watch: to find environments by label (agentWorkloads.namespaceSelector). This grants no access to the
-  # objects in a namespace.
+  # the data that the backend signs. list, watch: to find environments by label (agentWorkloads.namespaceSelector). This
+  # grants no access to the objects in a namespace.
   - apiGroups: ['']
     resources: [namespaces]
     verbs: [get, list, watch]

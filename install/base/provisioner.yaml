@@ -19,11 +19,12 @@ rules:
   - apiGroups: ['']
     resources: [namespaces]
     verbs: [get, create, patch, delete]
-  # To bind its own role in a new environment, where it has no other permissions yet.
+  # In a namespace that it has just created, the provisioner has no permissions yet, so it first binds its own role
+  # there.
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [rolebindings]
     verbs: [get, create, patch]
-  # get: to report which of these roles aren't installed
+  # get: lets Backstage report which of the ClusterRoles below aren't installed.
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [clusterroles]
     resourceNames:
@@ -38,7 +39,7 @@ rules:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [list]
-  # Static volumes need no StorageClass.
+  # If no StorageClass fits, the backend looks for pre-created PersistentVolumes before it reports a storage problem.
   - apiGroups: ['']
     resources: [persistentvolumes]
     verbs: [list]
@@ -75,7 +76,7 @@ rules:
         services,
       ]
     verbs: [get, list, create, patch, delete]
-  # Only to explain why a service doesn't become ready.
+  # Lets Backstage explain, from pods and events, why a service that it installed doesn't become ready.
   - apiGroups: ['']
     resources: [events, pods]
     verbs: [list]
@@ -139,7 +140,8 @@ spec:
       expression: "'system:serviceaccount:agent-workloads-system:agent-workloads-portal'"
     - name: provisionerUser
       expression: "'system:serviceaccount:agent-workloads-system:agent-workloads-provisioner'"
-    # The user names of a binding's subjects. A group has none.
+    # The subjects of a RoleBinding as Kubernetes user names, for the validations below. A Group becomes an empty
+    # string.
     - name: boundUsers
       expression: >-
         object.subjects.map(s, s.kind == 'ServiceAccount' ?
@@ -163,7 +165,8 @@ spec:
       messageExpression: >-
         'the provisioner makes only namespaces with the labels ' + variables.label + '=true and ' + variables.enforce +
         '=restricted'
-    # Older versions of the restricted Pod Security level allow more, and v1.0 allows nearly everything.
+    # Refuses a namespace that pins Pod Security to a version before v1.25. In older versions, the restricted level
+    # allows more, and in v1.0 nearly everything.
     - expression: >-
         !variables.isNamespace || object == null ||
         object.metadata.?labels[?variables.version].orValue('latest').matches('^(latest|v1[.](2[5-9]|[3-9][0-9]))$')
@@ -176,7 +179,8 @@ spec:
       reason: Forbidden
       messageExpression: >-
         'the provisioner works only in namespaces that are labelled ' + variables.label + '=true'
-    # The backend's roles allow ending gates, so the provisioner can't bind them to anybody else, including itself.
+    # Whoever has the backend's roles can resume a Workflow that waits for approval. So the provisioner may bind them
+    # only to the backend, and not to itself or anybody else.
     - expression: >-
         !variables.isBinding || object == null || !has(object.subjects) || variables.boundUsers.all(user,
         object.roleRef.name in ['agent-workloads-portal-environment', 'agent-workloads-portal-object-store'] ?

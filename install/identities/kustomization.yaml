@@ -35,7 +35,8 @@ replacements:
         fieldPaths: [subjects.0.name]
       - select: { kind: RoleBinding, name: agent-workloads-portal-object-store }
         fieldPaths: [subjects.0.name]
-      # In each of these expressions, the name is the first quoted string.
+      # The admission policies name the account in a CEL expression. `delimiter` and `index` replace the first quoted
+      # string there with your user name.
       - select:
           kind: ValidatingAdmissionPolicy
           labelSelector: app.kubernetes.io/part-of=agent-workloads

@@ -20,10 +20,11 @@ backend:
       agent-workloads: &limit
         window: 1 minute
         incomingRequestLimit: 1200
-        # Calls between plugins. Backstage's default list lacks the last form, which a dual-stack socket reports.
+        # Exempts localhost from the rate limit, because plugins call each other there. Backstage's default list lacks
+        # ::ffff:127.0.0.1, which is how a dual-stack socket reports localhost.
         ipAllowList: ['127.0.0.1', '::1', '::ffff:127.0.0.1']
       mcp-actions: *limit
-      # Registering an OAuth client needs no credentials.
+      # Also rate-limits the auth plugin, because anybody can register an OAuth client there without credentials.
       auth: *limit
   # MCP clients get the actions of these plugins, and agents can propose them.
   actions:
@@ -42,9 +43,11 @@ backend:
 
 auth:
   environment: production
-  # MCP clients sign in with OAuth: docs/how-to/connect-an-ai-tool.md. Keep agentWorkloads.approvals.requiredClaim with it.
+  # Lets MCP clients sign in with OAuth: docs/how-to/connect-an-ai-tool.md. Keep agentWorkloads.approvals.requiredClaim
+  # set, or a client could approve requests with its user's token.
   clientIdMetadataDocuments: { enabled: true }
-  # For clients that publish no metadata document, such as scripts. Needs @backstage/plugin-auth-backend before 0.31.
+  # Lets OAuth clients that publish no metadata document, such as scripts, register themselves. Remove this setting with
+  # @backstage/plugin-auth-backend 0.31 or later, which no longer supports it.
   experimentalDynamicClientRegistration: { enabled: true }
   experimentalRefreshToken: { enabled: true }
   session:
@@ -55,7 +58,8 @@ auth:
         metadataUrl: ${AGENT_WORKLOADS_OIDC_URL}
         clientId: ${AGENT_WORKLOADS_OIDC_CLIENT}
         clientSecret: ${AGENT_WORKLOADS_OIDC_SECRET}
-        # Without this, only users who already have a session at the identity provider can sign in.
+        # Lets the identity provider show its login page. Without `prompt: auto`, only users who already have a session
+        # there can sign in.
         prompt: auto
         signIn:
           resolvers:
@@ -108,18 +112,21 @@ agentWorkloads:
   # Where approval requests are created by default: docs/how-to/ask-for-approval.md.
   approvals:
     cluster: cluster
-    # An environment with the pipeline `approvals`: kubectl apply -n NAMESPACE -f examples/approvals/pipeline.yaml
-    # Without the variable, each request must name its namespace.
+    # The default namespace for approval requests. If the variable is unset, each request must name its namespace.
+    # It needs the pipeline `approvals`: kubectl apply -n NAMESPACE -f examples/approvals/pipeline.yaml
     namespace: ${AGENT_WORKLOADS_APPROVALS_NAMESPACE}
     # Who is asked to approve new auto-approval rules. They need the permission agentworkload.pipeline.govern.
     governors: [group:default/platform]
     maxOpenRequests: 100
-    # The image of this repository adds this claim at sign-in. In your own image, the sign-in resolver must add it, or
-    # nobody can decide: docs/how-to/connect-an-ai-tool.md#keep-mcp-clients-from-deciding.
+    # Only tokens with this claim can approve or reject, which keeps MCP clients from deciding. This repository's image
+    # adds the claim at sign-in. In your own image, the sign-in resolver must add it, or nobody can decide:
+    # docs/how-to/connect-an-ai-tool.md#keep-mcp-clients-from-deciding.
     requiredClaim: interactive
   policy:
     settings:
-      # The most that team rules may auto-approve in each pipeline: docs/how-to/team-rules.md. Remove it to turn them off.
+      # Teams can write rules that auto-approve what the platform's policy would send to people. This setting limits,
+      # per pipeline, which objections they may overrule, and how much per day. Remove it to turn such rules off.
+      # Guide: docs/how-to/team-rules.md.
       teams_may_overrule:
         reasons: [confidence-low, confidence-unknown, action-confidence-low]
         amountPerDay: { EUR: 500 }

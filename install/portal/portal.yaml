@@ -71,7 +71,8 @@ spec:
         # Your company's CA certificates, in the key ca.crt. To trust them, also set NODE_EXTRA_CA_CERTS=/ca/ca.crt.
         - name: ca
           configMap: { name: agent-workloads-ca, optional: true }
-        # The provisioner's token. A projected volume could only hold a token of the pod's own account.
+        # The token of the service account that creates namespaces for Backstage users. It comes from a Secret, because
+        # a projected token can only be that of the pod's own account.
         - name: provisioner
           secret:
             secretName: agent-workloads-provisioner-token

@@ -2,7 +2,8 @@
 #   kubectl -n agent-workloads-system create configmap agent-workloads-portal --from-file=install/portal/app-config.yaml --from-file=install/portal/people.yaml
 #   helm -n agent-workloads-system install portal backstage --repo https://backstage.github.io/charts --values install/portal/values.yaml
 backstage:
-  # Set 2 for high availability. With your own image, do so after the first start.
+  # Set 2 for high availability. With your own image, keep 1 for the first start, so that a single pod creates the
+  # database tables.
   replicas: 1
   strategy:
     rollingUpdate: { maxSurge: 1, maxUnavailable: 0 }
@@ -14,7 +15,8 @@ backstage:
   pdb: { create: true, minAvailable: 1 }
   extraAppConfig:
     - { filename: app-config.yaml, configMapRef: agent-workloads-portal }
-  # To sign decision records, add agent-workloads-signing. portal.yaml shows how to create it.
+  # To sign records of approval decisions for auditors, add the Secret agent-workloads-signing to this list. portal.yaml
+  # shows how to create it.
   extraEnvVarsSecrets: [agent-workloads-portal]
   # The service account doesn't mount its token automatically, and the chart can't override that, so mount it here.
   extraVolumes:
@@ -54,7 +56,7 @@ backstage:
     limits: { memory: 2Gi, ephemeral-storage: 1Gi }
   podSecurityContext:
     runAsNonRoot: true
-    # On OpenShift, remove these two IDs.
+    # On OpenShift, remove runAsUser and runAsGroup, because it assigns IDs from the namespace's range.
     runAsUser: 65532
     runAsGroup: 65532
     seccompProfile: { type: RuntimeDefault }

@@ -42,7 +42,7 @@ spec:
           title: URLs
           type: array
           ui:field: AgentWorkloadUrls
-          # The field shows its errors itself.
+          # This custom field displays its own validation errors, so the form must not show them a second time.
           ui:hideError: true
           items: { type: string }
         owner:
@@ -54,7 +54,7 @@ spec:
           title: Parameters
           type: object
           ui:field: AgentWorkloadParameters
-          # The field shows its errors itself.
+          # This custom field displays its own validation errors, so the form must not show them a second time.
           ui:hideError: true
     - title: Approval rules
       description: Empty fields use the pipeline’s rules.
@@ -74,7 +74,7 @@ spec:
           title: Wait for the run
           description: Keep this task open until the run reaches a gate or finishes.
           type: boolean
-          # Without names, the review shows a red cross for no.
+          # enumNames makes the form's review page show "Yes" or "No". Without it, false appears as a red cross.
           enum: [true, false]
           enumNames: ['Yes', 'No']
           default: false

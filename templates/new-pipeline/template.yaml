@@ -13,7 +13,8 @@ spec:
   parameters:
     - title: Settings
       required: [name, title, owner, cluster, namespace, propose, act, mode, approvers, requiredApprovals, delivery]
-      # An app that hasn't registered this field shows the page without folds.
+      # AgentWorkloadForm groups the fields into collapsible sections. A Backstage app that hasn't registered this field
+      # extension shows them as one flat form.
       ui:field: AgentWorkloadForm
       ui:options:
         heading: New pipeline
@@ -29,7 +30,8 @@ spec:
           - { title: Delivery, fields: [delivery, repoUrl] }
       ui:order: [title, '*', basis, summary]
       properties:
-        # First, so that the review starts with the summary.
+        # `basis` and `summary` are declared first, because the review page follows this order and should start with the
+        # summary of what changes. ui:order puts them last in the form itself.
         basis:
           title: What changes
           type: string
@@ -76,7 +78,8 @@ spec:
         cluster:
           title: Cluster
           type: string
-          # Whoever posts to the API has no picker, and both become parts of files.
+          # Cluster and namespace are written into the generated files, so both need a pattern: a request to the
+          # scaffolder API bypasses the pickers and could contain any text.
           pattern: &label '^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'
           ui:field: AgentWorkloadClusterPicker
         namespace:
@@ -112,7 +115,7 @@ spec:
               title: Allow access to the environment's model
               description: Sets OPENAI_BASE_URL and OPENAI_API_KEY.
               type: boolean
-              # Without names, the review shows a red cross for no.
+              # enumNames makes the form's review page show "Yes" or "No". Without it, false appears as a red cross.
               enum: [true, false]
               enumNames: ['Yes', 'No']
               default: false
@@ -170,7 +173,8 @@ spec:
               name:
                 title: Name
                 type: string
-                # The portal fills these itself.
+                # The pattern refuses reserved parameter names, such as job_id, whose values the backend or the
+                # environment supplies.
                 pattern: '^(?!(agent_image|browserless_url|litellm_url|postgres_dsn|bucket|allowed_hosts|job_id|target_urls|objective|revision_feedback|prefix|continues)$)[a-z][a-z0-9_]{0,39}$'
                 errorMessage: { pattern: 'Use lowercase letters, digits and underscores. Some names are reserved, e.g. job_id.' }
               type:
@@ -179,7 +183,8 @@ spec:
                 default: text
                 enum: [text, number, choice, yesNo]
                 enumNames: [Text, Number, Choice, Yes or no]
-            # Each type has a field of its own, so a change of the type leaves nothing that is wrong.
+            # Each parameter type has a separate field for its default, so that switching the type, say from text to
+            # number, can't leave an invalid default behind.
             dependencies:
               type:
                 oneOf:
@@ -207,7 +212,9 @@ spec:
                         description: One per line. The first is the default.
                         type: string
                         maxLength: 1000
-                        # Older links have commas instead of lines. In "0,5 %, 1,0 %" and "1,000, 2,000" they would cut the numbers.
+                        # A single line of choices is split at commas, because older links prefill this form that way.
+                        # The pattern refuses a line in which that would cut numbers apart, such as "0,5 %, 1,0 %" or
+                        # "1,000, 2,000".
                         pattern: '^(?!\s*(?=.*, )(.*, )?([0-9]+,[0-9]+(%| [^0-9\s,])|[1-9][0-9]*,0[0-9]{2}).*\s*$)(?=[\s\S]*[^\s,])((?!\{\{)[\s\S])*$'
                         errorMessage: { pattern: 'Enter one choice per line, without {{.' }
                         ui:widget: textarea
@@ -287,7 +294,7 @@ spec:
                   ui:field: RepoUrlPicker
                   ui:options:
                     allowedHosts: [github.com]
-      # The review leaves out these folded fields while they have their defaults.
+      # Keeps the form's review page short, by hiding the fields of collapsed sections while they have their defaults.
       allOf:
         - if: { properties: { propose: { properties: { model: { const: false }, internet: { const: false } } } } }
           then: { properties: { propose: { properties: { model: &notInReview { ui:backstage: { review: { show: false } } }, internet: *notInReview } } } }

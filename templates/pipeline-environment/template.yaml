@@ -13,7 +13,8 @@ spec:
   parameters:
     - title: Settings
       required: [title, owner, cluster, namespace, s3, litellm, delivery]
-      # An app that hasn't registered this field shows the page without folds.
+      # AgentWorkloadForm groups the fields into collapsible sections. A Backstage app that hasn't registered this field
+      # extension shows them as one flat form.
       ui:field: AgentWorkloadForm
       ui:options:
         heading: New environment
@@ -28,7 +29,7 @@ spec:
           - { title: Services, fields: [s3*, bucket, postgres*, browserless*, litellm*, modelName, upstream*, opa, removeData] }
           - { title: Network, fields: [allowedHosts, proxyUrl, noProxy, serviceCidrs] }
           - { title: Delivery, fields: [delivery, repoUrl] }
-      # What a choice asks for stands right below it.
+      # Lists each dependent field, such as s3Endpoint, right after the choice that makes it appear in the form.
       ui:order:
         - title
         - owner
@@ -104,7 +105,8 @@ spec:
         - basis
         - summary
       properties:
-        # First, so that the review starts with the summary.
+        # `basis` and `summary` are declared first, because the review page follows this order and should start with the
+        # summary of what changes. ui:order puts them last in the form itself.
         basis:
           title: What changes
           type: string
@@ -167,7 +169,7 @@ spec:
           pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'
           ui:field: AgentWorkloadNamespaceName
           ui:options: { basisField: basis }
-          # The field shows its errors itself.
+          # This custom field displays its own validation errors, so the form must not show them a second time.
           ui:hideError: true
         cpu:
           title: CPU limit
@@ -181,7 +183,8 @@ spec:
           type: string
           description: A run of an included pipeline needs up to 5 Gi. Each installed service needs up to 2 Gi.
           default: 24Gi
-          # A large number without a unit is in bytes.
+          # A size without a unit is in bytes, so the pattern accepts one only from nine digits. This catches "24" for
+          # "24Gi".
           pattern: '^(?=.*[1-9])([0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)|[0-9]{9,}(\.[0-9]+)?)$'
           errorMessage: &sizeProblem { pattern: 'Enter a size with its unit, without a space, e.g. 24Gi.' }
         pods:
@@ -258,14 +261,16 @@ spec:
             - Show the manifests, to apply them with kubectl
           ui:widget: radio
         draft: { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
-      # The form keeps the answers to a choice that people took back. They have no effect, so the review hides them.
+      # When a user changes a choice, the form keeps the values of fields that no longer apply. They have no effect, so
+      # this pattern hides them on the review page.
       patternProperties:
         '^((s3|postgres|browserless|litellm|upstream|model|repo|remove|git|github|commit|branch|sign|max|change|coding|run|month)[A-Z]|(approvers|postgres|browserless|opa|allowedRepositories|networkRules)$)': { ui:backstage: { review: { show: false } } }
-      # Backstage's review finds the titles of only one `oneOf` in a list of dependencies. So each choice has a list of its
-      # own, and this one only names the choices.
+      # Backstage's review page finds field titles in only one `oneOf` per `dependencies` object. So each choice has its
+      # own `dependencies` under allOf below, and this one only lists the choices' names.
       dependencies: { s3: [], postgres: [], browserless: [], litellm: [], pipeline: [], networkRules: [], basis: [], delivery: [] }
       allOf:
-        # "Change this environment" gives this answer for an environment with the rules of an earlier version.
+        # The form "Change this environment" sets networkRules to legacy if the environment has the NetworkPolicies of
+        # an earlier release. The user is then offered the new ones.
         - dependencies:
             networkRules:
               oneOf:
@@ -299,7 +304,8 @@ spec:
                       title: The credentials are temporary
                       description: The Secret agent-workloads-s3 then also needs the key sessiontoken.
                       type: boolean
-                      # Without names, the review shows a red cross for no.
+                      # enumNames makes the form's review page show "Yes" or "No". Without it, false appears as a red
+                      # cross.
                       enum: [true, false]
                       enumNames: ['Yes', 'No']
                     s3OwnAuthority:
@@ -323,7 +329,8 @@ spec:
                 - properties:
                     s3: { enum: [versitygw, install] }
                     s3Size: { title: S3 volume size, type: string, default: 10Gi, pattern: '^[0-9]+(M|Mi|G|Gi|T|Ti)$', errorMessage: *sizeProblem }
-        # The review puts a branch's `enum` before that of the field. Without `enumNames` here, it would name the wrong choice.
+        # Each `oneOf` branch repeats its `enumNames`, because the review page prefers the branch's `enum` to the
+        # field's, and would otherwise show the label of the wrong option.
         - dependencies:
             postgres:
               oneOf:
@@ -473,7 +480,8 @@ spec:
                 - required: [gitProvider, allowedRepositories]
                   properties:
                     pipeline: { enum: [change-component] }
-                    # Without choices, the field shows nothing, and clears the answer for another pipeline.
+                    # The change-component pipeline needs no database or browser. A picker without options renders
+                    # nothing, and clears any value that the user chose while another pipeline was selected.
                     postgres: &unused { type: string, ui:field: AgentWorkloadServicePicker, ui:backstage: { review: { show: false } } }
                     browserless: *unused
                     gitProvider:
@@ -681,14 +689,15 @@ spec:
                   properties:
                     delivery: { enum: [pullRequest] }
                     repoUrl: *repository
-        # The choices without an Approvers field say who approves.
+        # Only the visual-analysis pipeline has an Approvers field. For the other options, the description of the
+        # pipeline field says who approves.
         - if: { properties: { pipeline: { const: visual-analysis-template } } }
           then: { properties: { pipeline: { description: You can't change this later. } } }
           else:
             if: { properties: { pipeline: { const: none } } }
             then: { properties: { pipeline: { description: You can't change this later. Each pipeline names its approvers. } } }
             else: { properties: { pipeline: { description: You can't change this later. The component's owner approves. } } }
-        # The review leaves out folded fields that have their defaults.
+        # Keeps the form's review page short, by hiding the fields of collapsed sections while they have their defaults.
         - if: { properties: { cpu: { const: '16' }, memory: { const: 24Gi }, pods: { const: 40 }, storage: { const: 20Gi } } }
           then: { properties: { cpu: &notInReview { ui:backstage: { review: { show: false } } }, memory: *notInReview, pods: *notInReview, storage: *notInReview } }
         - if:

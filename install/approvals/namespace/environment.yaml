@@ -1,4 +1,5 @@
-# The smallest environment. It can only run pipelines that consist of a gate.
+# A minimal environment (a namespace that Backstage runs workloads in) for approval requests. It allows no pods, so its
+# pipelines can only consist of a gate: an Argo suspend step that waits for a decision.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -16,7 +17,7 @@ metadata:
     agent-workloads.io/title: Approvals
     agent-workloads.io/owner: group:default/platform
 ---
-# This namespace has no network policies, so nothing may run in it.
+# Forbids all pods, because this namespace has no NetworkPolicies to restrict them. Approval requests need no pods.
 apiVersion: v1
 kind: ResourceQuota
 metadata:

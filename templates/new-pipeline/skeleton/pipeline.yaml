@@ -29,7 +29,8 @@ metadata:
   labels: { agent-workloads.io/pipeline: 'true'{% for key, value in platform.labels %}, ${{ key | dump }}: ${{ value | dump }}{% endfor %} }
   annotations:
 {% if platform.labels | length or platform.spec | length %}
-    # Lets "Change this pipeline" tell the platform's rules from your edits.
+    # Records the labels and spec fields that came from the platform's settings, so that the form "Change this pipeline"
+    # doesn't mistake them for your manual edits.
     agent-workloads.io/platform-fields: ${{ platform | dump | dump }}
 {% endif %}
     agent-workloads.io/title: ${{ values.title | dump }}
@@ -37,7 +38,7 @@ metadata:
     agent-workloads.io/description: ${{ values.description | dump }}
 {% endif %}
     agent-workloads.io/owner: ${{ values.owner | dump }}
-    # Workloads can make these rules stricter, never looser.
+    # The minimum approval rules for every run of this pipeline. A workload can make them stricter, never looser.
     agent-workloads.io/approval-floor: &terms '{"mode":${{ values.mode | dump }},"approvers":${{ values.approvers | dump }},"requiredApprovals":${{ values.requiredApprovals }}}'
     agent-workloads.io/approval-defaults: *terms
 {% if hasBudget %}
@@ -100,7 +101,7 @@ spec:
     activeDeadlineSeconds: 1800
     container:
       env: [{ name: AGENT_DIR, value: /agent }, { name: HOME, value: /tmp }, { name: NODE_USE_ENV_PROXY, value: '1' }]
-      # The company's proxy, if the environment has one.
+      # Sets HTTPS_PROXY, NO_PROXY and related variables if the namespace is configured with an HTTP proxy.
       envFrom: [{ configMapRef: { name: agent-workloads-proxy, optional: true } }, { secretRef: { name: agent-workloads-proxy, optional: true } }]
       volumeMounts: [{ name: in, mountPath: /agent/in }, { name: out, mountPath: /agent/out }, { name: tmp, mountPath: /tmp }]
       resources: { requests: { cpu: 100m, memory: 256Mi }, limits: { cpu: '1', memory: 1Gi } }

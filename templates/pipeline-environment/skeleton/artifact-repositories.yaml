@@ -32,7 +32,8 @@ data:
 {%- endif %}
 {%- endif %}
 {%- if values.s3OwnAuthority %}
-      # For this store, Argo then trusts no other authority.
+      # The CA certificate of the S3 endpoint. With caSecret set, Argo trusts only this CA for S3, and not the public
+      # ones.
       caSecret:
         name: agent-workloads-s3
         key: cacert

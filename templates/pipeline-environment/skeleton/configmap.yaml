@@ -18,18 +18,21 @@ metadata:
     agent-workloads.io/system: ${{ values.system }}
 {%- endif %}
 {%- if values.external %}
-    # The catalog module skips this entity, because catalog-info.yaml registers it.
+    # Stops Backstage from generating a catalog entity for this object, because catalog-info.yaml already defines one.
     agent-workloads.io/catalog: external
 {%- endif %}
     agent-workloads.io/template-version: ${{ values.templateVersion | dump }}
 {%- if values.installLitellm %}
-    # Lets the backend check the installed LiteLLM without reading its Deployment.
+    # Records the image of the LiteLLM model gateway, so that the backend can warn about a vulnerable version without
+    # permission to read Deployments.
     agent-workloads.io/litellm-image: ${{ values.images.litellm | dump }}
 {%- endif %}
-    # Steps may use these Secrets before an approval, because they only give access to this environment's services.
+    # The Secrets that steps may use before a run is approved. The pipeline check flags any other Secret in such a step.
+    # List only Secrets that can do no harm, such as those for this namespace's own services.
     agent-workloads.io/secrets-before-gate: ${{ values.secretsBeforeGate | dump }}
 {%- if values.restrictPipelines %}
-    # Pipeline authors can read all Secrets here, so applying a pipeline requires agentworkload.pipeline.govern.
+    # Only users with the Backstage permission agentworkload.pipeline.govern may add or change pipelines here, because a
+    # pipeline can read every Secret in the namespace.
     agent-workloads.io/restrict-pipelines: 'true'
 {%- endif %}
 data:
@@ -43,7 +46,8 @@ data:
   # The coding agent, which runs if a workload has no command. It gets the variables PROMPT and PROMPT_FILE.
   coding_agent_command: ${{ values.codingAgentCommand | dump }}
   model_name: ${{ values.modelName | dump }}
-  # Comma-separated URLs of repositories or organizations. Everybody who can launch here can read them.
+  # Comma-separated URLs of the Git repositories or organizations that runs may work on. Everybody who can launch a run
+  # in this namespace can read their code.
   allowed_repositories: ${{ values.allowedRepositories | dump }}
   git_provider: ${{ values.gitProvider | dump }}
   git_api_url: ${{ values.gitApiUrl | dump }}
@@ -66,7 +70,7 @@ data:
   pipeline: none
 {%- endif %}
 {%- if values.postgresDsn %}
-  # Without user and password: these come from Secret agent-workloads-postgres.
+  # The connection string of the PostgreSQL database. User and password come from the Secret agent-workloads-postgres.
   postgres_dsn: ${{ values.postgresDsn | dump }}
 {%- endif %}
   bucket: ${{ values.bucket | dump }}

@@ -14,11 +14,13 @@ metadata:
     agent-workloads.io/network-rules: strict
 {%- endif %}
 {%- if values.requireTrial %}
-    # Steps count as isolated only after a trial run. The label is here because a namespace's editors can't change it.
+    # Until a trial run has shown that the NetworkPolicies are enforced, the approval policy assumes that every step can
+    # reach the internet. This label is on the Namespace, so that the namespace's editors can't remove it.
     agent-workloads.io/require-trial: 'true'
 {%- endif %}
 {%- if values.egress.exposesProxy %}
-    # A network rule for a service also allows traffic to the proxy, so steps never count as isolated.
+    # A NetworkPolicy for one of the services also lets steps reach the HTTP proxy, and through it the internet. With
+    # this label, the approval policy assumes that every step has internet access.
     agent-workloads.io/exposes-proxy: 'true'
 {%- endif %}
 {%- for key, value in values.labels %}

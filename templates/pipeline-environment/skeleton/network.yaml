@@ -58,7 +58,8 @@ ${{- peers(proxy.cidrs, proxy.namespaces) }}
 {%- macro recordedValues() %}
 {%- if values.networkRules == "strict" %}
   annotations:
-    # Lets the form show which value each peer came from.
+    # Records the template values that these NetworkPolicies were generated from, so that the form "Change this
+    # environment" can be prefilled with them.
     agent-workloads.io/network-values: '{"dnsPeers":${{ values.dnsPeers | dump }}
 {%- for name in ["serviceNamespaces", "serviceCidrs", "apiServerCidrs", "apiServerPorts", "s3Cidrs", "postgresCidrs", "browserlessCidrs", "litellmCidrs"] %}
 {%- if values[name].length %},"${{ name }}":${{ values[name] | dump }}{% endif %}
@@ -113,7 +114,8 @@ metadata:
     app.kubernetes.io/part-of: agent-workloads
 {%- if values.egress.apiServer.isDiscovered %}
   annotations:
-    # These addresses can change, so Setup asks for apiServerCidrs.
+    # Marks the API server's addresses in this rule as auto-detected. They can change, so the Setup page in Backstage
+    # asks you to set a stable range in apiServerCidrs.
     agent-workloads.io/discovered: 'true'
 {%- endif %}
 spec:
@@ -153,7 +155,7 @@ ${{- brought(values.egress.s3) }}
 {%- endif %}
 {%- if values.egress.s3Credentials %}
 ---
-# Runs and the Job exchange their service account's token for S3 credentials.
+# Lets steps and the Job in prepare.yaml reach the endpoint that exchanges a service account token for S3 credentials.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -238,10 +240,12 @@ ${{- brought(values.egress.postgres) }}
 {%- endif %}
 ---
 {%- if values.pipeline == "change-component" or values.pipeline == "none" %}
-# Public addresses, such as package registries. With allowed_hosts, also all of serviceNamespaces and serviceCidrs.
+# Lets steps with the label reaches-internet connect to public addresses, such as package registries. If allowed_hosts
+# is set, they can also reach everything in the template values serviceNamespaces and serviceCidrs.
 {%- else %}
-# Allows public addresses. The shipped pipeline's steps also check each address in their own egress proxy, and this rule
-# blocks private networks regardless. Private hosts in allowed_hosts must be in serviceNamespaces or serviceCidrs.
+# Lets steps with the label reaches-internet connect to public addresses. Private networks stay blocked, even if a
+# step's own address check fails. So a private host in allowed_hosts must also be covered by the template value
+# serviceNamespaces or serviceCidrs.
 {%- endif %}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -265,8 +269,9 @@ ${{- companyProxy() }}
 {%- endif %}
 {%- if values.browserlessUrl %}
 ---
-# The steps screenshot and dom control the browser, which connects back to their proxies to fetch pages. No other traffic
-# can reach a step. If you use your own browser, it must be in serviceNamespaces or serviceCidrs.
+# The steps `screenshot` and `dom` (price extraction) control a remote browser, which fetches pages through a proxy in
+# the step's pod. That is the only traffic that can reach a step. If you use your own browser, it must be covered by the
+# template value serviceNamespaces or serviceCidrs.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -326,7 +331,8 @@ ${{- companyProxy() }}
 {%- endif %}
 {%- if values.testIsolation %}
 ---
-# The trial run's listener accepts all traffic, so that the trial tests only the egress rules of steps.
+# The trial run (trial.yaml) tests network isolation by connecting to a listener pod. This opens the listener's port to
+# all sources, so that a blocked connection can only be due to the egress rules of the steps.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

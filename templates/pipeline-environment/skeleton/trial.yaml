@@ -25,7 +25,7 @@
         imagePullPolicy: IfNotPresent
         command: [node]
         args: [/app/main.js, trial]
-        # The disk must also hold the executor that Argo copies into the pod.
+        # The ephemeral-storage limit includes room for the executor binary that Argo copies into the pod.
         resources:
           requests: { cpu: 50m, memory: 128Mi, ephemeral-storage: 512Mi }
           limits: { cpu: '1', memory: 512Mi, ephemeral-storage: 512Mi }
@@ -37,8 +37,9 @@
           - { name: CA_FILE, value: /etc/agent-workloads-ca/ca.crt }
 {%- endmacro %}
 {%- set hasGit = values.pipeline == "change-component" and values.testIsolation -%}
-# The trial run, which "Test this environment" starts. It contacts only the environment's services and its own listener.
-# The checks of isolation must not depend on anything that the namespace's editors can change, so the image is written out.
+# The trial run, which "Test this environment" in Backstage starts. It checks that steps can reach the environment's
+# services and, with a listener pod of its own, that the NetworkPolicies are enforced. Its image is written out instead
+# of read from a ConfigMap, so that the namespace's editors can't swap it to fake the result.
 apiVersion: argoproj.io/v1alpha1
 kind: WorkflowTemplate
 metadata:
@@ -56,7 +57,8 @@ spec:
   serviceAccountName: agent-workloads-workflow
   automountServiceAccountToken: false
   executor: { serviceAccountName: agent-workloads-workflow }
-  # The backend reads the results from the pods, whatever Argo's defaults are, and then deletes the Workflow.
+  # Keeps finished pods for 10 minutes, whatever Argo's default podGC is, because the backend reads the test results
+  # from them. It then deletes the Workflow.
   podGC: { strategy: OnWorkflowCompletion, deleteDelayDuration: 10m }
   podMetadata:
     labels: ${{ values.labels | dump }}

@@ -64,7 +64,8 @@
 {%- endmacro %}
 {#- It ends with the list of init containers, so that a step can add its own. They start in this order, after Argo's. #}
 {%- macro patch() %}
-      # Without this, Pod Security refuses the containers that Argo adds.
+      # Argo adds the containers `init` and `wait` to each pod. The restricted Pod Security level refuses them unless
+      # they get this securityContext.
       podSpecPatch: |
         containers:
           - name: wait
@@ -214,7 +215,7 @@ ${{- platformLabels() }}
     agent-workloads.io/system: ${{ values.system }}
 {%- endif %}
 {%- if values.external %}
-    # The catalog module skips this entity, because catalog-info.yaml registers it.
+    # Stops Backstage from generating a catalog entity for this object, because catalog-info.yaml already defines one.
     agent-workloads.io/catalog: external
 {%- endif %}
     agent-workloads.io/title: Change a component
@@ -223,14 +224,17 @@ ${{- platformLabels() }}
     agent-workloads.io/user-parameters: component,command,check,stop_at_the_first_failing_line
     agent-workloads.io/parameter-types: '{"command":"text","check":"text","stop_at_the_first_failing_line":"boolean"}'
     agent-workloads.io/preselected: '{"stop_at_the_first_failing_line":"true"}'
-    # The command has half an hour, and the last step keeps trying for an hour.
+    # The time limit of a run, not counting the wait for approval. Two hours leave room for editing the code (up to 30
+    # minutes) and for retrying to open the pull request (up to an hour).
     agent-workloads.io/run-seconds: '7200'
-    # It names no approvers, because the component's owner approves.
+    # Every run needs a person's approval. No approvers are listed, because the catalog owner of the changed component
+    # approves.
     agent-workloads.io/approval-floor: '{"mode":"Manual","allowSelfApproval":false}'
 spec:
   entrypoint: main
   serviceAccountName: agent-workloads-workflow
-  # Steps get no token. Argo's executor gets one from the Secret agent-workloads-workflow.service-account-token.
+  # Steps get no Kubernetes API token. Only Argo's executor gets one, from the Secret
+  # agent-workloads-workflow.service-account-token.
   automountServiceAccountToken: false
   executor:
     serviceAccountName: agent-workloads-workflow
@@ -289,7 +293,7 @@ ${{- userIds() }}
 {%- endfor %}
   templateDefaults:
     container:
-      # The variables HTTPS_PROXY, NO_PROXY …, if the environment has a proxy.
+      # Sets HTTPS_PROXY, NO_PROXY and related variables if the namespace is configured with an HTTP proxy.
       envFrom:
         - configMapRef:
             name: agent-workloads-proxy
@@ -340,7 +344,8 @@ ${{- userIds() }}
                 - name: evidence
                   from: '{{tasks.propose.outputs.artifacts.evidence}}'
                   optional: true
-    # Reads the component's branches and pull requests, and checks the credential that can write. It takes nothing from other steps.
+    # Reads the repository's branches and pull requests, and checks the Git credential that has write access. Because it
+    # holds that credential, this step takes no input from other steps.
     - name: inspect
       annotations: { agent-workloads.io/title: Inspect repository }
       metadata:
@@ -385,8 +390,9 @@ ${{- secret("GIT_TOKEN", "agent-workloads-git-read", "token", true) }}
 ${{- secret("GIT_USERNAME", "agent-workloads-git-read", "username", true) }}
 ${{- patch() }}
 {%- endif %}
-    # Runs the command or the coding agent, and then the check. Later steps trust neither its diff nor the check's result.
-    # It is not retried: a command can have side effects, and a model costs money.
+    # Edits the code with the user's command or the coding agent, and then runs the user's check command, such as tests.
+    # Later steps treat the diff and the check's result as untrusted. This step is not retried, because a command can
+    # have side effects, and a model costs money.
     - name: change
       annotations: { agent-workloads.io/title: Make the change }
       metadata:
@@ -465,7 +471,8 @@ ${{- setting("MAX_DIFF_KIB", "max_diff_kib") }}
     - name: review
       annotations: { agent-workloads.io/title: Approval }
       suspend: {}
-    # The only step that writes to the Git server. It applies the file that approvers saw. Retries are safe: it finds the branch and the pull request again.
+    # Pushes the diff that the approvers saw, and opens the pull request. No other step writes to the Git server.
+    # Retries are safe, because the step reuses a branch and a pull request that already exist.
     - name: pull-request
       annotations: { agent-workloads.io/title: Open pull request }
       metadata:
@@ -493,8 +500,8 @@ ${{- commitSettings() }}
 {% elif values.pipeline == "none" -%}
 # This environment comes without a pipeline. Add yours with the template "New pipeline".
 {% else -%}
-# The visual-analysis pipeline: scrape, capture and extract in parallel, let a model help if asked, wait at the gate,
-# then publish and write the report.
+# The visual-analysis pipeline crawls websites, takes screenshots and extracts prices, optionally with a model's help.
+# After approval, it saves the prices for the next run to compare with, and writes a report.
 # A workload sets job_id, target_urls, objective, revision_feedback, prefix and the parameters in the annotation
 # agent-workloads.io/user-parameters. Those with a configMapKeyRef come from the environment, and can't be overridden.
 apiVersion: argoproj.io/v1alpha1
@@ -514,7 +521,7 @@ ${{- platformLabels() }}
     agent-workloads.io/system: ${{ values.system }}
 {%- endif %}
 {%- if values.external %}
-    # The catalog module skips this entity, because catalog-info.yaml registers it.
+    # Stops Backstage from generating a catalog entity for this object, because catalog-info.yaml already defines one.
     agent-workloads.io/catalog: external
 {%- endif %}
     agent-workloads.io/title: Visual analysis
@@ -524,7 +531,8 @@ ${{- platformLabels() }}
     agent-workloads.io/parameter-types: >-
       {"follow_links":"boolean","max_pages":"integer","notify_threshold":"number","use_model":"boolean","analyze_site":"boolean",
       "max_text_characters":"integer","max_captures":"integer","min_captures":"integer","propose_cleanup":"boolean"}
-    # Only for the launch form. Existing schedules and API clients keep the defaults.
+    # The values that the launch form in Backstage starts with. Schedules and API clients that omit these parameters
+    # still get the defaults in spec.arguments.
     agent-workloads.io/preselected: '{"analyze_site":"true","max_text_characters":"200000"}'
     # The minimum approval requirements. Workloads can only make them stricter.
     agent-workloads.io/approval-floor: >-
@@ -532,7 +540,8 @@ ${{- platformLabels() }}
 spec:
   entrypoint: visual-analysis-dag
   serviceAccountName: agent-workloads-workflow
-  # Steps get no token. Argo's executor gets one from the Secret agent-workloads-workflow.service-account-token.
+  # Steps get no Kubernetes API token. Only Argo's executor gets one, from the Secret
+  # agent-workloads-workflow.service-account-token.
   automountServiceAccountToken: false
   executor:
     serviceAccountName: agent-workloads-workflow
@@ -555,8 +564,8 @@ ${{- userIds() }}
       configMap:
         name: agent-workloads-ca
         optional: true
-    # The backend provides two files: the request, which names the series of runs that share a baseline, and the approved
-    # actions.
+    # The backend passes data to steps in two ConfigMaps. <workflow>-request has the run's inputs, including which
+    # earlier runs to compare prices with. <workflow>-approved lists the actions that were approved.
     - name: request
       configMap:
         name: '{{workflow.name}}-request'
@@ -653,7 +662,7 @@ ${{- userIds() }}
             key: allowed_hosts
   templateDefaults:
     container:
-      # The variables HTTPS_PROXY, NO_PROXY …, if the environment has a proxy.
+      # Sets HTTPS_PROXY, NO_PROXY and related variables if the namespace is configured with an HTTP proxy.
       envFrom:
         - configMapRef:
             name: agent-workloads-proxy
@@ -853,7 +862,8 @@ ${{- s3Credentials() }}
             mountPath: /tmp
           - name: ca
             mountPath: /etc/agent-workloads-ca
-    # Captures the pages in a real browser, through the egress proxy of this pod (hence POD_IP).
+    # Takes screenshots of the pages in a remote browser. The browser fetches them through a proxy in this pod, which
+    # checks each address, so the step needs POD_IP.
     - name: screenshot
       annotations: { agent-workloads.io/title: Take screenshots }
       metadata:
@@ -967,7 +977,8 @@ ${{- patch() }}
             valueFrom:
               path: /work/out/parameters/pages_failed
         artifacts:
-          # If model-reading runs, that step proposes the actions.
+          # The actions that this step proposes for approval. Optional, because with use_model=true the later step
+          # model-reading, which asks a language model, writes the proposal instead.
           - name: proposal
             path: /work/out/proposal.json
             optional: true
@@ -975,7 +986,7 @@ ${{- patch() }}
               none: {}
             s3:
               key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/dom/proposal.json'
-          # The table of products and prices for the gate. Without products there is none.
+          # A Markdown table of products and prices that approvers see. Optional, because a run may find no products.
           - name: evidence
             path: /work/out/comparison.md
             optional: true
@@ -983,7 +994,8 @@ ${{- patch() }}
               none: {}
             s3:
               key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/dom/comparison.md'
-          # How the changed pages looked in the baseline.
+          # Screenshots that the last published run took of pages that have changed since, for a before-and-after
+          # comparison.
           - name: earlier-screenshots
             path: /work/out/earlier-screenshots
             optional: true
@@ -1126,7 +1138,7 @@ ${{- s3Credentials() }}
               none: {}
             s3:
               key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/model-reading/proposal.json'
-          # The table of products and prices for the gate. Without products there is none.
+          # A Markdown table of products and prices that approvers see. Optional, because a run may find no products.
           - name: evidence
             path: /work/out/comparison.md
             optional: true
@@ -1146,7 +1158,8 @@ ${{- s3Credentials() }}
               none: {}
             s3:
               key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/model-reading/manifest.json'
-          # The key includes the pod's name, so that a retry doesn't overwrite the model usage of earlier tries.
+          # The model usage (tokens and cost) of this step. The S3 key includes the pod's name, so that a retry doesn't
+          # overwrite the usage of earlier attempts.
           - name: usage
             path: /work/out/usage.json
             optional: true
@@ -1247,7 +1260,7 @@ ${{- s3Credentials() }}
             mountPath: /etc/agent-workloads-ca
           - name: request
             mountPath: /agent/in
-    # Runs the approved actions, and writes the report from the facts and the screenshots.
+    # Runs the approved actions, and writes the report from the extracted prices (facts.json) and the screenshots.
     - name: synthesis
       annotations: { agent-workloads.io/title: Write the report }
       metadata:
@@ -1285,7 +1298,7 @@ ${{- s3Credentials() }}
               none: {}
             s3:
               key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/synthesis/report.json'
-          # The table as CSV, and the chart of the published prices.
+          # Files that the report links to: the price table as CSV, and a chart of the prices over the published runs.
           - name: attachments
             path: /work/out/attachments
             optional: true
@@ -1299,7 +1312,8 @@ ${{- s3Credentials() }}
               none: {}
             s3:
               key: '{{workflow.parameters.prefix}}/{{workflow.namespace}}/{{workflow.labels.agent-workloads.io/workload-uid}}/{{workflow.parameters.job_id}}/{{workflow.uid}}/synthesis/manifest.json'
-          # The key includes the pod's name, so that a retry doesn't overwrite the model usage of earlier tries.
+          # The model usage (tokens and cost) of this step. The S3 key includes the pod's name, so that a retry doesn't
+          # overwrite the usage of earlier attempts.
           - name: usage
             path: /work/out/usage.json
             optional: true

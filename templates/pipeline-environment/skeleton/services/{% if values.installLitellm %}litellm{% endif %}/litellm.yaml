@@ -173,7 +173,7 @@ spec:
                 name: agent-workloads-proxy
                 optional: true
           env:
-            # Without this, LiteLLM ignores the proxy variables.
+            # Without AIOHTTP_TRUST_ENV, LiteLLM ignores HTTP_PROXY and HTTPS_PROXY.
             - name: AIOHTTP_TRUST_ENV
               value: 'True'
             - name: HOME
@@ -304,7 +304,7 @@ spec:
               kubernetes.io/metadata.name: ${{ namespace | dump }}
 {%- endfor %}
 {%- if values.proxy and values.networkRules == "strict" and values.egress.proxy.cidrs | length %}
-    # The company's proxy.
+    # Lets LiteLLM reach model providers through the company's HTTP proxy.
     - to:
 {%- for cidr in values.egress.proxy.cidrs %}
         - ipBlock:

@@ -60,12 +60,12 @@ spec:
 {%- endif %}
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # Allows a clean shutdown, which avoids crash recovery at the next start.
+      # Gives PostgreSQL time to shut down cleanly, which avoids crash recovery at the next start.
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
 {%- if not values.omitUserIds %}
-        # The user of the official image.
+        # 999 is the ID of the user postgres in the official image.
         runAsUser: 999
         runAsGroup: 999
         fsGroup: 999
@@ -109,7 +109,8 @@ spec:
               command: [pg_isready, -q, -h, 127.0.0.1, -U, postgres]
             periodSeconds: 10
             timeoutSeconds: 5
-          # pg_isready would fail during crash recovery, and get the server killed.
+          # Liveness checks only the TCP port, because pg_isready fails during crash recovery, and the kubelet would
+          # kill PostgreSQL before it has recovered.
           livenessProbe:
             tcpSocket:
               port: postgres
@@ -158,7 +159,7 @@ spec:
           requests:
             storage: ${{ values.storage.postgres }}
 ---
-# There is only one replica, so the budget lets a node drain evict it.
+# PostgreSQL has only one replica, so maxUnavailable is 1. A stricter budget would block node drains.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -90,7 +90,8 @@ spec:
                 secretKeyRef:
                   name: agent-workloads-s3
                   key: secretkey
-          # The gateway exits if the volume doesn't support extended attributes, and says so in its log.
+          # Shows the end of the log in the pod's status, which explains why the gateway exits on a volume without
+          # extended attributes.
           terminationMessagePolicy: FallbackToLogsOnError
           ports:
             - name: s3
@@ -101,7 +102,8 @@ spec:
               port: s3
             periodSeconds: 2
             failureThreshold: 150
-          # Keeps a busy pod ready, so that requests wait instead of being refused.
+          # Readiness checks only the TCP port, so that a busy pod stays ready and S3 requests wait instead of being
+          # refused.
           readinessProbe:
             tcpSocket:
               port: s3
