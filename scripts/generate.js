@@ -132,9 +132,11 @@ function templateVersion(generated) {
     .sort();
   for (const file of files)
     hash.update(`${file}\0${generated[file] ?? read(file)}\0`);
-  return `${HEADER(
-    SKELETON,
-  )}/** The version of the environment skeleton: a digest of its files. @public */
+  return `${HEADER(SKELETON)}/**
+ * A hash of the template files from which a pipeline environment's manifests are rendered. The backend compares it
+ * with the hash recorded on an environment to tell whether that environment is out of date.
+ * @public
+ */
 export const TEMPLATE_VERSION = '${hash.digest('hex').slice(0, 8)}';
 `;
 }

@@ -64,9 +64,9 @@ function textOf(units: bigint): string {
 }
 
 /**
- * Adds up the `amount` parameters of actions, by currency. If any amount can't be read, `sums` is empty and
- * `unreadable` counts those amounts. If no amount has a currency, they aren't treated as money, and are neither
- * added nor counted.
+ * Adds up the money in the actions that an agent proposes, by currency, from their `amount` and `currency` (or
+ * `currency_code`) parameters. If any amount can't be read, `sums` is empty and `unreadable` counts those amounts. If
+ * no amount has a currency, they aren't treated as money, and are neither added nor counted.
  * @public
  */
 export function addAmounts(
@@ -108,7 +108,8 @@ export function formatMoney(
 }
 
 /**
- * The total of one parameter over several actions.
+ * The total of the `amount` parameters of an agent's proposed actions, as text such as `120 EUR + 30 USD` and as a
+ * number for each currency.
  * @public
  * @deprecated Use `addAmounts`.
  */
@@ -119,7 +120,8 @@ export type Total = {
 };
 
 /**
- * Returns `['amount']` if the actions have amounts that can be added up, and otherwise an empty list.
+ * Returns the names of the parameters that can be added up across an agent's proposed actions: `['amount']` if they
+ * have amounts of money, and otherwise an empty list.
  * @public
  * @deprecated Use `addAmounts`.
  */
@@ -130,7 +132,8 @@ export function numberNames(
 }
 
 /**
- * Returns the total of the actions' amounts if `names` includes `amount`, and otherwise an empty list.
+ * Adds up the amounts of money in an agent's proposed actions. Returns a list with one total, or an empty list if
+ * there is nothing to add up or the parameter names in `names` don't include `amount`.
  * @public
  * @deprecated Use `addAmounts`.
  */

@@ -1,20 +1,29 @@
-/** The plugin's ID in Backstage. @public */
+/** The Backstage plugin ID of Agent Workloads, `agent-workloads`. @public */
 export const PLUGIN_ID = 'agent-workloads';
 
-/** API group of the custom resource. @public */
+/**
+ * The Kubernetes API group of the AgentWorkload and AgentWorkloadSchedule resources, `agent-workloads.io`.
+ * @public
+ */
 export const GROUP = 'agent-workloads.io';
-/** API version of the custom resource. @public */
+/**
+ * The Kubernetes API version of the AgentWorkload and AgentWorkloadSchedule resources without the group, `v1alpha1`.
+ * @public
+ */
 export const VERSION = 'v1alpha1';
 /** `apiVersion` of every AgentWorkload. @public */
 export const API_VERSION = `${GROUP}/${VERSION}`;
-/** Kind of the custom resource. @public */
+/** The Kubernetes `kind` of a workload resource, `AgentWorkload`. @public */
 export const KIND = 'AgentWorkload';
-/** Resource name in URLs and RBAC. @public */
+/**
+ * The plural name of the AgentWorkload resource, `agentworkloads`, as used in Kubernetes API paths and RBAC rules.
+ * @public
+ */
 export const PLURAL = 'agentworkloads';
-/** Kind of the resource that launches workloads at set times. @public */
+/** The Kubernetes `kind` of the resource that launches workloads at set times, `AgentWorkloadSchedule`. @public */
 export const SCHEDULE_KIND = 'AgentWorkloadSchedule';
 
-/** `apiVersion` of Argo's own kinds. @public */
+/** The `apiVersion` of Argo Workflows resources, such as Workflow and WorkflowTemplate. @public */
 export const ARGO_API_VERSION = 'argoproj.io/v1alpha1';
 
 /** The keys of the Kubernetes annotations that the plugin reads or writes. @public */
@@ -146,8 +155,8 @@ export const LABELS = {
 export const ARCHIVE_FINALIZER = `${GROUP}/archive`;
 
 /**
- * The name of the ConfigMap that holds an environment's platform parameters. Pipelines read it with Argo's
- * `configMapKeyRef`.
+ * The name of the ConfigMap in each pipeline environment that holds the settings that workloads can't override, such
+ * as the agent image and S3 bucket. Pipelines read it with Argo's `configMapKeyRef`.
  * @public
  */
 export const ENVIRONMENT_CONFIGMAP = 'agent-workloads-environment';
@@ -178,8 +187,9 @@ export const SECRET_SOURCES = {
 export const INVENTORY_TOPIC = 'agent-workloads.inventory';
 
 /**
- * The pipeline parameters that come from the environment's ConfigMap. A workload can't set them, because they
- * determine which code and servers receive the environment's Secrets.
+ * The names of the pipeline parameters, such as `agent_image` and `bucket`, that come from a ConfigMap in the
+ * pipeline's namespace. A workload can't set them, because they determine which code and servers receive that
+ * namespace's Secrets.
  * @public
  */
 export const PLATFORM_PARAMETERS = [
@@ -192,7 +202,8 @@ export const PLATFORM_PARAMETERS = [
 ] as const;
 
 /**
- * The pipeline parameters that the controller fills from the workload's fields. Any pipeline may declare them.
+ * The names of the pipeline parameters that the backend fills in for each run, such as `objective` and `target_urls`
+ * from the workload's spec. Any pipeline may declare them.
  * @public
  */
 export const BUILT_IN_USER_PARAMETERS = [
@@ -205,10 +216,15 @@ export const BUILT_IN_USER_PARAMETERS = [
 ] as const;
 
 /**
- * The reason code of an action that matches an auto-approval rule, but is sent to approvers as a spot check.
+ * The reason code that marks a proposed action as a spot check: a team's rule would have approved it automatically,
+ * but it is sent to approvers to measure how often that rule is wrong.
  * @public
  */
 export const SPOT_CHECK_REASON_CODE = 'spot-check';
 
-/** The maximum size, in bytes, of the previous attempt's diff that an agent receives as `previous.diff`. @public */
+/**
+ * The maximum size, in bytes, of `previous.diff`. That file gives a coding agent the changes that it proposed in its
+ * previous run, so that it can revise them.
+ * @public
+ */
 export const MAX_PREVIOUS_DIFF_BYTES = 512 * 1024;

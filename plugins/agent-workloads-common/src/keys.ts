@@ -1,6 +1,7 @@
 /**
- * Where the artifacts of an attempt are stored. Namespace and workload uid are part of each key, so equal job ids
- * never collide.
+ * The values that make up the S3 key prefix of a workload's artifacts. Pass it to {@link jobPrefix} or
+ * {@link runPrefix}. It includes the namespace and the workload's UID, so workloads with the same job ID never share
+ * keys.
  * @public
  */
 export interface RunScope {
@@ -14,10 +15,17 @@ export interface RunScope {
   jobId: string;
 }
 
-/** The S3 key prefix for workloads that don't set one. @public */
+/**
+ * The first segment of the S3 keys of a workload's artifacts, `runs`, unless the workload sets its own prefix.
+ * @public
+ */
 export const DEFAULT_PREFIX = 'runs';
 
-/** Returns the S3 key prefix that all attempts of a job share, with a trailing slash. @public */
+/**
+ * Returns the S3 key prefix under which all runs of a workload store their artifacts:
+ * `<prefix>/<namespace>/<workloadUid>/<jobId>/`.
+ * @public
+ */
 export function jobPrefix(scope: RunScope): string {
   return `${scope.prefix}/${scope.namespace}/${scope.workloadUid}/${scope.jobId}/`;
 }
@@ -27,7 +35,11 @@ export function runPrefix(scope: RunScope, workflowUid: string): string {
   return `${jobPrefix(scope)}${workflowUid}/`;
 }
 
-/** Returns the S3 key prefix of crawled pages, which are kept across attempts, with a trailing slash. @public */
+/**
+ * Returns the S3 key prefix, with a trailing slash, under which a workload stores the web pages that its agent has
+ * crawled. All runs of the workload share it.
+ * @public
+ */
 export function pagesPrefix(scope: RunScope): string {
   return `${jobPrefix(scope)}pages/`;
 }

@@ -51,7 +51,9 @@ function getModel(entry: UsageEntry): string {
 }
 
 /**
- * Prices an entry with the bundled list prices. Undefined if the model has none, or if the counts contradict each other.
+ * Estimates the cost of calls to a language model in US dollars, from their token counts and the providers' published
+ * prices that are bundled with the plugin. Returns undefined if the model has no known price, or if the counts
+ * contradict each other.
  * @public
  */
 export function getListPrice(

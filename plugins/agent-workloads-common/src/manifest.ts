@@ -1,4 +1,8 @@
-/** One stored file, as described by the step that made it. @public */
+/**
+ * One file that a pipeline step stored, with its size, SHA-256 checksum and media type, as the step lists it in its
+ * `manifest.json`.
+ * @public
+ */
 export interface ManifestEntry {
   /** Name of the step's output artifact. */
   artifact: string;
@@ -14,7 +18,11 @@ export interface ManifestEntry {
   title?: string;
 }
 
-/** The file list of a step: content of its output artifact `manifest` (`manifest.json`). @public */
+/**
+ * The content of `manifest.json`, in which a pipeline step lists the files that it stored, with their sizes and
+ * checksums. The step outputs it as the Argo artifact `manifest`.
+ * @public
+ */
 export interface StepManifest {
   /** The version of the manifest's format, not of its content. */
   version: 1;

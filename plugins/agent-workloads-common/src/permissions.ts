@@ -11,8 +11,8 @@ export const agentWorkloadReadPermission = createPermission({
 });
 
 /**
- * Allows deciding at a gate. The user must also be an approver of that gate, whatever the permission policy
- * says.
+ * Allows approving, rejecting or sending back a run that waits for approval. The user must also be one of its
+ * approvers, whatever the permission policy says.
  * @public
  */
 export const agentWorkloadGateDecidePermission = createPermission({
@@ -42,7 +42,11 @@ export const agentWorkloadDeletePermission = createPermission({
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD,
 });
 
-/** Allows reading the artifacts and proposals of a workload's runs. Approving a proposal requires it too. @public */
+/**
+ * Allows reading the files that a workload's runs stored, and the actions that its agent proposed. Users also need it
+ * to approve those actions.
+ * @public
+ */
 export const agentWorkloadArtifactReadPermission = createPermission({
   name: 'agentworkload.artifact.read',
   attributes: { action: 'read' },
@@ -93,7 +97,8 @@ export const agentWorkloadEnvironmentDeletePermission = createPermission({
 });
 
 /**
- * Allows applying manifests in a namespace, or creating that namespace, with the provisioner's service account.
+ * Allows applying Kubernetes manifests in a namespace, or creating that namespace. The backend applies them with the
+ * service account that it uses to set up pipeline environments, not with the user's credentials.
  * @public
  */
 export const agentWorkloadManifestApplyPermission = createPermission({
@@ -110,8 +115,8 @@ export const agentWorkloadPipelineApplyPermission = createPermission({
 });
 
 /**
- * Allows changing the minimum approval rules or the gates of an existing pipeline, editing its policy and
- * auto-approval rules, and deleting the pipeline.
+ * Allows changing how an existing pipeline's runs are approved: its minimum approval requirements, the steps at which
+ * it waits for approval, its Rego policy and its auto-approval rules. Also allows deleting the pipeline.
  * @public
  */
 export const agentWorkloadPipelineGovernPermission = createPermission({
@@ -121,8 +126,8 @@ export const agentWorkloadPipelineGovernPermission = createPermission({
 });
 
 /**
- * Allows starting and releasing an emergency stop in a namespace. A stop of all environments requires this
- * permission without conditions.
+ * Allows starting and releasing an emergency stop, which terminates runs and blocks new ones, in a namespace. A stop
+ * of all environments requires this permission without conditions.
  * @public
  */
 export const agentWorkloadEmergencyStopPermission = createPermission({

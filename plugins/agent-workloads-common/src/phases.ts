@@ -1,4 +1,8 @@
-/** The possible values of a workload's `status.phase`. @public */
+/**
+ * The possible values of an AgentWorkload's `status.phase`: `Pending`, `Running`, `Suspended` (waiting for approval),
+ * `Completed` and `Failed`.
+ * @public
+ */
 export const PHASES = [
   'Pending',
   'Running',
@@ -6,13 +10,25 @@ export const PHASES = [
   'Completed',
   'Failed',
 ] as const;
-/** One of `PHASES`. @public */
+/**
+ * How far an AgentWorkload's current run has got, as in its `status.phase`: `Pending`, `Running`, `Suspended`
+ * (waiting for approval), `Completed` or `Failed`.
+ * @public
+ */
 export type Phase = (typeof PHASES)[number];
 
-/** The states of a workload in the API: its phases, and `Rejected` if a gate was rejected or expired. @public */
+/**
+ * The values of a workload's `state` in the REST API: `Pending`, `Running`, `Suspended` (waiting for approval),
+ * `Completed`, `Failed`, and `Rejected` if approval was refused or timed out.
+ * @public
+ */
 export const WORKLOAD_STATES = [...PHASES, 'Rejected'] as const;
 
-/** The statuses that the UI shows: a workload's {@link Standing} if it has one, and otherwise its state. @public */
+/**
+ * All statuses that the UI can show for a workload. Besides its states, such as `Running` and `Failed`, they include
+ * more specific ones, such as `Blocked` (can't start) and `Expired` (nobody approved in time).
+ * @public
+ */
 export const SHOWN_STATES = [
   'Pending',
   'Running',
@@ -27,12 +43,17 @@ export const SHOWN_STATES = [
   'Expired',
   'Stopped',
 ] as const;
-/** One of `SHOWN_STATES`. @public */
+/**
+ * The status that the UI shows for a workload: either its state, such as `Running` or `Failed`, or a more specific
+ * one, such as `Blocked` (can't start) or `Expired` (nobody approved in time).
+ * @public
+ */
 export type ShownState = (typeof SHOWN_STATES)[number];
 
 /**
- * The allowed phase transitions: for each phase, those that can follow it. Phases can be skipped, because the
- * controller may not observe each one. `Pending` after a final phase starts the next attempt.
+ * Maps each value of a workload's `status.phase` to the phases that can follow it, for example `Running` to
+ * `Suspended`, `Completed` and `Failed`. Phases can be skipped, because the controller may not observe each one.
+ * `Pending` after `Completed` or `Failed` starts a rerun.
  * @public
  */
 export const MAY_FOLLOW = {
@@ -43,7 +64,12 @@ export const MAY_FOLLOW = {
   Failed: ['Pending'],
 } as const satisfies Record<Phase, readonly Phase[]>;
 
-/** State of a gate. @public */
+/**
+ * The state of a step at which a run waits for approval: `Waiting`, `Approved`, `Answered` (people supplied the
+ * values that it asked for), `Rejected`, `TimedOut`, `Bypassed` (ended outside Backstage) or `Cancelled` (the run
+ * ended first).
+ * @public
+ */
 export type GateState =
   | 'Waiting'
   | 'Approved'
@@ -53,10 +79,17 @@ export type GateState =
   | 'Bypassed'
   | 'Cancelled';
 
-/** Whether the attempt has ended. @public */
+/**
+ * Returns true if a workload's `status.phase` is `Completed` or `Failed`, which means that its current run has ended.
+ * @public
+ */
 export function isFinalPhase(phase: Phase | undefined): boolean {
   return phase === 'Completed' || phase === 'Failed';
 }
 
-/** The placeholder deadline of a gate that has no timeout of its own. @public */
+/**
+ * The timestamp that an approval gate has as its `deadline` if it can wait indefinitely. Compare a deadline with it
+ * before you display it.
+ * @public
+ */
 export const NO_DEADLINE = '9999-12-31T00:00:00Z';

@@ -1,6 +1,10 @@
 import { isRecord } from './isRecord';
 
-/** The names of the parameters that the backend sets on the workload of an approval request. @public */
+/**
+ * The names of the pipeline parameters that link a workload to the approval request for which the backend created it:
+ * one holds the request's digest, and one the ID of the scaffolder task that waits for the decision.
+ * @public
+ */
 export const REQUEST_PARAMETERS = {
   /** The digest of the stored request. */
   digest: 'portal_request',
@@ -8,14 +12,18 @@ export const REQUEST_PARAMETERS = {
   task: 'portal_task',
 } as const;
 
-/** True for the ids that `POST /approvals` gives to requests and their workloads. @public */
+/**
+ * Returns true if a name has the form of an approval request's ID, such as `approval-0123456789abcdef`.
+ * `POST /approvals` also uses that ID as the name of the workload that it creates.
+ * @public
+ */
 export function isRequestId(name: string): boolean {
   return /^approval-[0-9a-f]{16}$/.test(name);
 }
 
 /**
- * Joins an approval request that a client has split across the parameters `request_01` to `request_12`. Returns
- * undefined if `request_01` isn't set.
+ * Reassembles the JSON of an approval request from a workload's parameters `request_01` to `request_12`, each of
+ * which holds a part of the text. Returns undefined if `request_01` isn't set.
  * @public
  */
 export function requestInParts(

@@ -52,23 +52,47 @@ export interface AgentWorkload {
   status?: AgentWorkloadStatus;
 }
 
-/** A condition in the status of a workload. @public */
+/**
+ * An entry of an AgentWorkload's `status.conditions`: a standard Kubernetes condition, such as `Accepted`, with its
+ * status, reason and message.
+ * @public
+ */
 export type WorkloadCondition = NonNullable<
   AgentWorkloadStatus['conditions']
 >[number];
-/** A gate in the status of a workload. @public */
+/**
+ * An entry of an AgentWorkload's `status.gates`: a step at which the run waits or waited for approval, with its
+ * state, deadline and the approvers' decisions.
+ * @public
+ */
 export type WorkloadGate = NonNullable<AgentWorkloadStatus['gates']>[number];
-/** The approval rules of a gate. They are fixed when the attempt starts. @public */
+/**
+ * The requirements for approving a run at one of its approval gates: whether the policy or people decide, who can
+ * approve, how many must, and what happens at the deadline. They are fixed when the run starts.
+ * @public
+ */
 export type GateTerms = WorkloadGate['terms'];
-/** An approver's decision, as recorded in a workload's status. @public */
+/**
+ * A user's decision on a run that waits for approval, such as to approve or reject it, as recorded in an
+ * AgentWorkload's `status.gates[].decisions`.
+ * @public
+ */
 export type GateDecision = NonNullable<WorkloadGate['decisions']>[number];
-/** The verdict of the policy at a gate. @public */
+/**
+ * The policy's verdict on what an agent proposed, with its reasons, as recorded in an AgentWorkload's
+ * `status.gates[].policy`. The verdict is `allow`, `review` (people must decide) or `deny`.
+ * @public
+ */
 export type GatePolicyReport = NonNullable<WorkloadGate['policy']>;
-/** A user's request for another attempt, as recorded in a workload's status. @public */
+/** A user's request to run a workload again, as recorded in an AgentWorkload's `status.runRequests`. @public */
 export type RunRequest = NonNullable<
   AgentWorkloadStatus['runRequests']
 >[number];
-/** Values that replace those of the spec in a rerun. They carry over to later reruns. @public */
+/**
+ * The inputs that a user changed when running a workload again, such as its objective. They override the
+ * AgentWorkload's spec, and carry over to later reruns.
+ * @public
+ */
 export type RunChanges = NonNullable<RunRequest['changes']>;
 /** A user's request to stop an attempt, as recorded in a workload's status. @public */
 export type StopRequest = NonNullable<AgentWorkloadStatus['stopRequest']>;

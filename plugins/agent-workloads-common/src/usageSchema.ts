@@ -42,5 +42,9 @@ export const usageSchema = z
   })
   .describe('The model calls of one pod. The step writes it.');
 
-/** The sum of a pod's calls to one model. @public */
+/**
+ * The token counts and cost of all calls that a pipeline step's pod made to one language model, as an entry of
+ * `models` in the step's `out/usage.json`.
+ * @public
+ */
 export type UsageEntry = z.infer<typeof usageSchema>['models'][number];

@@ -1,6 +1,6 @@
 import type { Readable } from 'node:stream';
 
-/** Where an artifact is stored. @public */
+/** The S3 bucket and key of a file that a pipeline step stored. @public */
 export interface ArtifactLocation {
   /** The name of the S3 bucket, without `s3://`. */
   bucket: string;

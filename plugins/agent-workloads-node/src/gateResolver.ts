@@ -1,5 +1,7 @@
 /**
- * Identifies one gate of one run. It never matches another attempt or a recreated Workflow with the same name. @public
+ * Identifies the suspend node at which one Argo Workflow waits for approval. It includes the Workflow's UID, so it
+ * never matches a rerun or a recreated Workflow with the same name.
+ * @public
  */
 export interface GateAddress {
   /** The Kubernetes namespace of the Argo Workflow. */
@@ -14,7 +16,11 @@ export interface GateAddress {
   resourceVersion?: string;
 }
 
-/** The result to write to a gate's suspend node in the Workflow. @public */
+/**
+ * The result to write to an Argo suspend node that waits for approval: `Succeeded` to continue the run or `Failed` to
+ * stop it, with a message and any output parameters.
+ * @public
+ */
 export interface GateResolution {
   /**
    * `Succeeded` continues the run. `Failed` also stops it (`spec.shutdown: Stop`), since a failed node alone does not
@@ -31,7 +37,11 @@ export interface GateResolution {
   keepRunning?: boolean;
 }
 
-/** Ends the suspend node of a gate in an Argo Workflow, which resumes or fails the run. @public */
+/**
+ * Applies an approval decision to an Argo Workflow by ending the suspend node at which it waits, which resumes or
+ * fails the run.
+ * @public
+ */
 export interface GateResolver {
   /**
    * Resolves exactly this gate. Idempotent. Returns `resolved` if this call did it, `already` if the node no longer

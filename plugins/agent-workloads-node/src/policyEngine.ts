@@ -1,7 +1,11 @@
 import { createExtensionPoint } from '@backstage/backend-plugin-api';
 import type { PolicyEvaluator } from './policyEvaluator';
 
-/** A policy evaluator with a lifecycle. The backend creates it at startup, and stops it at shutdown. @public */
+/**
+ * An engine, such as OPA, that evaluates whether an agent's proposed actions are allowed, denied or need human
+ * review. Implement it to use your own engine. The backend creates it at startup, and stops it at shutdown.
+ * @public
+ */
 export interface PolicyEngine extends PolicyEvaluator {
   /**
    * A health check. Rejects with an actionable message if the engine is unavailable. Omit it if the engine uses
@@ -12,16 +16,28 @@ export interface PolicyEngine extends PolicyEvaluator {
   stop(): Promise<void>;
 }
 
-/** A factory for a policy engine. Each evaluation must end within `timeoutMs`. @public */
+/**
+ * A function that creates a custom {@link PolicyEngine}, which evaluates agents' proposed actions. Register it with
+ * {@link policyEnginesExtensionPoint}. Each evaluation must end within `timeoutMs`.
+ * @public
+ */
 export type OpenPolicyEngine = (options: { timeoutMs: number }) => PolicyEngine;
 
-/** Lets backend modules register their own policy engines. @public */
+/**
+ * Lets a backend module register its own engine, instead of OPA, to decide whether agents' proposed actions are
+ * allowed, denied or need human review.
+ * @public
+ */
 export interface PolicyEnginesExtensionPoint {
   /** Registers an engine. The backend uses it if `agentWorkloads.policy.engine` is set to `name`. */
   addEngine(name: string, open: OpenPolicyEngine): void;
 }
 
-/** The extension point for registering a custom policy engine. @public */
+/**
+ * The extension point with which a backend module registers its own engine, instead of OPA, to evaluate agents'
+ * proposed actions. Select the engine with `agentWorkloads.policy.engine` in app-config.
+ * @public
+ */
 export const policyEnginesExtensionPoint =
   createExtensionPoint<PolicyEnginesExtensionPoint>({
     id: 'agent-workloads.policy-engines',

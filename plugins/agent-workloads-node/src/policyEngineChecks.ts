@@ -2,7 +2,11 @@ import assert from 'node:assert/strict';
 import type { PolicyEngine } from './policyEngine';
 import type { PolicyInput } from './policyEvaluator';
 
-/** An engine to check, with an input that its policy allows and one that it denies. @public */
+/**
+ * The fixture to pass to the conformance tests in {@link policyEngineChecks}: your policy engine, with one input that
+ * its policy allows and one that it denies.
+ * @public
+ */
 export interface CheckedPolicyEngine {
   /** A running engine. The checks don't stop it. */
   engine: PolicyEngine;

@@ -4,7 +4,8 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /**
- * A proposed action as the policy sees it: the fields from `proposal.json`, and those that the backend adds.
+ * An action that an agent proposes, as a policy engine receives it: the fields from the agent's `proposal.json`, and
+ * those that the backend adds, such as the parsed `amount` of money.
  * @public
  */
 export interface PolicyAction {
@@ -50,8 +51,9 @@ export interface PolicyAction {
 }
 
 /**
- * The input document of a policy evaluation. The backend stores its digest with the verdict, so that the
- * evaluation can be reproduced.
+ * The document that a policy engine evaluates when a run reaches an approval gate (`input` in Rego). It describes the
+ * workload, its pipeline, the outputs of earlier steps and what the agent proposes. The backend stores its digest
+ * with the verdict, so that the evaluation can be reproduced.
  * @public
  */
 export interface PolicyInput {
@@ -114,7 +116,11 @@ export interface PolicyInput {
   now: { iso: string; weekday: string; minuteOfDay: number; timeZone: string };
 }
 
-/** A reason for the verdict. @public */
+/**
+ * One reason why a policy allowed, denied or required review of an agent's proposed actions: a stable code such as
+ * `confidence-low`, and a message for approvers.
+ * @public
+ */
 export interface PolicyReason {
   /** A stable identifier for rules and scripts to match, such as `confidence-low`. */
   code: string;
@@ -124,7 +130,11 @@ export interface PolicyReason {
   wouldPass?: string;
 }
 
-/** The policy's verdict on one action. @public */
+/**
+ * A policy's verdict on one action that an agent proposes, with its reasons: `allow` (it can be auto-approved),
+ * `review` (people must decide) or `deny`.
+ * @public
+ */
 export interface ActionVerdict {
   /** The `id` of an action in the policy's input. */
   id: string;
@@ -137,7 +147,11 @@ export interface ActionVerdict {
   reasons: PolicyReason[];
 }
 
-/** The limits that the platform's policy sets for teams' auto-approval rules, in each pipeline. @public */
+/**
+ * The limits that the platform-wide policy sets on the rules with which teams auto-approve actions in their own
+ * pipelines: which of its reasons for requiring review they may override, and how much they may approve per day.
+ * @public
+ */
 export interface TeamFrame {
   /** The reason codes of the platform's policy that a team's rule may overrule. */
   reasons: string[];
@@ -150,7 +164,11 @@ export interface TeamFrame {
   actionsPerDay?: number;
 }
 
-/** The result of a policy evaluation. @public */
+/**
+ * What a policy engine returns for an agent's proposal: `allow` (it can be auto-approved), `review` (people must
+ * decide) or `deny`, with reasons and optional verdicts on individual actions.
+ * @public
+ */
 export interface PolicyVerdict {
   /**
    * Whether the policy lets the proposal be auto-approved (`allow`), wants people to decide (`review`), or forbids it
@@ -194,8 +212,9 @@ export interface PolicyVerdict {
 }
 
 /**
- * Evaluates a policy for a gate. `evaluate` rejects if the engine is unavailable or times out, or if its result
- * is undefined or malformed. The backend never treats a rejection as `allow`.
+ * Evaluates whether the actions that an agent proposes are allowed, denied or need human review. `evaluate` rejects
+ * if the engine is unavailable or times out, or if its result is undefined or malformed. The backend never treats a
+ * rejection as `allow`.
  * @public
  */
 export interface PolicyEvaluator {

@@ -127,16 +127,18 @@ export const AgentWorkloadDraft = provide(draft);
  */
 export const AgentWorkloadSummary = provide(summary);
 /**
- * A scaffolder field that selects whether an environment uses a shared service,
- * brings its own or installs one. It offers only the options that the cluster
- * supports.
+ * A scaffolder field that selects where a pipeline environment gets a service
+ * such as S3 or PostgreSQL: from the platform's shared instance, from the
+ * team's own server, or by installing one. It offers only the options that the
+ * cluster supports.
  *
  * @public
  */
 export const AgentWorkloadServicePicker = provide(servicePicker);
 /**
- * A scaffolder field for an optional environment setting. The cluster's default
- * is shown as the placeholder.
+ * A scaffolder field for an optional setting of a pipeline environment. Its
+ * placeholder shows the cluster's default, which applies if the field is left
+ * empty.
  *
  * @public
  */

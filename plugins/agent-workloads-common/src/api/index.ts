@@ -8,127 +8,300 @@ export type ClusterView = Schemas['Cluster'];
 export type SetupReport = Schemas['SetupReport'];
 /** The installation checks of one cluster, or of Backstage itself. @public */
 export type SetupSection = Schemas['SetupSection'];
-/** The result of one check of the installation or of an environment, with instructions to fix a failure. @public */
+/**
+ * The result of one health check of the plugin's installation or of a pipeline environment, with instructions to fix
+ * a failure.
+ * @public
+ */
 export type SetupLine = Schemas['SetupLine'];
-/** A data source that the backend can't read at the moment, so that a list may be incomplete. @public */
+/**
+ * A cluster or namespace that the backend can't read at the moment. List responses include it to warn that its items
+ * may be missing or outdated.
+ * @public
+ */
 export type Gap = Schemas['Gap'];
 /** A pipeline: an Argo workflow template from which users can launch workloads. @public */
 export type PipelineView = Schemas['Pipeline'];
 /** A parameter of a pipeline, with its type and default. @public */
 export type PipelineParameter = Schemas['PipelineParameter'];
 /**
- * The approval settings of a workload: who can approve, how many approvals are needed, and what happens on
- * timeout.
+ * A workload's settings for approving what its agent proposes: whether the policy or people decide, who can approve,
+ * how many approvals are needed, and what happens on timeout.
  * @public
  */
 export type ApprovalRules = Schemas['ApprovalRules'];
-/** A workload as a row of a list. @public */
+/**
+ * An overview of a workload (a task for an agent) as the list API returns it, with its name, owner, pipeline and
+ * current state.
+ * @public
+ */
 export type WorkloadSummary = Schemas['WorkloadSummary'];
-/** The phase of a workload, or `Rejected` if it failed because a gate was rejected or expired. @public */
+/**
+ * The state of a workload's run: `Pending`, `Running`, `Suspended` (waiting for approval), `Completed`, `Failed`, or
+ * `Rejected` if it ended because approval was refused or timed out.
+ * @public
+ */
 export type WorkloadState = Schemas['WorkloadState'];
 /**
- * A more specific status, such as `Blocked` or `Expired`, that the UI shows instead of the workload's state.
+ * A more specific status that the UI shows instead of a run's state: `Retrying`, `Blocked` (can't start), `Differs`
+ * (didn't do exactly what was approved), `NothingFound` (the agent proposed nothing), `Stopped` or `Expired` (nobody
+ * decided in time).
  * @public
  */
 export type Standing = Schemas['Standing'];
-/** The unfinished runs and last results of pipelines. @public */
+/**
+ * The current activity of several pipelines: for each one, its unfinished runs and how its latest runs ended.
+ * @public
+ */
 export type PipelineActivityList = Schemas['PipelineActivityList'];
-/** The values by which the workload list can be filtered. @public */
+/**
+ * The clusters, namespaces, owners and pipelines to offer as choices in the filters of the workload list.
+ * @public
+ */
 export type WorkloadFilters = Schemas['WorkloadFilters'];
 /** A request to launch one workload for each of several catalog entities. @public */
 export type BatchRequest = Schemas['BatchRequest'];
 /** A batch, which runs one pipeline for each of several catalog entities, with the state of each. @public */
 export type Batch = Schemas['Batch'];
-/** A batch as a row of a list. @public */
+/**
+ * An overview of a batch, which runs one pipeline for each of several catalog entities: its task, who started it, and
+ * how many entities it covers.
+ * @public
+ */
 export type BatchSummary = Schemas['BatchSummary'];
-/** One page of the batch list. @public */
+/** One page of the list of batches. A batch runs one pipeline for each of several catalog entities. @public */
 export type BatchPage = Schemas['BatchPage'];
-/** The state of one entity in a batch. @public */
+/**
+ * One catalog entity in a batch, which runs the same pipeline for many entities, with the state of its run and any
+ * pull request that the run opened.
+ * @public
+ */
 export type BatchTarget = Schemas['BatchTarget'];
 /** A pull request that a run opened. @public */
 export type PullRequest = Schemas['PullRequest'];
 /** A pull request that a run opened for a catalog entity. @public */
 export type TargetPullRequest = Schemas['TargetPullRequest'];
-/** An emergency stop, which blocks work in all environments, one environment or one pipeline. @public */
+/**
+ * An emergency stop, which terminates runs and blocks launches and approvals until somebody releases it. It covers
+ * all environments, one environment or one pipeline.
+ * @public
+ */
 export type EmergencyStop = Schemas['EmergencyStop'];
-/** A request to start an emergency stop, with its scope and reason. @public */
+/**
+ * A request to start an emergency stop, which terminates runs and blocks new ones. It gives a reason, and says
+ * whether to stop everything, one environment or one pipeline.
+ * @public
+ */
 export type EmergencyStopRequest = Schemas['EmergencyStopRequest'];
-/** A page of the approvals that an emergency stop holds. @public */
+/**
+ * One page of the approved requests that are on hold because of an emergency stop. Their clients, such as CI jobs,
+ * may act on them once the stop is released, unless they are revoked.
+ * @public
+ */
 export type HeldApprovalPage = Schemas['HeldApprovalPage'];
-/** A request to revoke approvals that an emergency stop holds. @public */
+/**
+ * A request to permanently cancel approvals that are on hold because of an emergency stop, so that clients can't act
+ * on them after its release. It selects them by ID, or all that no client has received.
+ * @public
+ */
 export type RevocationRequest = Schemas['RevocationRequest'];
-/** The result of revoking held approvals. @public */
+/**
+ * The result of cancelling approvals that were on hold because of an emergency stop: how many were revoked, and which
+ * of the given IDs weren't on hold.
+ * @public
+ */
 export type RevocationResult = Schemas['RevocationResult'];
-/** The emergency stops that concern the caller. @public */
+/**
+ * The emergency stops that the caller may view, both active and released in the last 7 days. An emergency stop
+ * terminates runs and blocks new ones.
+ * @public
+ */
 export type EmergencyStopList = Schemas['EmergencyStopList'];
-/** The model tokens that an attempt used, and their cost. @public */
+/**
+ * The language model usage of one run of a workload: the number of calls, the input and output tokens, and the cost
+ * in US dollars.
+ * @public
+ */
 export type ModelUsage = Schemas['ModelUsage'];
 /** One page of the workload list. @public */
 export type WorkloadPage = Schemas['WorkloadPage'];
-/** Everything about one workload except the steps of its run. @public */
+/**
+ * The full view of a workload, with its spec, conditions, runs, approval gates and model cost. The steps of a run are
+ * in {@link AttemptView}.
+ * @public
+ */
 export type WorkloadDetail = Schemas['WorkloadDetail'];
-/** One attempt with all steps of its run. @public */
+/**
+ * One run of a workload, with its state and the graph of its steps. Each rerun is a new attempt, numbered from 1.
+ * @public
+ */
 export type AttemptView = Schemas['Attempt'];
-/** One attempt in the list of attempts. @public */
+/**
+ * The number, state, and start and end times of one run of a workload, without its steps. Each rerun is a new
+ * attempt.
+ * @public
+ */
 export type AttemptSummary = Schemas['AttemptSummary'];
-/** One step of a run. @public */
+/**
+ * One step of a workload's run, which is a node of its Argo Workflow, with its phase, times, inputs and outputs.
+ * @public
+ */
 export type NodeView = Schemas['Node'];
-/** An approval gate, with its approval rules, the policy's verdict and the approvers' decisions. @public */
+/**
+ * A gate, which is a step at which a run waits for approval. It includes who must approve, what the policy decided,
+ * and the approvers' decisions so far.
+ * @public
+ */
 export type GateView = Schemas['Gate'];
-/** A gate with the details that approvers review, including the agent's proposal. @public */
+/**
+ * Everything that an approver needs to decide on a run that waits for approval: the actions that the agent proposes,
+ * the policy's verdict on each, and any questions and warnings.
+ * @public
+ */
 export type GateDossier = Schemas['GateDossier'];
-/** The actions and questions that an agent submits for approval at a gate. @public */
+/**
+ * What an agent asks to have approved before its run continues: the actions that it wants to take, with an optional
+ * summary, confidence and questions for approvers.
+ * @public
+ */
 export type Proposal = Schemas['Proposal'];
-/** One action in a proposal. @public */
+/**
+ * One thing that an agent or client wants to do once it is approved, such as issuing a refund. It has an ID, a title
+ * for approvers, and the parameters to run with.
+ * @public
+ */
 export type ProposedAction = Schemas['ProposedAction'];
-/** A step's own report of the actions that it performed. @public */
+/**
+ * What a pipeline step reported in `out/result.json` after it carried out approved actions, such as whether each one
+ * succeeded.
+ * @public
+ */
 export type StepResult = Schemas['StepResult'];
-/** An audit record of a gate, signed by the backend: what was proposed, decided and executed. @public */
+/**
+ * A Sigstore bundle, signed by the backend, with which auditors can verify what an agent proposed at an approval
+ * gate, who decided, and what was executed.
+ * @public
+ */
 export type SignedRecord = Schemas['SignedRecord'];
 /** A public key that verifies signed audit records. @public */
 export type SigningKey = Schemas['SigningKey'];
-/** A decision that a person made at a gate. @public */
+/**
+ * A decision that a user submitted on a run that waits for approval, such as `approve`, `reject` or `sendBack` (ask
+ * the agent to revise), with who made it, when, and their comment.
+ * @public
+ */
 export type DecisionView = Schemas['Decision'];
-/** A request to record an approver's decision at a gate. @public */
+/**
+ * The request body for deciding on a run that waits for approval, such as `approve`, `reject` or `sendBack` (ask the
+ * agent to revise). It can include a comment and edits to the proposed actions.
+ * @public
+ */
 export type DecisionRequest = Schemas['DecisionRequest'];
-/** A summary of a gate that has ended. @public */
+/**
+ * An approval gate that is no longer waiting: its workload, how it ended (such as `Approved`, `Rejected` or
+ * `TimedOut`), who decided, and when.
+ * @public
+ */
 export type DecidedGate = Schemas['DecidedGate'];
-/** Outcome statistics for a group of gates. @public */
+/**
+ * Statistics for a group of approval gates, such as those of one pipeline: how many were approved, rejected or
+ * expired, and how long decisions took.
+ * @public
+ */
 export type GateStatistics = Schemas['GateStatistics'];
-/** Gate outcome statistics, grouped by pipeline, approvers and the policy's first reason. @public */
+/**
+ * Statistics on how approval gates ended and how long they waited, in total and grouped by pipeline, by approvers,
+ * and by the first reason that the policy gave for its verdict.
+ * @public
+ */
 export type GateReport = Schemas['GateReport'];
-/** Run counts, model cost and gate outcomes for a seven-day period. @public */
+/**
+ * A seven-day report on agent runs: how many there were, what their model calls cost, and how their approvals ended,
+ * in total and by day, pipeline and team.
+ * @public
+ */
 export type Insights = Schemas['Insights'];
-/** The run, cost and gate statistics of one week, day, pipeline or team. @public */
+/**
+ * The number of runs, their model cost, and how many approval gates were approved, rejected or expired, for one week,
+ * day, pipeline or team.
+ * @public
+ */
 export type InsightFigures = Schemas['InsightFigures'];
-/** The gate that waited longest for approvers in the reported period. @public */
+/**
+ * The run that waited longest for a decision by approvers in the period of an {@link Insights} report, and how many
+ * seconds it waited.
+ * @public
+ */
 export type LongestWait = Schemas['LongestWait'];
-/** A pipeline's own Rego policy, which applies in addition to the platform's policy. @public */
+/**
+ * A pipeline's own OPA policy, with its Rego source, tests and change history. It evaluates what the pipeline's agent
+ * proposes, in addition to the platform-wide policy.
+ * @public
+ */
 export type PipelinePolicy = Schemas['PipelinePolicy'];
 /** The Rego source of a policy and its tests, to be saved or tested. @public */
 export type PolicyDraft = Schemas['PolicyDraft'];
-/** The result of testing a draft policy and replaying past gates with it. @public */
+/**
+ * The result of trying out a draft of a pipeline's Rego policy without saving it: which of its tests pass, and how it
+ * would have decided the proposals of the pipeline's past runs.
+ * @public
+ */
 export type PolicyTrial = Schemas['PolicyTrial'];
-/** A readable summary of the rules that apply at a pipeline's gates. @public */
+/**
+ * A readable summary of the policy rules that decide whether a pipeline's proposed actions are auto-approved, sent to
+ * approvers or denied. It covers the rules of both the platform and the team.
+ * @public
+ */
 export type PipelineRules = Schemas['PipelineRules'];
-/** An auto-approval rule that a team has added to its pipeline. @public */
+/**
+ * A rule that a team has added to its pipeline's policy to auto-approve actions that would otherwise need a person's
+ * approval, such as refunds of up to 50 EUR.
+ * @public
+ */
 export type TeamRule = Schemas['TeamRule'];
-/** A draft auto-approval rule, with the result of replaying past gates with it. @public */
+/**
+ * An unsaved draft of a rule that auto-approves one kind of action, such as small refunds. It reports what the rule
+ * would have approved in the pipeline's last 90 days, so that a user can judge it before saving it.
+ * @public
+ */
 export type RuleOffer = Schemas['RuleOffer'];
-/** A user's adjustments to a draft auto-approval rule. @public */
+/**
+ * A user's adjustments to a draft rule that auto-approves one kind of action: which parameter values it accepts, its
+ * highest amount per action, and its daily limit.
+ * @public
+ */
 export type RuleChoices = Schemas['RuleChoices'];
-/** A pipeline's most often decided kinds of action, and whether an auto-approval rule is suggested for each. @public */
+/**
+ * The kinds of action that people most often approve or reject in a pipeline, such as refunds, and for each whether
+ * the backend suggests a rule that approves it automatically.
+ * @public
+ */
 export type RuleSuggestions = Schemas['RuleSuggestions'];
-/** A request to draft an auto-approval rule from an action that approvers have decided. @public */
+/**
+ * A request to draft a rule that auto-approves actions like one that people have already decided on. It identifies
+ * that action by its Workflow, approval gate and ID. Nothing is saved.
+ * @public
+ */
 export type RuleRequest =
   operations['previewRule']['requestBody']['content']['application/json'];
-/** A reference to a past gate of a pipeline. @public */
+/**
+ * Identifies an approval gate in one of a pipeline's earlier runs, so that a client can link to its page.
+ * @public
+ */
 export type GateLink = Schemas['GateLink'];
-/** An approver's objection to the same action at an earlier gate. @public */
+/**
+ * A record that an approver rejected, sent back, excluded or edited the same proposed action in the same pipeline
+ * within the last 30 days. It prevents the action from being auto-approved.
+ * @public
+ */
 export type Objection = Schemas['Objection'];
 /** An approver's changes to a proposal, such as excluded actions and edited parameters. @public */
 export type Selection = Schemas['Selection'];
-/** A question for approvers, from a proposal or from a suspend step's `supplied` outputs. @public */
+/**
+ * A question that approvers must answer in order to approve, such as which region to deploy to. It comes from an
+ * agent's proposal, or from the `supplied` outputs of an Argo suspend step.
+ * @public
+ */
 export type AgentQuestion = Schemas['Question'];
 /** A request to launch a workload. @public */
 export type LaunchRequest = Schemas['LaunchRequest'];
@@ -137,13 +310,21 @@ export type LaunchRequest = Schemas['LaunchRequest'];
  * @public
  */
 export type LaunchPreview = Schemas['LaunchPreview'];
-/** Why the caller can't rerun, stop or delete a workload, and how the spec of a rerun would differ. @public */
+/**
+ * What a UI needs for a workload's rerun, stop and delete buttons: which of them the caller can't use and why, and
+ * which spec fields have changed since the run began.
+ * @public
+ */
 export type RunControls = Schemas['RunControls'];
-/** A request to start another attempt of a workload. @public */
+/** A request to run a workload again, with the same or changed inputs. @public */
 export type RunAgainRequest = Schemas['RunAgainRequest'];
 /** A request to stop a run. @public */
 export type StopRunRequest = Schemas['StopRequest'];
-/** The response to a command, which says whether it changed anything. @public */
+/**
+ * The response to a command such as stopping or rerunning a workload. It says whether the command changed anything.
+ * The change may take effect later.
+ * @public
+ */
 export type RequestResult = Schemas['RequestResult'];
 /** An event that Kubernetes or Argo reported about a run. @public */
 export type RunEvent = Schemas['RunEvent'];
@@ -163,31 +344,59 @@ export type ScheduleChange = Schemas['ScheduleChange'];
 export type ArtifactView = Schemas['Artifact'];
 /** Identifies a Kubernetes object in a cluster. @public */
 export type ObjectKey = Schemas['ObjectKey'];
-/** Manifests to plan or apply in a cluster, with options such as pruning. @public */
+/**
+ * A request to apply Kubernetes objects to a cluster, or to preview the changes. Its `prune` option also deletes
+ * objects that were applied earlier and are no longer listed.
+ * @public
+ */
 export type ManifestRequest = Schemas['ManifestRequest'];
 /** The result of planning or applying manifests, with an outcome for each object. @public */
 export type ManifestResult = Schemas['ManifestResult'];
 /** The result of planning or applying one object. @public */
 export type ManifestOutcome = Schemas['ManifestOutcome'];
-/** The readiness of an applied object, with the reason if it isn't ready. @public */
+/**
+ * Whether a Kubernetes object that the backend applied is `Ready`, `Waiting`, `Failed` or `Missing`, with the reason
+ * if it isn't ready.
+ * @public
+ */
 export type ObjectReadiness = Schemas['ObjectReadiness'];
 /** An error or warning from linting a pipeline, with the path of the field. @public */
 export type LintProblem = Schemas['LintProblem'];
 /** A summary of an environment: a namespace that is set up to run pipelines. @public */
 export type EnvironmentView = Schemas['Environment'];
-/** The current configuration and health checks of an environment. @public */
+/**
+ * The full view of an environment (a namespace that is set up to run pipelines), with its quotas, health checks and
+ * current workloads.
+ * @public
+ */
 export type EnvironmentDetail = Schemas['EnvironmentDetail'];
-/** The state and results of a trial run, which tests an environment's services and network rules. @public */
+/**
+ * The state and results of a test Workflow, which checks that pods in a pipeline environment can start, can reach
+ * services such as S3, and are isolated on the network.
+ * @public
+ */
 export type EnvironmentTrial = Schemas['EnvironmentTrial'];
-/** The network settings that an environment would get, with warnings about them. @public */
+/**
+ * The settings with which a pipeline environment's NetworkPolicies would be generated, such as the Kubernetes API
+ * server's addresses, with warnings about traffic that they would block or leave open.
+ * @public
+ */
 export type NetworkPreview = Schemas['NetworkPreview'];
 /** The unfinished workloads and active schedules that changing or removing an environment would affect. @public */
 export type EnvironmentContent = Schemas['EnvironmentContent'];
 /** An existing environment or pipeline, expressed as form values of the software template that creates it. @public */
 export type TemplateForm = Schemas['TemplateForm'];
-/** The progress of an environment's removal, with the objects that remain. @public */
+/**
+ * The progress of deleting a pipeline environment (`Planned`, `Removing` or `Removed`), with the Kubernetes objects
+ * that remain and a message about which data is lost.
+ * @public
+ */
 export type EnvironmentRemoval = Schemas['EnvironmentRemoval'];
-/** What removing a pipeline affects, and what prevents it. @public */
+/**
+ * The result of deleting a pipeline, or of a dry run: the schedules and unfinished runs that depend on it, and any
+ * problems that prevent the deletion.
+ * @public
+ */
 export type PipelineRemoval = Schemas['PipelineRemoval'];
 /** Filters, order and page of the workload list. @public */
 export type ListWorkloadsQuery = NonNullable<
@@ -211,13 +420,33 @@ export type WorkloadSignal = {
 };
 /** A request for approval from a client, such as a script, an agent or a software template. @public */
 export type ApprovalRequest = Schemas['ApprovalRequest'];
-/** A reference to an approval request: its ID, the URL of its gate and its workload. @public */
+/**
+ * Identifies a request for approval that a client has submitted: its ID, the URL of the page on which approvers
+ * decide, and the workload that represents it.
+ * @public
+ */
 export type AskedApproval = Schemas['AskedApproval'];
-/** The response to creating an approval request. @public */
+/**
+ * The response to submitting a request for approval, with the ID to poll for the decision and the URL of the page on
+ * which approvers decide.
+ * @public
+ */
 export type ApprovalReceipt = Schemas['ApprovalReceipt'];
-/** The current state of an approval request, with the approved actions and the answers. @public */
+/**
+ * The current state of a client's request for approval, with the approved actions and the approvers' answers once it
+ * is decided. Check `mayProceed` before you act on it.
+ * @public
+ */
 export type Approval = Schemas['Approval'];
-/** The title, progress and result of the Backstage action or software template that a proposed action names in `use`. @public */
+/**
+ * A Backstage action or software template that the backend itself runs once it is approved, with its title, progress
+ * and result. An agent requests it with the `use` field of a proposed action.
+ * @public
+ */
 export type PortalAction = Schemas['PortalAction'];
-/** The progress and result of an approved action that the backend runs. @public */
+/**
+ * The progress and result of a Backstage action or software template that the backend runs for an agent once it is
+ * approved: a state such as `running`, `done` or `failed`, and its output.
+ * @public
+ */
 export type PortalResult = Schemas['PortalResult'];

@@ -85,19 +85,30 @@ export interface Listed<T> {
   incomplete: Gap[];
 }
 
-/** Identifies an environment. @public */
+/**
+ * Identifies an environment, which is a Kubernetes namespace that is set up to run pipelines, by its cluster and
+ * namespace.
+ * @public
+ */
 export type EnvironmentRef = { cluster: string; namespace: string };
 
 /** Identifies a workload. Without `uid`, it refers to the newest workload with this name. @public */
 export type WorkloadRef = EnvironmentRef & { name: string; uid?: string };
 
-/** Identifies a schedule. @public */
+/** Identifies a schedule, which launches workloads at set times, by its cluster, namespace and name. @public */
 export type ScheduleRef = EnvironmentRef & { name: string };
 
-/** Identifies a pipeline. @public */
+/**
+ * Identifies a pipeline, which is an Argo template that workloads run, by its cluster, namespace and name.
+ * @public
+ */
 export type PipelineRef = EnvironmentRef & { name: string };
 
-/** Identifies a stored file of an attempt. @public */
+/**
+ * Identifies a file that a step stored during a workload's run, by the workload, attempt number, step and Argo
+ * artifact name.
+ * @public
+ */
 export interface ArtifactRef {
   /** The workload whose run stored the file. */
   workload: WorkloadRef;
@@ -131,7 +142,11 @@ export interface RequestOptions {
   token?: string;
 }
 
-/** Options for requests that must take effect only once, even if they are retried. @public */
+/**
+ * Options for requests that must take effect only once, such as launching a workload. Send the same `idempotencyKey`
+ * with every retry.
+ * @public
+ */
 export interface OnceOptions extends RequestOptions {
   /** Identifies the operation. Send the same key with every retry. */
   idempotencyKey: string;

@@ -1,9 +1,17 @@
 import { checkedText, flag, text, url } from './valueSchemas';
 
-/** Name of the pipeline that changes a component of the catalog. @public */
+/**
+ * The name of the built-in pipeline that changes the repository of a catalog component, and opens a pull request once
+ * the change is approved.
+ * @public
+ */
 export const CHANGE_PIPELINE = 'change-component';
 
-/** Values of an environment with the pipeline `change-component`. @public */
+/**
+ * The additional settings of an environment that runs the `change-component` pipeline, which changes code and opens
+ * pull requests. They include the Git provider, the allowed repositories and the coding agent.
+ * @public
+ */
 export interface ChangeEnvironmentValues {
   /** The kind of Git server: `github`, `gitlab`, `gitea`, or `git`, which pushes a branch but opens no pull request. */
   gitProvider: string;

@@ -33,7 +33,11 @@ import { TEMPLATE_VERSION } from './templateVersion.generated';
 /** The `pipeline` value for an environment that starts without a pipeline, so that a team can add its own. @public */
 export const NO_PIPELINE = 'none';
 
-/** Services that an environment can install. @public */
+/**
+ * A service that can be installed in a pipeline environment: S3 storage, PostgreSQL, a headless browser
+ * (`browserless`), a model gateway (`litellm`) or Open Policy Agent.
+ * @public
+ */
 export type EnvironmentService =
   | 's3'
   | 'postgres'
@@ -42,7 +46,8 @@ export type EnvironmentService =
   | 'opa';
 
 /**
- * Values for the skeleton of a pipeline environment (`templates/pipeline-environment/skeleton`). The README in
+ * The settings of an environment (a namespace that is set up to run pipelines), such as its owner, S3 bucket and
+ * quotas. The "Pipeline environment" software template renders its Kubernetes manifests from them. The README in
  * `templates/pipeline-environment` has examples.
  * @public
  */
@@ -393,8 +398,9 @@ function withOwnAddresses(given: unknown): unknown {
 }
 
 /**
- * Adds defaults to the values of a pipeline environment and validates the rest. The values become parts of YAML, names
- * and addresses, so the checks are strict.
+ * Validates the form values of the "Pipeline environment" software template, and adds defaults. Returns `{ values }`
+ * to render the manifests with, or `{ problems }` with messages. The checks are strict, because the values become
+ * parts of YAML, names and addresses.
  * @public
  */
 export function completeEnvironmentValues(

@@ -20,5 +20,9 @@ export type { PlatformValues } from './platformValues';
 /** @internal */
 export { PLATFORM_KEYS } from './platformValues';
 export { isInNoProxy } from './noProxy';
-/** An alias of `TEMPLATE_VERSION`, kept for compatibility with earlier releases. @public */
+/**
+ * A hash of the template files from which a pipeline environment's manifests are rendered. It is an alias of
+ * {@link TEMPLATE_VERSION}, kept for compatibility with earlier releases.
+ * @public
+ */
 export const PREPARE_JOB = TEMPLATE_VERSION;

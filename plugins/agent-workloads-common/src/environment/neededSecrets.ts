@@ -1,4 +1,8 @@
-/** A Secret with the keys that it must have. @public */
+/**
+ * A Kubernetes Secret that a user must create for a pipeline environment, such as its S3 credentials, with the keys
+ * that it must contain.
+ * @public
+ */
 export interface NeededSecret {
   /** The Secret's name in the environment's namespace, such as `agent-workloads-s3`. */
   name: string;

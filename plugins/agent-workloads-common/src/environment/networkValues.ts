@@ -1,7 +1,11 @@
 import { z } from 'zod';
 import { CIDR, DNS_LABEL, list, object, port, text } from './valueSchemas';
 
-/** Values for the network policies of an environment. @public */
+/**
+ * The settings from which a pipeline environment's NetworkPolicies are rendered, such as the DNS servers and IP
+ * ranges that its pods may reach.
+ * @public
+ */
 export interface NetworkValues {
   /** `legacy` renders the rules of 0.3.0 and earlier, which leave ports open to every address. */
   networkRules: 'strict' | 'legacy';

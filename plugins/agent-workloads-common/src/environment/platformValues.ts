@@ -2,7 +2,11 @@ import { z } from 'zod';
 import { fieldOf } from '../proposal/problemOf';
 import { CIDR, flag, list, object, objects, text, url } from './valueSchemas';
 
-/** Values that only the platform can set. They apply to every environment and pipeline of a cluster. @public */
+/**
+ * Settings that administrators make in app-config for every pipeline environment and pipeline of a cluster, such as
+ * labels, node selectors and image pull Secrets. Teams can't override them.
+ * @public
+ */
 export interface PlatformValues {
   /**
    * Labels for the Namespace and every pod. Keys that the environment's rules, Argo or Pod Security depend on are

@@ -1,6 +1,10 @@
 import type { LAUNCH_PROBLEMS } from './texts';
 
-/** JSON schema of a field in the launch form, with hints for the scaffolder. @public */
+/**
+ * The JSON Schema of one field in the form with which users launch a pipeline, including the scaffolder's `ui:`
+ * options.
+ * @public
+ */
 export type LaunchField = {
   title: string;
   description?: string;
@@ -39,7 +43,11 @@ export type LaunchField = {
   };
 };
 
-/** JSON schema of a page in the launch form. @public */
+/**
+ * The JSON Schema of one page of the form with which users launch a pipeline. It can be used as an entry of a
+ * software template's `parameters`.
+ * @public
+ */
 export type LaunchFormPage = {
   title: string;
   description?: string;

@@ -25,8 +25,8 @@ const BY_TYPE: Partial<Record<string, Partial<LaunchField>>> = {
 };
 
 /**
- * Returns the pipeline parameters that need their own form field, leaving out those that are filled from the
- * workload's fields.
+ * Returns the parameters of a pipeline that users fill in when they launch it. Leaves out those that the backend
+ * fills in, such as `objective` from the workload's spec.
  * @public
  */
 export function ownParameters({
@@ -39,7 +39,11 @@ export function ownParameters({
   );
 }
 
-/** Returns a form field with a readable label for each parameter from {@link ownParameters}. @public */
+/**
+ * Builds a launch form field for each pipeline parameter that users fill in, with a readable label such as "Max
+ * pages" for `max_pages`.
+ * @public
+ */
 export function parameterFields(
   pipeline: Pick<PipelineView, 'parameters' | 'connected'>,
 ): Array<{ parameter: PipelineParameter; field: LaunchField }> {
@@ -51,7 +55,11 @@ export function parameterFields(
   }));
 }
 
-/** Whether the pipeline has a parameter for this field of the workload. @public */
+/**
+ * Returns whether a pipeline has a parameter that is filled from the given field of a workload's spec, such as
+ * `targetUrls`. Use it to decide whether a launch form should ask for that field.
+ * @public
+ */
 export function takesField(
   { parameters }: Pick<PipelineView, 'parameters'>,
   field: NonNullable<PipelineParameter['filledFrom']>,

@@ -1,4 +1,4 @@
-/** The maximum number of target URLs of a workload. @public */
+/** The maximum number of URLs that one workload can give its agent to visit. @public */
 export const MAX_TARGET_URLS = 50;
 
 /**
@@ -71,7 +71,11 @@ export const LAUNCH_TEXTS = {
   escalateTo: { title: 'Escalate to', description: '' },
 };
 
-/** English names of the choices in the launch form, by value. @public */
+/**
+ * The English labels of the dropdown options in the form that launches a pipeline, by value. For example, `Hold` is
+ * shown as "Keep waiting".
+ * @public
+ */
 export const LAUNCH_CHOICES = {
   PolicyThenManual: 'Policy, then approvers',
   Manual: 'Approvers only',

@@ -1,6 +1,10 @@
 import type { AgentQuestion } from '../api';
 
-/** Returns a question's default answer, or undefined if it has none or the default isn't among its choices. @public */
+/**
+ * Returns the answer to prefill for a question that an agent asks approvers. Returns undefined if the question has no
+ * default, or if the default isn't among its choices.
+ * @public
+ */
 export function defaultAnswer({
   enum: choices,
   default: preset,

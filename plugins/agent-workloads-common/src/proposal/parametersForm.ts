@@ -1,7 +1,11 @@
 import { isRecord } from '../isRecord';
 import { withoutOwnNulls } from './withoutNulls';
 
-/** The subset of JSON Schema that is supported for editing an action's parameters. @public */
+/**
+ * The subset of JSON Schema from which the UI builds the form in which approvers edit the parameters of an agent's
+ * proposed action.
+ * @public
+ */
 export interface FormSchema {
   /** The value's JSON type. It is always a single type, because `nullable` says whether `null` is allowed. */
   type: 'string' | 'number' | 'integer' | 'boolean' | 'array' | 'object';
@@ -17,7 +21,11 @@ export interface FormSchema {
   [keyword: string]: unknown;
 }
 
-/** Describes which of an action's parameters approvers can edit. @public */
+/**
+ * The form in which approvers edit the parameters of an agent's proposed action: a schema of the editable parameters,
+ * and a list of the read-only ones.
+ * @public
+ */
 export interface ParametersForm {
   /** The schema of the editable parameters. Undefined if there are none. */
   schema?: FormSchema;

@@ -14,9 +14,10 @@ const MAX_LEVELS = 64;
 export type ProposalReading = { proposal: Proposal } | { problem: string };
 
 /**
- * Parses and validates a proposal's JSON. Returns `{ proposal }`, or `{ problem }` with the reason if any part is
- * invalid, so that nobody approves something that can't be displayed. Gates seal the result and can wait for weeks,
- * so later releases must parse an accepted text in the same way.
+ * Parses and validates the JSON in which an agent proposes actions for approval (`out/proposal.json`). Returns
+ * `{ proposal }`, or `{ problem }` with the reason if any part is invalid, so that nobody approves something that
+ * can't be displayed. The backend signs a digest of the result, and an approval can take weeks, so later releases
+ * must parse an accepted text in the same way.
  * @public
  */
 export function parseProposal(text: string): ProposalReading {

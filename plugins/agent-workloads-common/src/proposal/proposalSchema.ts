@@ -13,7 +13,11 @@ const anySchema = z.preprocess(
   z.union([sealedSchema, z.record(z.string(), z.json())]),
 );
 
-/** The maximum size, in bytes, of the evidence file that an action refers to. @public */
+/**
+ * The maximum size, in bytes, of a file that an agent attaches to a proposed action in its `evidence` field, such as
+ * the diff to be approved.
+ * @public
+ */
 export const MAX_BOUND_FILE_BYTES = 8 * 1024 * 1024;
 /** The backend reads each of them whenever it checks the gate. */
 const MAX_BOUND_FILES = 20;
@@ -79,7 +83,11 @@ const evidenceSchema = z
     'An evidence file that the action uses, such as a diff. Approval is only possible while the file matches the given SHA-256.',
   );
 
-/** The Zod schema of one action in a proposal. @public */
+/**
+ * The Zod schema of one action that an agent proposes for approval, which is an entry of `actions` in
+ * `out/proposal.json`.
+ * @public
+ */
 export const actionSchema: z.ZodType<ProposedAction> = z.strictObject({
   id: z
     .string()

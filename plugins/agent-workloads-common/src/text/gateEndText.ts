@@ -1,4 +1,8 @@
-/** The fields of an ended gate that {@link gateEndText} needs. @public */
+/**
+ * How an approval gate ended, who decided, and their comment. Pass it to {@link gateEndText} to get a sentence such
+ * as "Approved by Petra".
+ * @public
+ */
 export interface GateEnd {
   /** How the gate ended, such as `Approved`, `Rejected` or `TimedOut`. */
   state: string;
@@ -15,8 +19,8 @@ export interface GateEnd {
 }
 
 /**
- * Describes how a gate ended, for example "Approved by Petra". `say` formats users and times. Line breaks in the
- * comment are kept.
+ * Describes how an approval gate ended, for example "Approved by Petra". `say` provides the functions that format
+ * user refs and timestamps. Line breaks in the approver's comment are kept.
  * @public
  */
 export function gateEndText(

@@ -28,7 +28,8 @@ function validateDnsLabel(
 }
 
 /**
- * Validates a job id. It becomes part of object keys, labels and the checkpoint's thread.
+ * Validates a workload's `spec.jobId`, the ID that all of its runs share. It must be a DNS label, because it becomes
+ * part of S3 keys and Kubernetes labels, and identifies the agent's saved state.
  * @returns what is wrong with it, or undefined
  * @public
  */

@@ -9,8 +9,9 @@ const PARTS = /^(https?):\/\/([^/?#]*)([^?#]*)(.*)$/;
 const AFTER_HOST = /^[-a-zA-Z0-9._~:/?#@!$&()*+,;=%[\]]*$/;
 
 /**
- * Validates the URL of a site: http(s), no credentials, plain ASCII. Host and path must not change their meaning when
- * a later program decodes or normalizes them. The egress guard decides whether a step may reach the address.
+ * Validates a URL that a workload gives its agent to visit. It must be http(s) in plain ASCII without credentials,
+ * and its host and path must keep their meaning when they are decoded or normalized. It doesn't check whether the
+ * agent is allowed to reach the address.
  * @returns what is wrong with it, or undefined
  * @public
  */

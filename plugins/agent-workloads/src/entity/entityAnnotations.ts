@@ -39,8 +39,8 @@ export const isComponent = (entity: Entity): boolean =>
   entity.kind.toLocaleLowerCase('en-US') === 'component';
 
 /**
- * Returns true if the entity represents a pipeline. Use it as the condition for
- * the policy tab.
+ * Returns true if the catalog entity represents an agent pipeline. Use it as
+ * the condition of the entity tab that shows {@link EntityAgentPolicyContent}.
  *
  * @public
  */
@@ -49,8 +49,9 @@ export function isAgentPipeline(entity: Entity): boolean {
 }
 
 /**
- * Returns true if the entity represents an environment. Use it as the condition
- * for the environment card.
+ * Returns true if the catalog entity represents an environment, which is a
+ * namespace that is set up to run agent pipelines. Use it as the condition for
+ * showing {@link EntityAgentEnvironmentCard}.
  *
  * @public
  */

@@ -96,12 +96,12 @@ export const createApplyAction = (
               data: z
                 .enum(['keep', 'delete'])
                 .describe(
-                  'How StatefulSets are pruned. `keep` keeps them, and all objects with the same name. `delete` deletes them with their volumes. By default, they are deleted and their volumes are kept.',
+                  'What happens to StatefulSets that are no longer in the manifests. `keep` keeps them, and all objects with the same name. `delete` deletes them with their volumes. By default, they are deleted and their volumes are kept.',
                 )
                 .optional(),
             })
             .describe(
-              'Deletes objects that you applied earlier in the same namespaces, and that are no longer in the manifests. All users with `agentworkload.manifest.apply` count as one user. By default, nothing is deleted.',
+              "Deletes objects that the same user applied earlier in the same namespaces, and that match `labelSelector` but are no longer in the manifests. Users with the permission `agentworkload.manifest.apply` can also prune each other's objects. By default, nothing is deleted.",
             )
             .optional(),
         basis: z =>
@@ -109,7 +109,7 @@ export const createApplyAction = (
             .string()
             .min(1)
             .describe(
-              'The expected version of the environment, from the `basis` output of `agent-workload:environment:values`. If set, the step fails if the environment has changed since, and otherwise overwrites edits made with kubectl.',
+              'Guards against concurrent changes to a pipeline environment. Pass the `basis` output of `agent-workload:environment:values`, which identifies the version that the user reviewed. If set, the step fails if the environment has changed since, and otherwise overwrites edits made with kubectl.',
             )
             .optional(),
         wait: z =>
@@ -169,16 +169,20 @@ export const createApplyAction = (
           z
             .array(
               z.object({
-                reason: z.string().describe('A description of the problem.'),
+                reason: z
+                  .string()
+                  .describe(
+                    'What the pipeline environment still needs, such as a missing Secret, as a message for the user.',
+                  ),
                 command: z
                   .string()
                   .describe(
-                    'The shell commands that fix the problem. Empty if there are none.',
+                    'The shell commands that provide what the pipeline environment still needs, such as a missing Secret. Empty if there are none.',
                   ),
               }),
             )
             .describe(
-              'Problems that remain in the environment after applying, such as a missing Secret. Only returned if `basis` is set, and not in a dry run.',
+              "What the pipeline environment still needs after the manifests were applied, such as a missing Secret. Only returned if the input `basis` (the environment's expected version) is set, and not in a dry run.",
             )
             .optional(),
         created: z =>

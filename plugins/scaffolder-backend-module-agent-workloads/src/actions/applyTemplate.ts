@@ -69,7 +69,7 @@ export const createApplyTemplateAction = (
           z
             .boolean()
             .describe(
-              'If true, lint warnings also fail the step, except those of the rule `approval-mode`. Default: `false`.',
+              'If true, the step also fails if linting the WorkflowTemplate gives warnings, not only errors. The exception is `approval-mode`, the warning that the policy can auto-approve although several approvals are required. Default: `false`.',
             )
             .optional(),
         dryRun: z =>
@@ -83,14 +83,14 @@ export const createApplyTemplateAction = (
           z
             .string()
             .describe(
-              'The version of the pipeline that the user reviewed, from the form field `AgentWorkloadChanges`, or `new` if it must not exist yet. The step fails if the pipeline was created, changed or removed since, and otherwise overwrites edits made with kubectl.',
+              'Guards against concurrent changes to the pipeline. Pass the value of the form field `AgentWorkloadChanges`, which identifies the version that the user reviewed, or `new` if the pipeline must not exist yet. The step fails if the pipeline was created, changed or removed since, and otherwise overwrites edits made with kubectl.',
             )
             .optional(),
         owner: z =>
           z
             .string()
             .describe(
-              'The entity ref of the expected owner. The step fails if the pipeline already exists with a different owner. Ignored if `basis` is set.',
+              "The entity ref of the user or group that is expected to own the pipeline. The step fails if the pipeline already exists with a different owner. Ignored if `basis` (the pipeline's expected version) is set.",
             )
             .optional(),
       },
@@ -128,7 +128,9 @@ export const createApplyTemplateAction = (
                 message: z.string().describe('A description of the problem.'),
               }),
             )
-            .describe('The errors and warnings that the linter found.'),
+            .describe(
+              'The errors and warnings from checking the WorkflowTemplate for unsafe or unsupported settings.',
+            ),
         url: z =>
           z
             .string()
@@ -137,7 +139,7 @@ export const createApplyTemplateAction = (
           z
             .boolean()
             .describe(
-              'False if the user lacks permission to launch workloads in the environment. True if they have it, or if it could not be checked.',
+              "Whether the user who runs the template has permission to launch workloads in the pipeline's namespace. Also true if that could not be checked.",
             ),
         environmentOwner: z =>
           z
@@ -155,7 +157,7 @@ export const createApplyTemplateAction = (
           z
             .string()
             .describe(
-              'The external tools, such as Argo CD, that manage the existing pipeline. If not empty, the step applied nothing. Only checked if `basis` is set.',
+              "The external tools, such as Argo CD, that manage the existing pipeline. If not empty, the step applied nothing. Only checked if the input `basis` (the pipeline's expected version) is set.",
             ),
       },
     },

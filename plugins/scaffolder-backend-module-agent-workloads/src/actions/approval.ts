@@ -53,7 +53,7 @@ export const createApprovalAction = (
           z
             .array(z.string())
             .describe(
-              "The entity refs of the users and groups who can approve. If an approval floor names approvers, entries that aren't among them are ignored. If none is left, the floor's approvers decide. Default: the approvers of the approval pipeline.",
+              'The entity refs of the users and groups who can approve. If the minimum approval requirements in app-config or on the pipeline list approvers, other entries are ignored, and if none is left, the listed approvers decide. Default: the approvers of the pipeline that handles the request.',
             )
             .optional(),
         requiredApprovals: z =>
@@ -63,21 +63,21 @@ export const createApprovalAction = (
             .min(1)
             .max(10)
             .describe(
-              "How many different users must approve. An approval floor can raise it. Default: the pipeline's setting, or 1.",
+              "How many different users must approve. A higher minimum in app-config or on the pipeline that handles the request takes precedence. Default: that pipeline's setting, or 1.",
             )
             .optional(),
         mustInclude: z =>
           z
             .array(z.string())
             .describe(
-              'The entity refs of required groups. At least one member of each must approve.',
+              'The entity refs of groups, such as `group:default/security`. At least one member of each must approve.',
             )
             .optional(),
         mode: z =>
           z
             .enum(['Manual', 'PolicyThenManual'])
             .describe(
-              "`Manual` always requires a person's approval, and an approval floor can enforce it. `PolicyThenManual` lets the policy auto-approve, and asks approvers if it requires a review. The step reports a confidence of 1, so it meets any confidence threshold unless an action states a lower one. Default: `Manual`.",
+              "Who decides on the request. `Manual` always requires a person's approval, and app-config or the pipeline can enforce it. `PolicyThenManual` lets the OPA policy auto-approve, and asks approvers if it requires a review. The step reports a confidence of 1 to the policy, so it meets any minimum confidence unless an action states a lower one. Default: `Manual`.",
             )
             .optional(),
         timeout: z =>
@@ -87,7 +87,7 @@ export const createApprovalAction = (
             .min(30)
             .max(604_800)
             .describe(
-              'How many seconds approvers have to decide. After that, the request expires and the later steps never run, unless the approval pipeline holds or escalates it. Default: 259200 (three days).',
+              "How many seconds approvers have to decide. After that, the request expires and the template's later steps never run, unless the pipeline that handles it is set to keep waiting or to ask more approvers. Default: 259200 (three days).",
             )
             .optional(),
         parameters: z =>
@@ -101,21 +101,21 @@ export const createApprovalAction = (
           z
             .string()
             .describe(
-              'The cluster in which the request is created. Default: `agentWorkloads.approvals.cluster` in app-config.',
+              'The Kubernetes cluster in which the approval request is created. Default: `agentWorkloads.approvals.cluster` in app-config.',
             )
             .optional(),
         namespace: z =>
           z
             .string()
             .describe(
-              'The namespace in which the request is created. Default: `agentWorkloads.approvals.namespace` in app-config.',
+              'The Kubernetes namespace in which the approval request is created. Default: `agentWorkloads.approvals.namespace` in app-config.',
             )
             .optional(),
         pipeline: z =>
           z
             .string()
             .describe(
-              'The pipeline whose approval rules and policy apply. Default: `agentWorkloads.approvals.pipeline` in app-config, or `approvals`.',
+              'The name of the pipeline (Argo WorkflowTemplate) that handles the approval request, and whose approval settings and policy apply. Default: `agentWorkloads.approvals.pipeline` in app-config, or `approvals`.',
             )
             .optional(),
       },
@@ -124,7 +124,7 @@ export const createApprovalAction = (
           z
             .literal('approve')
             .describe(
-              'Always `approve`, because any other decision fails the step.',
+              'The decision on the approval request. It is always `approve`, because any other decision fails the step.',
             ),
         by: z =>
           z
@@ -148,7 +148,7 @@ export const createApprovalAction = (
           z
             .record(z.any())
             .describe(
-              "The approved actions by ID, including the approvers' edits to their parameters. Excluded and denied actions are absent.",
+              'The entries of the `actions` input that were approved, by ID, with any edits that approvers made to their parameters. Those that approvers left out or that the policy denied are absent.',
             ),
         answers: z =>
           z

@@ -73,22 +73,22 @@ export const createEnvironmentValuesAction = (
                 .optional(),
               postgres: source
                 .describe(
-                  'The source of the PostgreSQL database for agent checkpoints. Default: `bring`, which uses `values.postgresDsn`.',
+                  'Which PostgreSQL database agents save their progress in: that of the platform (`shared`), your own at `values.postgresDsn` (`bring`), a new one in the environment (`install`), or `none` if the pipeline needs none. Default: `bring`.',
                 )
                 .optional(),
               browserless: source
                 .describe(
-                  'The source of the headless browser. Default: `bring`, which uses `values.browserlessUrl`.',
+                  'Which headless browser agents use to visit websites: that of the platform (`shared`), your own at `values.browserlessUrl` (`bring`), a new one in the environment (`install`), or `none` if the pipeline needs none. Default: `bring`.',
                 )
                 .optional(),
               litellm: source
                 .describe(
-                  'The source of the model gateway. Default: `bring`, which uses `values.litellmUrl`.',
+                  'Which LiteLLM gateway agents call language models through: that of the platform (`shared`), your own at `values.litellmUrl` (`bring`), a new one in the environment (`install`), or `none` if the pipeline needs none. Default: `bring`.',
                 )
                 .optional(),
             })
             .describe(
-              "The source of each service: `shared` uses the platform's, `bring` uses your own at the address in `values`, `install` installs it in the environment, and `none` omits it. The step fails if you choose `shared` for a service that the platform doesn't share, or `none` for one that the environment needs.",
+              "Where the environment gets its S3 storage (`s3`), database (`postgres`), headless browser (`browserless`) and model gateway (`litellm`). For each, `shared` uses the platform's, `bring` uses your own at the address in `values`, `install` installs it in the environment, and `none` omits it. The step fails if you choose `shared` for a service that the platform doesn't share, or `none` for one that the environment needs.",
             )
             .optional();
         },
@@ -96,7 +96,7 @@ export const createEnvironmentValuesAction = (
           z
             .string()
             .describe(
-              "The version of the environment that the user reviewed, from the form field `AgentWorkloadChanges`. If set, an existing environment keeps the settings that the form doesn't show. API clients can pass an empty string, but the step then fails if it would change the owner, bucket, S3 endpoint or database.",
+              "Identifies the version of the environment that the user reviewed, so that concurrent changes are detected. Pass the value of the form field `AgentWorkloadChanges`. If set, an existing environment keeps the settings that the form doesn't show. API clients can pass an empty string, but the step then fails if it would change the owner, bucket, S3 endpoint or database.",
             )
             .optional(),
       },
@@ -105,19 +105,19 @@ export const createEnvironmentValuesAction = (
           z
             .record(z.unknown())
             .describe(
-              "The complete values, to pass to `fetch:template` with the environment's skeleton.",
+              "The environment's validated settings, with defaults and the addresses of shared services filled in. Pass them as `values` to the `fetch:template` step that renders its Kubernetes manifests.",
             ),
         warnings: z =>
           z
             .array(z.string())
             .describe(
-              'Warnings, escaped for Markdown, about traffic that the network rules would block or leave open, and about problems with the shared values in app-config.',
+              "Warnings, escaped for Markdown, about traffic that the environment's NetworkPolicies would block or leave open, and about problems in `agentWorkloads.provisioning.sharedServices` in app-config.",
             ),
         basis: z =>
           z
             .string()
             .describe(
-              'The expected version of the environment, to pass to `kubernetes:apply`. Only returned if the input `basis` is set.',
+              'Identifies the version of the environment that the change is based on. Pass it as `basis` to `kubernetes:apply`, which then fails if somebody has changed the environment in the meantime. Only returned if the input `basis` is set.',
             )
             .optional(),
       },

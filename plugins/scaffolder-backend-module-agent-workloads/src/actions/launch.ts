@@ -80,14 +80,14 @@ export const createLaunchAction = (backend: BackendOptions) =>
           z
             .string()
             .describe(
-              'The entity ref of the user or group that owns the workload. The step fails unless it is the user who runs the template, which is the default, or one of their groups. Ignored in a connected namespace.',
+              "The entity ref of the user or group that owns the workload. The step fails unless it is the user who runs the template, which is the default, or one of their groups. Ignored in a connected namespace (one with a team's existing Argo workflows), where app-config sets the owner.",
             )
             .optional(),
         jobId: z =>
           z
             .string()
             .describe(
-              "An ID that all attempts of the workload share. It is part of the S3 keys of their artifacts. Default: the workload's name.",
+              "An ID that the workload keeps across reruns. It is part of the S3 keys of the files that its runs store. Default: the workload's name.",
             )
             .optional(),
         targetBucket: z =>
@@ -108,21 +108,21 @@ export const createLaunchAction = (backend: BackendOptions) =>
           z
             .record(z.string())
             .describe(
-              "Values for the pipeline's user parameters, by name. The step fails if a name isn't one of them.",
+              "Values for the pipeline's parameters, by name, such as `max_pages: '20'`. The step fails if a name isn't one that the pipeline lets users set.",
             )
             .optional(),
         autoApproveThreshold: z =>
           z
             .string()
             .describe(
-              "The minimum confidence that the agent must report for auto-approval, as a string from `0.00` to `1.00`. A value below an approval floor's threshold is raised to it. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. Default: the pipeline's setting, or `0.95`.",
+              "The minimum confidence that the agent must report for its proposed actions to be approved without a person, as a string from `0.00` to `1.00`. A higher minimum in app-config or on the pipeline takes precedence. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. Rules that a team adds to the pipeline's policy can approve below it, if the platform allows that. Default: the pipeline's setting, or `0.95`.",
             )
             .optional(),
         opaPolicy: z =>
           z
             .enum(['strict', 'permissive'])
             .describe(
-              "The strictness that is passed to the policy. The built-in policy requires approval if more than 20% (`strict`) or 50% (`permissive`) of the crawled pages failed. With `strict`, it also checks each action's confidence, and treats actions as destructive unless they say otherwise. Default: the pipeline's setting, or `strict`.",
+              "How strictly the OPA policy judges what the agent proposes: `strict` or `permissive`. The built-in policy requires a person's approval if more than 20% (`strict`) or 50% (`permissive`) of the web pages that the agent crawled failed. With `strict`, it also checks each action's confidence, and treats actions as destructive unless they say otherwise. Default: the pipeline's setting, or `strict`.",
             )
             .optional(),
         approval: z =>
@@ -131,13 +131,13 @@ export const createLaunchAction = (backend: BackendOptions) =>
               mode: z
                 .enum(['Policy', 'PolicyThenManual', 'Manual'])
                 .describe(
-                  "Who decides at a gate: only the policy (`Policy`), approvers if the policy requires a review (`PolicyThenManual`), or always approvers (`Manual`). Default: the pipeline's setting, or `PolicyThenManual`.",
+                  "Who decides on what the agent proposes: only the OPA policy (`Policy`), approvers if the policy requires a review (`PolicyThenManual`), or always approvers (`Manual`). Default: the pipeline's setting, or `PolicyThenManual`.",
                 )
                 .optional(),
               approvers: z
                 .array(z.string())
                 .describe(
-                  "The entity refs of the users and groups who can approve. If an approval floor names approvers, entries that aren't among them are ignored. If none is left, the floor's approvers decide. Default: the pipeline's approvers.",
+                  "The entity refs of the users and groups who can approve. If the minimum approval requirements in app-config or on the pipeline list approvers, other entries are ignored, and if none is left, the listed approvers decide. Default: the pipeline's approvers.",
                 )
                 .optional(),
               requiredApprovals: z
@@ -146,13 +146,13 @@ export const createLaunchAction = (backend: BackendOptions) =>
                 .min(1)
                 .max(10)
                 .describe(
-                  "How many different users must approve. An approval floor can raise it. Default: the pipeline's setting, or 1.",
+                  "How many different users must approve. A higher minimum in app-config or on the pipeline takes precedence. Default: the pipeline's setting, or 1.",
                 )
                 .optional(),
               mustInclude: z
                 .array(z.string())
                 .describe(
-                  'The entity refs of required groups. At least one member of each must approve.',
+                  'The entity refs of groups, such as `group:default/security`. At least one member of each must approve.',
                 )
                 .optional(),
               allowSelfApproval: z
@@ -176,18 +176,18 @@ export const createLaunchAction = (backend: BackendOptions) =>
               threshold: z
                 .string()
                 .describe(
-                  'The minimum confidence for auto-approval. An alias of `autoApproveThreshold`, which takes precedence.',
+                  'The minimum confidence, from `0.00` to `1.00`, that the agent must report for its proposed actions to be approved without a person. An alias of `autoApproveThreshold`, which takes precedence.',
                 )
                 .optional(),
               opaPolicy: z
                 .enum(['strict', 'permissive'])
                 .describe(
-                  'The strictness that is passed to the policy. An alias of the top-level `opaPolicy`, which takes precedence.',
+                  'How strictly the OPA policy judges what the agent proposes: `strict` or `permissive`. An alias of the top-level `opaPolicy`, which takes precedence.',
                 )
                 .optional(),
             })
             .describe(
-              "The approval rules for the workload's gates. A rule that is weaker than the approval floor of the pipeline or the platform is raised to that floor.",
+              'Who must approve what the agent proposes, and what happens if nobody decides in time. Settings that are weaker than the minimum requirements in app-config or on the pipeline are raised to that minimum.',
             )
             .optional(),
         timeouts: z =>
@@ -197,14 +197,14 @@ export const createLaunchAction = (backend: BackendOptions) =>
                 .number()
                 .int()
                 .describe(
-                  "How many seconds the run may take, not counting time at gates. After that, the controller stops it. Default: the pipeline's run timeout, or 1800.",
+                  "How many seconds the run may take, not counting the time that it waits for approval. After that, it is stopped. Default: the pipeline's run timeout, or 1800.",
                 )
                 .optional(),
               suspendGate: z
                 .number()
                 .int()
                 .describe(
-                  "How many seconds approvers have to decide at each gate before `approval.onTimeout` applies. Default: the pipeline's approval timeout, or `agentWorkloads.defaults.gateSeconds` in app-config.",
+                  "How many seconds approvers have to decide each time that the run waits for approval, before `approval.onTimeout` applies. Default: the pipeline's approval timeout, or `agentWorkloads.defaults.gateSeconds` in app-config.",
                 )
                 .optional(),
             })

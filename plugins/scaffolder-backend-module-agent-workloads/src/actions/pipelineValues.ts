@@ -42,7 +42,7 @@ export const createPipelineValuesAction = (options: {
                 ),
             })
             .describe(
-              "The platform's settings, as fields to add to a WorkflowTemplate.",
+              'The `labels` and `spec` fields, such as a node selector, that app-config sets for every pipeline in the cluster. Add them to the WorkflowTemplate that your template renders.',
             ),
       },
     },

@@ -49,14 +49,14 @@ export const createWaitAction = (
             .array(z.enum(PHASES))
             .min(1)
             .describe(
-              'The phases to wait for. `Suspended` means that the workload is waiting at a gate. The wait also ends when the workload does, unless it failed and another attempt is about to start, as after Send back. Default: all three phases.',
+              'The workload phases that end the wait: any of `Suspended` (waiting for approval), `Completed` and `Failed`. The wait also ends when the workload does, unless it failed and is about to run again, as when an approver sends it back for revision. Default: all three.',
             )
             .optional(),
         failOn: z =>
           z
             .array(z.enum(PHASES))
             .describe(
-              'The step fails if the wait ends in one of these phases. Default: `Failed`, unless you list it in `until`.',
+              'The workload phases that fail the step if the wait ends in one of them: any of `Suspended` (waiting for approval), `Completed` and `Failed`. Default: `Failed`, unless you list it in `until`.',
             )
             .optional(),
         timeout: z =>
@@ -80,27 +80,33 @@ export const createWaitAction = (
           z
             .string()
             .describe(
-              "The workload's phase, or `Rejected` if the run failed because a gate was rejected or expired.",
+              "The workload's state when the wait ended: `Suspended` (waiting for approval), `Completed`, `Failed`, or `Rejected` if approval was refused or timed out.",
             ),
         shown: z =>
           z
             .string()
             .describe(
-              'The status that the UI shows. It can be more specific than `state`, such as `Expired` or `NothingFound`.',
+              'The status that the UI shows for the workload. It can be more specific than `state`, such as `Expired` (nobody approved in time) or `NothingFound` (the agent proposed nothing).',
             ),
         gates: z =>
           z
             .array(
               z.object({
-                name: z.string().describe('The name of the gate.'),
+                name: z
+                  .string()
+                  .describe(
+                    'The name of the step at which the run is waiting for approval.',
+                  ),
                 deadline: z
                   .string()
                   .describe(
-                    'When the gate times out, as an ISO 8601 timestamp. `9999-12-31T00:00:00Z` if it has no deadline.',
+                    'When the time for approvers to decide runs out, as an ISO 8601 timestamp. `9999-12-31T00:00:00Z` if there is no deadline.',
                   ),
               }),
             )
-            .describe('The gates that are waiting for approval.'),
+            .describe(
+              "The steps at which the workload's run is waiting for approval, each with its name and deadline.",
+            ),
         message: z =>
           z
             .string()

@@ -28,7 +28,7 @@ export const proposalInput = {
       .array(describeFields(z, actions.items.properties))
       .min(1)
       .describe(
-        'The actions to approve. They tell approvers and the policy what the later steps will do.',
+        "What the template's later steps will do, for approvers and the policy to review. Each entry has an `id`, a `title` and optional `parameters`, such as `{ id: db, title: Create a database, parameters: { size: small } }`.",
       ),
   questions: (z: typeof zod) =>
     z

@@ -54,8 +54,14 @@ function registerListEnvironments({
                 ),
               pipelines: z
                 .array(z.string())
-                .describe('The names of its pipelines'),
-              mayLaunch: z.boolean().describe('Whether you may launch there'),
+                .describe(
+                  'The names of the pipelines that can run in this environment. Pass one to launch-workload',
+                ),
+              mayLaunch: z
+                .boolean()
+                .describe(
+                  'Whether you have permission to launch workloads in this environment',
+                ),
             }),
           ),
           connectedNamespaces: z
@@ -69,7 +75,7 @@ function registerListEnvironments({
             )
             .optional()
             .describe(
-              "Namespaces in which a team's existing Argo WorkflowTemplates are offered as pipelines",
+              "Namespaces that are not environments, but in which a team's existing Argo WorkflowTemplates can be launched as pipelines with launch-workload",
             ),
         }),
     },
@@ -131,29 +137,37 @@ function registerGetWorkload(services: CoreServices): void {
           phase: z
             .string()
             .describe(
-              'Pending, Running, Suspended (waiting at a gate), Completed or Failed',
+              "The progress of the workload's current run: Pending, Running, Suspended (waiting for approval), Completed or Failed",
             ),
           state: z
             .string()
             .describe(
-              "The same as the phase, except that it is Rejected instead of Failed if a gate wasn't approved",
+              "The state of the workload's run: Pending, Running, Suspended (waiting for approval), Completed, Failed, or Rejected if approval was refused or timed out",
             ),
           shown: z
             .string()
             .describe(
-              'The status that Backstage displays, which can be more specific than the state, such as Blocked or Expired',
+              'The status that Backstage displays for the workload. It is the state, such as Running, or a more specific one, such as Blocked (cannot start) or Expired (nobody approved in time)',
             ),
-          objective: z.string().describe("The agent's task"),
+          objective: z
+            .string()
+            .describe(
+              "The task that the workload's agent was given, in natural language",
+            ),
           attempt: z
             .number()
-            .describe('The number of the current attempt, starting at 1'),
+            .describe(
+              "The number of the workload's current run. It starts at 1 and increases with each rerun",
+            ),
           message: z
             .string()
             .optional()
             .describe('What the workload is waiting for, or why it failed'),
           waitingGates: z
             .array(z.string())
-            .describe('The names of the gates that are waiting for a decision'),
+            .describe(
+              'The names of the steps at which the run is waiting for approval',
+            ),
         }),
     },
     async action({ input, credentials }) {
@@ -194,7 +208,9 @@ function registerLaunchWorkload(services: CoreServices): void {
             ),
           pipeline: z
             .string()
-            .describe('The name of a pipeline in that namespace'),
+            .describe(
+              'The name of the pipeline (Argo workflow template) to run, as list-environments returns it for the namespace',
+            ),
           objective: z
             .string()
             .min(1)

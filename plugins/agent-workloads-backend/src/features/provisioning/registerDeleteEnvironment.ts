@@ -28,7 +28,7 @@ export function registerDeleteEnvironment(services: CoreServices): void {
           state: z
             .enum(['Planned', 'Removing', 'Removed'])
             .describe(
-              'Planned after a dry run, Removing while objects are being deleted, and Removed once the environment is gone',
+              'The state of the deletion: Planned after a dry run, Removing while objects are being deleted, and Removed once the environment is gone',
             ),
           message: z
             .string()

@@ -42,7 +42,7 @@ function registerRequestApproval(services: CoreServices): void {
               .min(1)
               .max(1024)
               .describe(
-                'What is to be approved. Approvers see it as the heading',
+                'A short summary of what you are asking approval for, such as "Create the shop database". Approvers see it as the heading',
               ),
             description: z
               .string()
@@ -50,7 +50,7 @@ function registerRequestApproval(services: CoreServices): void {
               .nullish()
               .describe('Background that helps approvers decide'),
             confidence: optional(z, z.number().min(0).max(1)).describe(
-              'Your confidence in the actions, from 0 to 1, for the policy',
+              'How sure you are that the actions you propose are right, from 0 to 1. The approval policy can use it to decide whether a person must review them',
             ),
             actions: z
               .array(
@@ -58,7 +58,9 @@ function registerRequestApproval(services: CoreServices): void {
                   .object({
                     id: z
                       .string()
-                      .describe('An ID that is unique in this request'),
+                      .describe(
+                        'An ID that you choose for this action, unique in the request. get-approval refers to the action by it',
+                      ),
                     title: z
                       .string()
                       .describe('What the action does, in a few words'),
@@ -66,28 +68,32 @@ function registerRequestApproval(services: CoreServices): void {
                       .string()
                       .nullish()
                       .describe(
-                        'For an action without "use", the name of the tool that you will call',
+                        'The type of action, which policies can match. If you will carry out the action yourself (no "use"), give the name of the tool that you will call',
                       ),
                     use: z
                       .string()
                       .nullish()
                       .describe(
-                        'The Backstage action to run after the approval, as plugin:name. That is the name of its tool, with a colon instead of the dot. If you omit this, you carry out the action yourself',
+                        'The ID of an action for Backstage to run once it is approved, such as scaffolder:execute-template. It is the MCP tool name with a colon instead of the dot. If you omit this, you carry out the action yourself',
                       ),
                     parameters: z
                       .record(z.unknown())
                       .nullish()
-                      .describe('The input of the action'),
+                      .describe(
+                        'The arguments with which the action runs if it is approved, such as {"order": 42}. Approvers see them',
+                      ),
                     independent: z
                       .boolean()
                       .nullish()
                       .describe(
-                        'True if the action does not depend on the others. If it has "use" and the policy allows it, it runs before approvers decide on the rest',
+                        'True if this action does not depend on the others in the request. If Backstage runs it (it has "use") and the approval policy allows it, it starts before approvers decide on the rest',
                       ),
                   })
                   .passthrough(),
               )
-              .describe('The actions to approve'),
+              .describe(
+                'The actions that you propose and want approved, such as [{"id": "r1", "title": "Refund order 42", "kind": "refund", "parameters": {"order": 42}}]',
+              ),
             questions: z
               .array(
                 z
@@ -100,7 +106,7 @@ function registerRequestApproval(services: CoreServices): void {
               )
               .nullish()
               .describe(
-                'Questions that an approver must answer in order to approve',
+                'Questions that an approver must answer in order to approve, such as [{"id": "region", "text": "Which region?", "type": "string"}]. get-approval returns the answers',
               ),
             files: z
               .array(
@@ -137,10 +143,10 @@ function registerRequestApproval(services: CoreServices): void {
               z,
               z.array(z.string().max(253)).max(12),
             ).describe(
-              'The entity refs of groups that must each have a member approve',
+              'The entity refs of groups, such as group:default/security. At least one member of each must approve',
             ),
             mode: optional(z, z.enum(['Manual', 'PolicyThenManual'])).describe(
-              'With Manual, the default, approvers decide. With PolicyThenManual, the policy can auto-approve',
+              'Who decides on the request. With Manual, the default, people always do. With PolicyThenManual, the approval policy can approve it automatically, and people are asked if it requires a review',
             ),
             timeout: optional(
               z,
@@ -153,7 +159,7 @@ function registerRequestApproval(services: CoreServices): void {
               .max(2048)
               .nullish()
               .describe(
-                'A URL that receives the decision. Its origin must be allowed in app-config',
+                'A URL to which Backstage posts the decision as JSON. Its origin must be allowed in app-config',
               ),
             metadata: optional(z, z.record(z.unknown())).describe(
               'Your own data, at most 4 KiB, which get-approval returns unchanged',
@@ -162,18 +168,22 @@ function registerRequestApproval(services: CoreServices): void {
               .string()
               .max(63)
               .nullish()
-              .describe('Omit this to use the default cluster for requests'),
+              .describe(
+                'The Kubernetes cluster in which the approval request is created. Omit this to use the one configured in app-config',
+              ),
             namespace: z
               .string()
               .max(63)
               .nullish()
-              .describe('Omit this to use the default namespace for requests'),
+              .describe(
+                'The Kubernetes namespace in which the approval request is created. Omit this to use the one configured in app-config',
+              ),
             pipeline: z
               .string()
               .max(253)
               .nullish()
               .describe(
-                'The pipeline whose policy applies. Omit this to use the default one for requests',
+                'The name of the pipeline (Argo workflow template) that handles the request, and whose approval settings and policy apply. Omit this to use the one configured in app-config',
               ),
           })
           .strict(),
@@ -228,7 +238,7 @@ function registerGetApproval(services: CoreServices, polls: LongPolls): void {
             .max(253)
             .describe('The ID that request-approval returned'),
           wait: optional(z, z.number().int().min(0)).describe(
-            'How many seconds to wait for the request to end, at most 25',
+            'How many seconds to wait for the approval request to finish before returning its current state, at most 25. Omit this to return immediately',
           ),
         }),
       output: createApprovalSchema,
@@ -285,7 +295,7 @@ function createApprovalSchema(z: typeof zod) {
     state: z
       .string()
       .describe(
-        'Pending, Waiting, Approved, Rejected, SentBack, Expired or Failed',
+        'The state of the approval request: Pending (being evaluated), Waiting (for approvers), Approved, Rejected, SentBack (an approver wants changes), Expired or Failed. Check mayProceed before you act',
       ),
     message: z
       .string()
@@ -293,23 +303,23 @@ function createApprovalSchema(z: typeof zod) {
     mayProceed: z
       .boolean()
       .describe(
-        'True if you may go ahead exactly as proposed: the request is approved, nothing was edited or excluded, it is not stopped or on hold, and all actions with "use" are done',
+        'True if you may go ahead exactly as you proposed: the request is approved, no action was edited or excluded, it is not withdrawn, stopped or paused (isHeld), and all actions that Backstage runs for you (those with "use") are done',
       ),
     isStopped: z
       .boolean()
       .describe(
-        'True if somebody withdrew the request, stopped its workload, or revoked it by deleting the workload',
+        'True if the approval request was cancelled: somebody withdrew it, or stopped or deleted the workload that represents it in Backstage',
       ),
     isEnded: z
       .boolean()
       .describe(
-        'True once the request has finished. False while it is undecided or on hold, and while Backstage runs its actions',
+        'True once the approval request has finished, so you can stop polling. False while it is undecided or paused (isHeld), and while Backstage runs its approved actions',
       ),
     isHeld: z
       .boolean()
       .optional()
       .describe(
-        'True while the request is on hold, even if it is approved. An emergency stop causes a hold, which the policy can extend after the stop',
+        'True while the request is paused by an emergency stop, which blocks all work in its scope. Do not act on it, even if it is approved. After the stop is released, the pause lasts while the policy denies the request or is unavailable',
       ),
     url: z.string().describe("The URL of the request's page in Backstage"),
     policyReasons: z
@@ -320,33 +330,39 @@ function createApprovalSchema(z: typeof zod) {
       ),
     by: z
       .array(z.string())
-      .describe('Who decided: the entity refs of users, or "policy"'),
+      .describe(
+        'Who approved or rejected the request: the entity refs of users, or "policy" for an automatic decision',
+      ),
     comments: z
       .array(z.object({ by: z.string(), text: z.string() }))
       .describe("The approvers' comments"),
     actions: z
       .array(z.record(z.unknown()))
-      .describe("The approved actions, including the approvers' edits"),
+      .describe(
+        'The actions from your request that were approved, with any edits that approvers made to their parameters. Backstage runs those with "use", and you carry out the others',
+      ),
     excluded: z
       .array(z.string())
       .describe(
-        'The IDs of the actions that were excluded or denied, and must not run',
+        'The IDs of the actions from your request that approvers left out of the approval or that the policy denied. Do not run them',
       ),
     early: z
       .array(z.record(z.unknown()))
       .optional()
       .describe(
-        'Actions that the policy allowed, and that Backstage started before approvers decided',
+        'The actions that Backstage started before approvers decided, because you marked them as independent and the policy allowed them. Do not run them yourself',
       ),
     changes: z
       .record(z.unknown())
       .optional()
       .describe(
-        'If the state is SentBack, the edits and exclusions that the approver wants in the next request',
+        'If an approver returned the request for revision (state SentBack), what to change in your next request: "excluded" lists the IDs of actions to drop, and "edited" has new parameters by action ID',
       ),
     answers: z
       .record(z.unknown())
-      .describe("The approvers' answers, by question ID"),
+      .describe(
+        "The approvers' answers to the questions in your request, by question ID",
+      ),
     metadata: z
       .record(z.unknown())
       .optional()
@@ -354,7 +370,9 @@ function createApprovalSchema(z: typeof zod) {
     webhookProblem: z
       .string()
       .optional()
-      .describe('Why the last call of the webhook failed'),
+      .describe(
+        "Why Backstage's last attempt to post to the request's webhook URL failed",
+      ),
   });
 }
 

@@ -12,7 +12,11 @@ export interface NamespaceRef {
   namespace: string;
 }
 
-/** The facts about a namespace that permission rules can check. @public */
+/**
+ * A Kubernetes namespace as permission rules see it: its cluster, its name, and the owner of the pipeline environment
+ * in it, if any.
+ * @public
+ */
 export interface NamespaceResource extends NamespaceRef {
   /** Entity ref of the environment's owner. Absent if there is none. */
   owner?: string;

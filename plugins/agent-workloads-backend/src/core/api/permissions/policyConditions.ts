@@ -9,11 +9,16 @@ const { conditions, createConditionalDecision } = createConditionExports({
   rules: agentWorkloadRules,
 });
 
-/** Conditions on workloads, for use in a permission policy. @public */
+/**
+ * Conditions that limit a permission to certain workloads: `isOwner`, `isRequester` and `inNamespace`. In a
+ * permission policy, pass them to {@link createAgentWorkloadConditionalDecision}.
+ * @public
+ */
 export const agentWorkloadConditions = conditions;
 
 /**
- * Creates a conditional decision from {@link agentWorkloadConditions}.
+ * Creates a decision that allows a workload permission only for workloads that match {@link agentWorkloadConditions},
+ * such as those that the user owns. Return it from your permission policy.
  * @public
  */
 export const createAgentWorkloadConditionalDecision = createConditionalDecision;
@@ -24,13 +29,15 @@ const namespaces = createConditionExports({
 });
 
 /**
- * Conditions on namespaces for permission policies.
+ * Conditions that limit a permission to certain Kubernetes namespaces: `inNamespace`, `inCluster` and
+ * `isEnvironmentOwner`. In a permission policy, pass them to {@link createAgentWorkloadNamespaceConditionalDecision}.
  * @public
  */
 export const agentWorkloadNamespaceConditions = namespaces.conditions;
 
 /**
- * Creates a conditional decision from {@link agentWorkloadNamespaceConditions}.
+ * Creates a decision that allows a namespace permission, such as launching workloads, only in namespaces that match
+ * {@link agentWorkloadNamespaceConditions}. Return it from your permission policy.
  * @public
  */
 export const createAgentWorkloadNamespaceConditionalDecision =

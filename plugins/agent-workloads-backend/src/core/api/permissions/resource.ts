@@ -17,7 +17,11 @@ export interface WorkloadRef {
   uid?: string;
 }
 
-/** A workload, live or archived, with the facts that permission rules can check. @public */
+/**
+ * A workload as permission rules see it: its cluster, namespace, name and owner, and the user who launched it. It can
+ * be in the cluster, or remain only in the plugin's database.
+ * @public
+ */
 export interface WorkloadResource extends WorkloadRef {
   /** The entity ref of the workload's owner. */
   owner?: string;

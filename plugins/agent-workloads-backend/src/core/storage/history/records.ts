@@ -60,7 +60,11 @@ export interface AttemptRecord extends AttemptKey {
   trace?: RunTrace;
 }
 
-/** The workload properties that a {@link HistoryFilter} can match. @public */
+/**
+ * A workload property by which a {@link HistoryFilter} can filter the runs in the plugin's database, such as
+ * `namespace`, `owner` or `state`.
+ * @public
+ */
 export type HistoryColumn =
   | 'cluster'
   | 'namespace'
@@ -74,8 +78,9 @@ export type HistoryColumn =
   | 'shown';
 
 /**
- * A filter on workloads, such as the one that permission conditions produce. Owner and requester refs must be in
- * lowercase.
+ * A filter on the workloads in the plugin's database, such as
+ * `{ column: 'owner', values: ['group:default/payments'] }`. Permission conditions are converted to it. Owner and
+ * requester refs must be in lowercase.
  * @public
  */
 export type HistoryFilter =
