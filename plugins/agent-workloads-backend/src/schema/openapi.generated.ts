@@ -321,7 +321,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -344,7 +344,7 @@ export const spec = {
           "Policies"
         ],
         "summary": "Get a pipeline's policy",
-        "description": "Returns the pipeline's own Rego policy, with its tests and recent changes. The platform policy always applies in addition.",
+        "description": "Returns the pipeline's own Rego policy, with its tests and recent changes. The platform policy, which administrators set for all pipelines, always applies in addition.",
         "responses": {
           "200": {
             "description": "OK",
@@ -391,7 +391,7 @@ export const spec = {
                       "replaces": {
                         "type": "string",
                         "maxLength": 253,
-                        "description": "The name of a deleted or renamed pipeline whose leftover policy this one replaces. See `leftOvers` in the policy."
+                        "description": "The name of a deleted or renamed pipeline whose policy is still stored, from `leftOvers` in the response of `getPolicy`. Saving deletes that old policy, so copy its Rego into `text` and `tests` if you want to keep using it."
                       }
                     }
                   }
@@ -433,7 +433,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -456,7 +456,7 @@ export const spec = {
           "Policies"
         ],
         "summary": "Confirm a policy after an upgrade",
-        "description": "Accepts the findings in `upgradeReview`, so that the policy can auto-approve again. A policy that doesn't compile must be corrected instead.",
+        "description": "Confirms that a policy written for the Rego engine of earlier releases is still correct with OPA, so that it can auto-approve again. First review the differences in `upgradeReview`, which `getPolicy` returns. A policy that doesn't compile must be corrected instead.",
         "requestBody": {
           "required": true,
           "content": {
@@ -511,7 +511,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -590,7 +590,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -647,7 +647,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -693,9 +693,9 @@ export const spec = {
           "Policies"
         ],
         "summary": "Add an auto-approval rule",
-        "description": "Adds a suggested or previewed auto-approval rule to the pipeline's policy. If the caller lacks `agentworkload.pipeline.govern`, it creates an approval request for the rule instead.",
+        "description": "Adds an auto-approval rule that `getOffer` or `previewRule` drafted to the pipeline's policy. If the caller lacks `agentworkload.pipeline.govern`, it creates an approval request instead, and the rule is added once that is approved.",
         "requestBody": {
-          "description": "The suggested or previewed rule to add, and the gate from which it was drafted.",
+          "description": "Identifies the drafted auto-approval rule to add. Send the same gate, `actionId` and `choices` as when you drafted it, together with the draft's `id`.",
           "required": true,
           "content": {
             "application/json": {
@@ -721,12 +721,12 @@ export const spec = {
                   "id": {
                     "type": "string",
                     "maxLength": 80,
-                    "description": "The `id` of the suggested or previewed rule. The call returns 409 if newer decisions or a policy change have changed that rule."
+                    "description": "The `id` of the drafted auto-approval rule, as returned by `getOffer` or `previewRule`. The call returns 409 if newer decisions or a policy change have altered the draft."
                   },
                   "actionId": {
                     "type": "string",
                     "maxLength": 1024,
-                    "description": "The ID of the action for which the rule was previewed. Omit it to add the rule that was suggested for the gate."
+                    "description": "The `actionId` that you sent to `previewRule` to draft the auto-approval rule. Omit it to add the rule that `getOffer` suggested."
                   },
                   "choices": {
                     "$ref": "#/components/schemas/RuleChoices"
@@ -750,7 +750,7 @@ export const spec = {
                           "$ref": "#/components/schemas/AskedApproval"
                         }
                       ],
-                      "description": "The approval request that was created for the rule. Absent if the rule was added to the policy directly."
+                      "description": "The approval request that asks for the auto-approval rule to be added, created because the caller may not change the policy. Absent if the rule was added directly."
                     }
                   }
                 }
@@ -779,7 +779,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -802,7 +802,7 @@ export const spec = {
           "Policies"
         ],
         "summary": "Change an auto-approval rule",
-        "description": "Renews, removes, resumes or keeps one of the pipeline's auto-approval rules, and returns the updated rules.",
+        "description": "Changes one of the pipeline's auto-approval rules: extends its expiry date, deletes it, reactivates it after a pause, or marks it as reviewed. Returns the pipeline's updated rules.",
         "requestBody": {
           "required": true,
           "content": {
@@ -828,7 +828,7 @@ export const spec = {
                       "resume",
                       "keep"
                     ],
-                    "description": "`renew` extends the rule to 90 days from now. `remove` deletes it with its tests. `resume` reactivates a paused rule. `keep` confirms a rule that has `needsReview`."
+                    "description": "What to do with the auto-approval rule. `renew` moves its expiry date to 90 days from now. `remove` deletes it with its tests. `resume` reactivates it after it was paused because approvers disagreed with it too often. `keep` leaves it as it is, and clears its `needsReview` flag."
                   }
                 }
               }
@@ -868,7 +868,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -891,7 +891,7 @@ export const spec = {
           "Policies"
         ],
         "summary": "Get the rule suggested for a gate",
-        "description": "Suggests an auto-approval rule for actions like those of the given gate. Only users who approved that gate get a suggestion.",
+        "description": "Suggests an auto-approval rule that would approve future actions like those that the caller approved at the given gate. Only users who approved that gate get a suggestion. To add it to the pipeline's policy, call `takeOffer`.",
         "parameters": [
           {
             "name": "workflowUid",
@@ -927,14 +927,14 @@ export const spec = {
                   "properties": {
                     "isKnown": {
                       "type": "boolean",
-                      "description": "False until the backend has recorded the gate's outcome, which can take a moment. Also false if the caller may not read the gate."
+                      "description": "True if the backend has recorded how the gate ended, which it needs to suggest an auto-approval rule. Recording can take a moment after the decision, so retry if this is false. It is also false if the caller may not read the gate."
                     },
                     "offer": {
                       "$ref": "#/components/schemas/RuleOffer"
                     },
                     "actionIds": {
                       "type": "array",
-                      "description": "The IDs of the gate's approved actions for which the caller can draft an auto-approval rule.",
+                      "description": "The IDs of the gate's approved actions from which the caller can draft an auto-approval rule. Pass one as `actionId` to `previewRule`.",
                       "items": {
                         "type": "string"
                       }
@@ -966,7 +966,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1016,7 +1016,7 @@ export const spec = {
                   "actionId": {
                     "type": "string",
                     "maxLength": 1024,
-                    "description": "The ID of the gate's action from which to draft the rule."
+                    "description": "The ID of the proposed action to use as the example. The drafted auto-approval rule approves actions like this one."
                   },
                   "choices": {
                     "$ref": "#/components/schemas/RuleChoices"
@@ -1059,7 +1059,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1116,7 +1116,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1155,7 +1155,7 @@ export const spec = {
                       "proposal": {
                         "type": "string",
                         "maxLength": 262144,
-                        "description": "A sample proposal to evaluate, as the text of a `proposal.json`. The rest of the policy's input comes from the pipeline's last ended gate, so there must be one."
+                        "description": "A sample proposal to evaluate with the draft policy, as the JSON text that an agent would write to `proposal.json`. Other policy input, such as the requester, is copied from the pipeline's most recently ended gate, so the pipeline must have one."
                       },
                       "gates": {
                         "type": "integer",
@@ -1665,7 +1665,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1747,7 +1747,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1787,7 +1787,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1815,7 +1815,7 @@ export const spec = {
                   "values": {
                     "type": "object",
                     "additionalProperties": true,
-                    "description": "Values of the environment template. The platform's values fill in the missing ones."
+                    "description": "The settings of the environment to preview, such as `allowedHosts` or `proxyUrl`, named as in the values of the `pipeline-environment` software template. Omitted settings default to the cluster's values in `agentWorkloads.provisioning.sharedServices`."
                   }
                 }
               }
@@ -1855,7 +1855,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1868,7 +1868,7 @@ export const spec = {
           "Environments"
         ],
         "summary": "Get the latest trial run",
-        "description": "Returns the environment's latest trial run, and the current state of its network rules.",
+        "description": "Returns the result of the environment's latest trial run, a small Workflow that tests its services and network isolation, together with checks of its current NetworkPolicies.",
         "responses": {
           "200": {
             "description": "OK",
@@ -1971,7 +1971,7 @@ export const spec = {
             "in": "query",
             "allowReserved": true,
             "explode": true,
-            "description": "Returns only workloads with one of these detailed statuses, which the UI displays.",
+            "description": "Returns only workloads with one of these statuses, as the UI displays them. They are more detailed than those of the `state` filter, and include `Retrying`, `Blocked` and `Stopped`.",
             "schema": {
               "type": "array",
               "maxItems": 11,
@@ -2148,7 +2148,7 @@ export const spec = {
             "name": "groupBatches",
             "in": "query",
             "allowReserved": true,
-            "description": "If true, lists only one workload of each batch. `batches` and `total` in the response still count all of them.",
+            "description": "If true, lists only one workload of each batch (a set of workloads that run one pipeline for many catalog entities), so that a UI can show the batch as one row. `batches` and `total` in the response still count all workloads.",
             "schema": {
               "type": "boolean"
             }
@@ -2339,7 +2339,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2448,7 +2448,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2518,7 +2518,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2592,7 +2592,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2670,7 +2670,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2760,7 +2760,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2892,7 +2892,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2980,7 +2980,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3105,7 +3105,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3196,7 +3196,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3328,7 +3328,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3433,7 +3433,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3523,7 +3523,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3633,7 +3633,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3703,7 +3703,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3746,7 +3746,7 @@ export const spec = {
           "Gates"
         ],
         "summary": "Continue paused actions",
-        "description": "Resumes approved Backstage actions that were paused, for example by a restart or a failed action. They run with the permissions of the caller, who must be one of the gate's approvers.",
+        "description": "Resumes the approved actions of a gate that the backend runs itself, such as software templates, after a restart or a failed action paused them. They run with the permissions of the caller, who must be one of the gate's approvers.",
         "responses": {
           "200": {
             "$ref": "#/components/responses/Requested"
@@ -4002,7 +4002,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4035,7 +4035,7 @@ export const spec = {
           "Approval requests"
         ],
         "summary": "Get the decision on a request by its workload",
-        "description": "Returns the state of an approval request that was launched as a workload, for example with `kubectl`. It reports the first gate of the first attempt, combined with any other gates that show the same proposal.",
+        "description": "Returns the state of an approval request that was made by creating an `AgentWorkload`, for example with `kubectl`, instead of with `POST /approvals`. It reports the decision at the first gate of the first attempt, combined with any other gates that show the same proposal.",
         "responses": {
           "200": {
             "description": "OK",
@@ -4262,7 +4262,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4391,7 +4391,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The Kubernetes namespace: an environment or a connected namespace.",
+          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4521,7 +4521,7 @@ export const spec = {
           "Pull requests"
         ],
         "summary": "Refresh pull requests",
-        "description": "Asks the backend to poll the state of these pull requests as soon as its rate limit for the Git server allows. Skips those that are merged, or that the caller may not view. Returns 404 if the caller may view none of them, or none is tracked.",
+        "description": "Asks the backend to fetch the current state of the pull requests in `urls` as soon as its rate limit for the Git server allows. Skips those that are merged, or that the caller may not view. Returns 404 if none of the URLs is a pull request that the backend tracks and the caller may view.",
         "requestBody": {
           "required": true,
           "content": {
@@ -4661,7 +4661,7 @@ export const spec = {
         },
         "responses": {
           "201": {
-            "description": "The batch, with the current state of its targets.",
+            "description": "The batch, with the state of the run for each of its catalog entities.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4695,10 +4695,10 @@ export const spec = {
           "Batches"
         ],
         "summary": "Get a batch",
-        "description": "Returns a batch with the state of its targets. Its creator sees every target. Others see the targets whose workloads they may read.",
+        "description": "Returns a batch with the state of the run for each of its catalog entities. The batch's creator sees every entity. Others see those whose workloads they may read.",
         "responses": {
           "200": {
-            "description": "The batch, with the current state of its targets.",
+            "description": "The batch, with the state of the run for each of its catalog entities.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4732,7 +4732,7 @@ export const spec = {
           "Batches"
         ],
         "summary": "Run selected targets",
-        "description": "Launches or reruns the given targets of a batch, with the caller as their requester. Skips targets that are in progress. A target can't run again if it was rejected, if its pull request was merged or closed, or if a newer batch has taken it over. If a target can't run, its `message` says why.",
+        "description": "Launches or reruns a batch's pipeline for the catalog entities in `targets`, with the caller as the requester. Skips entities whose run is in progress. An entity can't run again if its run was rejected, its pull request was merged or closed, or a newer copy of the batch has taken it over. Its `message` in the response then says why.",
         "requestBody": {
           "required": true,
           "content": {
@@ -4748,7 +4748,7 @@ export const spec = {
                     "type": "array",
                     "minItems": 1,
                     "maxItems": 200,
-                    "description": "The entity refs of the batch's targets to run.",
+                    "description": "The refs of the catalog entities to run the pipeline for, such as `component:default/shop`. They must be part of the batch.",
                     "items": {
                       "type": "string",
                       "maxLength": 253
@@ -4761,7 +4761,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "The batch, with the current state of its targets.",
+            "description": "The batch, with the state of the run for each of its catalog entities.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4822,7 +4822,7 @@ export const spec = {
           "name": "action",
           "in": "path",
           "required": true,
-          "description": "`launch` launches the targets that are `NotLaunched`. `retry` reruns `Failed` targets and launches `Refused` ones. `stop` stops those that are `Queued`, `Running` or `Waiting`.",
+          "description": "What to do with the batch's catalog entities, depending on their `state`. `launch` starts runs for those that are `NotLaunched`. `retry` reruns `Failed` ones and launches `Refused` ones. `stop` stops those that are `Queued`, `Running` or `Waiting`.",
           "schema": {
             "type": "string",
             "enum": [
@@ -4839,10 +4839,10 @@ export const spec = {
           "Batches"
         ],
         "summary": "Launch, retry or stop a batch",
-        "description": "Launches, retries or stops all eligible targets of a batch. Safe to repeat. If it fails for a target, that target's `message` says why.",
+        "description": "Launches, retries or stops the runs of a whole batch, as selected by `action`. Safe to repeat. If it fails for one catalog entity, the others continue, and that entity's `message` in `targets` says why.",
         "responses": {
           "200": {
-            "description": "The batch, with the current state of its targets.",
+            "description": "The batch, with the state of the run for each of its catalog entities.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4979,13 +4979,13 @@ export const spec = {
           "Emergency stops"
         ],
         "summary": "List held approvals",
-        "description": "Lists the approved requests that may not proceed because of this emergency stop and that the caller may read, newest first. Includes those whose workloads were deleted from the cluster. Empty once the stop is released.",
+        "description": "Lists the approved requests that clients may not act on while this emergency stop is active, newest first. Review them to decide which to cancel with `revokeHeldApprovals`. Includes only requests that the caller may read, even if their workloads were deleted. Empty once the stop is released.",
         "parameters": [
           {
             "name": "received",
             "in": "query",
             "allowReserved": true,
-            "description": "If true, lists the approvals that a client has already received, and may have acted on. If false, lists those that no client has received.",
+            "description": "If true, lists the approved requests whose approval was already read through the API or delivered by webhook, so a client may have acted on it. If false, lists the others.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -5050,7 +5050,7 @@ export const spec = {
           "Emergency stops"
         ],
         "summary": "Revoke held approvals",
-        "description": "Revokes approvals that the emergency stop has put on hold, so that their requests become `Failed`. It can't be undone, and is safe to repeat. Returns 409 once the stop is released.",
+        "description": "Permanently cancels approved requests that this emergency stop has put on hold, so that clients can't act on them after the stop is released. The requests become `Failed`. Safe to repeat. Returns 409 once the stop is released.",
         "requestBody": {
           "required": true,
           "content": {
@@ -5150,7 +5150,7 @@ export const spec = {
     },
     "responses": {
       "Requested": {
-        "description": "The command was accepted, or there was nothing to do. `changed` says which.",
+        "description": "The call succeeded, although its effect, such as stopping a run, may follow asynchronously. `changed` is false if there was nothing to do.",
         "content": {
           "application/json": {
             "schema": {
@@ -5290,7 +5290,7 @@ export const spec = {
           "Bypassed",
           "Cancelled"
         ],
-        "description": "Whether a gate is waiting, or how it ended. `Answered`: approvers supplied the outputs of a suspend step in a connected namespace. `TimedOut`: nobody decided before the deadline. `Bypassed`: somebody ended the step outside Backstage. `Cancelled`: the run ended or was deleted first."
+        "description": "Whether a gate is waiting, or how it ended. `Answered`: approvers entered the values that a team's own Argo suspend step asks for. `TimedOut`: nobody decided before the deadline. `Bypassed`: somebody ended the step outside Backstage. `Cancelled`: the run ended or was deleted first."
       },
       "SetupReport": {
         "type": "object",
@@ -5417,18 +5417,18 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "The shared services that environments can use instead of installing their own: `s3`, `postgres`, `browserless` or `litellm`."
+            "description": "The services that administrators provide for all environments in this cluster, so that an environment needn't install its own: `s3`, `postgres`, `browserless` or `litellm`."
           },
           "offerInstall": {
             "type": "boolean",
-            "description": "Whether forms offer to install services in an environment."
+            "description": "Whether the form for creating an environment offers to install services, such as S3 storage or PostgreSQL, in the environment's namespace. It doesn't restrict what the API accepts."
           },
           "environmentDefaults": {
             "type": "object",
             "additionalProperties": {
               "type": "string"
             },
-            "description": "The default values for empty fields of the environment form, such as `proxyUrl`. Returned only to callers who may apply manifests."
+            "description": "The values that an environment in this cluster gets if the fields `allowedHosts`, `proxyUrl`, `noProxy` or `changeImage` are left empty in the form for creating it. Returned only to callers who may apply manifests."
           },
           "writeProblem": {
             "type": "string",
@@ -5527,7 +5527,7 @@ export const spec = {
               "type": "object",
               "additionalProperties": true
             },
-            "description": "The complete Kubernetes objects to apply. A Secret can omit its values if its annotations tell the backend where to get them."
+            "description": "The complete Kubernetes objects to apply. A Secret can omit its values if it has the annotation `agent-workloads.io/secret-source`. The backend then generates them, or copies them from app-config."
           },
           "namespace": {
             "type": "string",
@@ -5552,10 +5552,10 @@ export const spec = {
                   "keep",
                   "delete"
                 ],
-                "description": "How pruning treats stored data. `keep` keeps StatefulSets and all objects with the same names. `delete` deletes StatefulSets and their volumes. By default, StatefulSets are deleted and their volumes are kept."
+                "description": "What happens to the data of a StatefulSet, such as a database, that is no longer in `manifests`. `keep` keeps the StatefulSet and objects with the same name, such as its Service. `delete` deletes it with its volumes. By default, it is deleted and its volumes are kept."
               }
             },
-            "description": "Deletes objects that are no longer in `manifests`. It affects only objects in the same namespaces that match the selector, and that the same user applied earlier. All users with `agentworkload.manifest.apply` count as one user."
+            "description": "If set, also deletes objects that the caller applied earlier and that are no longer in `manifests`. It affects only objects in the same namespaces that match `labelSelector`. Users with `agentworkload.manifest.apply` also prune each other's objects."
           },
           "replaceEdits": {
             "type": "boolean",
@@ -5899,7 +5899,7 @@ export const spec = {
                   "current",
                   "older"
                 ],
-                "description": "Whether the environment uses the `current` environment template and agent image, or an `older` version of either."
+                "description": "`current` if the environment is up to date. `older` if it was set up with an earlier version of the software template for environments, or uses an earlier agent image."
               },
               "content": {
                 "$ref": "#/components/schemas/EnvironmentContent"
@@ -5934,7 +5934,7 @@ export const spec = {
       },
       "EnvironmentTrial": {
         "type": "object",
-        "description": "A trial run tests that steps start in an environment, reach its services and are isolated.",
+        "description": "The result of an environment's latest trial run: a small Argo Workflow that tests whether pods start in the namespace, reach its services, and are restricted by its NetworkPolicies.",
         "required": [
           "state",
           "checks",
@@ -5950,30 +5950,30 @@ export const spec = {
               "Succeeded",
               "Failed"
             ],
-            "description": "The state of the latest trial run."
+            "description": "The state of the latest trial run, a Workflow that tests the environment's services and network isolation. Poll while it is `Running`."
           },
           "startedAt": {
             "type": "string",
             "format": "date-time",
-            "description": "When the latest trial run started."
+            "description": "When the latest test of the environment's services and network isolation started."
           },
           "checks": {
             "type": "array",
             "items": {
               "$ref": "#/components/schemas/SetupLine"
             },
-            "description": "The results of the trial run. Empty until it has ended."
+            "description": "The result of each test that the trial Workflow ran in the environment, such as whether a pod can reach S3. Empty until the Workflow has ended."
           },
           "network": {
             "type": "array",
             "items": {
               "$ref": "#/components/schemas/SetupLine"
             },
-            "description": "Checks of the network rules as they are now, including whether the environment counts as isolated."
+            "description": "Checks of the environment's current NetworkPolicies, including whether the backend trusts them to keep steps off the internet. If it doesn't, the default policy doesn't auto-approve runs that use a model before the gate."
           },
           "mayStart": {
             "type": "boolean",
-            "description": "Whether the caller may start a trial run."
+            "description": "Whether the caller may test the environment's services and network isolation with `startEnvironmentTrial`."
           }
         }
       },
@@ -5987,7 +5987,7 @@ export const spec = {
         "properties": {
           "values": {
             "type": "object",
-            "description": "The values of the environment template that depend on the cluster.",
+            "description": "The network settings that the backend derives from the cluster. Merge them into the values from which you render the environment's manifests, as the `pipeline-environment` software template does.",
             "required": [
               "networkRules",
               "requireTrial",
@@ -6000,15 +6000,15 @@ export const spec = {
                   "strict",
                   "legacy"
                 ],
-                "description": "Which NetworkPolicies the environment gets: the current `strict` ones, or the `legacy` ones of earlier releases. An existing environment keeps legacy rules unless the request asks for strict ones."
+                "description": "Which NetworkPolicies the environment gets: the current `strict` ones, or the `legacy` ones of earlier releases, which open more ports to public addresses. An existing environment keeps `legacy` unless the request sets `values.networkRules` to `strict`."
               },
               "requireTrial": {
                 "type": "boolean",
-                "description": "If true, the environment counts as network-isolated only after a trial run has confirmed it."
+                "description": "If true, the policy assumes that every step in the environment can reach the internet until a test Workflow (`startEnvironmentTrial`) has shown that the cluster enforces its NetworkPolicies."
               },
               "discoveredApiServer": {
                 "type": "object",
-                "description": "The current endpoints of the API server. Empty if they are unknown.",
+                "description": "The current addresses and ports of the Kubernetes API server, which the environment's NetworkPolicies must let pods reach. The lists are empty if the backend can't read them.",
                 "required": [
                   "cidrs",
                   "ports"
@@ -6037,7 +6037,7 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "What the network rules would block or leave open. Each warning names the template value that fixes it."
+            "description": "Warnings about traffic that the environment's NetworkPolicies would block or leave open. Each names the setting to change in the request's `values`."
           }
         }
       },
@@ -6100,42 +6100,42 @@ export const spec = {
         "properties": {
           "template": {
             "type": "string",
-            "description": "The entity ref of the software template to run for an edit."
+            "description": "The entity ref of the software template with which to edit the environment or pipeline, such as `template:default/new-pipeline`."
           },
           "answers": {
             "type": "object",
             "additionalProperties": true,
-            "description": "The current value of each form field, by field name."
+            "description": "The current settings of the environment or pipeline, keyed by the field names of the software template in `template`. Use them to prefill that template's form."
           },
           "values": {
             "type": "object",
             "additionalProperties": true,
-            "description": "Current settings for which the form has no field. The template preserves them."
+            "description": "Settings of an existing environment that its edit form has no field for, such as `storageClass`. You don't need to send them back, because the software template that applies the edit reads and keeps them itself. Absent for pipelines."
           },
           "basis": {
             "type": "string",
-            "description": "Identifies the version of the objects from which the form was filled. The template refuses the edit if they have changed since."
+            "description": "A hash of the current settings of the environment or pipeline. Pass it as the parameter `basis` to the software template in `template`, which then refuses the edit if somebody has changed the settings in the meantime."
           },
           "managers": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "External tools that manage the objects, such as `argocd-controller`. Backstage doesn't change such objects."
+            "description": "The external tools that manage the environment or pipeline in the cluster, such as `argocd-controller`. If there are any, Backstage doesn't apply edits, so make them through that tool."
           },
           "notInForm": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Descriptions of customizations that the template can't reproduce. Submitting the form would overwrite them."
+            "description": "Customizations of the environment or pipeline that its edit form can't represent, such as a step added with `kubectl`, as text for display. Show them as a warning, because submitting the form overwrites them."
           },
           "missing": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Objects of the template that were deleted from the cluster. Submitting the form recreates them."
+            "description": "Kubernetes objects that the environment needs, but that were deleted from the cluster, such as `NetworkPolicy default-deny`. Submitting the environment's edit form recreates them."
           },
           "locked": {
             "type": "boolean",
@@ -6146,14 +6146,14 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "The names of the form fields that the caller may not change."
+            "description": "The fields of a pipeline's edit form that the caller may not change without `agentworkload.pipeline.govern`, such as `approvers`. Show them as read-only."
           },
           "cappedFields": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "The names of the form fields with limits that the caller may lower, but not raise or remove."
+            "description": "The budget fields of a pipeline's edit form, such as `monthUsd`, that the caller may lower but not raise or clear without `agentworkload.pipeline.govern`."
           }
         }
       },
@@ -6231,7 +6231,7 @@ export const spec = {
           },
           "hasBatches": {
             "type": "boolean",
-            "description": "True if batches use the pipeline. After its removal, they can't launch or retry targets."
+            "description": "True if a batch, which runs a pipeline for many catalog entities, uses this pipeline. After the removal, such a batch can't launch or retry runs."
           },
           "handlesRequests": {
             "type": "boolean",
@@ -6332,7 +6332,7 @@ export const spec = {
               "objective",
               "targetPrefix"
             ],
-            "description": "The field of the workload's spec that supplies this parameter's value automatically."
+            "description": "The field of the workload's spec, such as `objective`, whose value the controller passes as this pipeline parameter. Set that field at launch instead of the parameter."
           }
         }
       },
@@ -6416,7 +6416,7 @@ export const spec = {
           },
           "targetParameter": {
             "type": "string",
-            "description": "The parameter that holds the ref of a component, if the pipeline works on one. The owner of that component must approve."
+            "description": "The name of the pipeline parameter that takes the entity ref of the catalog component to work on, such as `component:default/shop`. That component's owner must approve the run. Absent if the pipeline doesn't work on a component."
           },
           "launchable": {
             "type": "boolean",
@@ -6424,7 +6424,7 @@ export const spec = {
           },
           "connected": {
             "type": "boolean",
-            "description": "True if the pipeline is a team's own Argo template in a connected namespace. App-config sets its owner and approval rules, and it has no policy, budget or timeouts."
+            "description": "True if the pipeline is a team's existing Argo template in a namespace listed in `agentWorkloads.connectedNamespaces`. Its owner and approvers are then set in app-config, and it has no policy, budget or timeouts."
           },
           "mayChange": {
             "type": "boolean",
@@ -6436,7 +6436,7 @@ export const spec = {
           },
           "managedBy": {
             "type": "string",
-            "description": "The field manager of the tool that applies the pipeline, such as `argocd-controller`. Backstage neither changes nor removes such a pipeline, and its form returns a manifest instead."
+            "description": "The field manager of the GitOps tool that applies the pipeline, such as `argocd-controller`. Backstage neither changes nor removes such a pipeline. Editing it in Backstage only produces a manifest for you to commit."
           },
           "partOfEnvironment": {
             "type": "boolean",
@@ -6482,7 +6482,7 @@ export const spec = {
           },
           "gateSeconds": {
             "type": "integer",
-            "description": "How many seconds approvers have at each gate by default. Forms and templates send it as `timeouts.suspendGate`. A launch without that field gets 30 minutes."
+            "description": "How many seconds the pipeline's author wants approvers to have at each gate. To use it, send it as `timeouts.suspendGate` when you launch a workload, as the UI does. A launch without that field gets 30 minutes."
           },
           "problems": {
             "type": "array",
@@ -6504,7 +6504,7 @@ export const spec = {
               "PolicyThenManual",
               "Manual"
             ],
-            "description": "Who decides. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although the policy can still deny. A pipeline with a target parameter always uses `Manual`, but its empty proposals can be auto-approved."
+            "description": "Who decides at a gate. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although the policy can still deny. A pipeline that works on a catalog component (`targetParameter`) always uses `Manual`, but a proposal without actions can still be auto-approved."
           },
           "approvers": {
             "type": "array",
@@ -6651,7 +6651,7 @@ export const spec = {
           },
           "connection": {
             "type": "object",
-            "description": "Present if the workload is in a connected namespace, which holds a team's own Argo workflows.",
+            "description": "Present if the workload runs a team's existing Argo workflow, in a namespace listed in `agentWorkloads.connectedNamespaces`.",
             "properties": {
               "argoUrl": {
                 "type": "string",
@@ -6855,7 +6855,7 @@ export const spec = {
           },
           "hasQuestions": {
             "type": "boolean",
-            "description": "True if an approver must enter values for the suspend step's `supplied` outputs."
+            "description": "True if approving also requires entering values, because the gate's Argo suspend step has output parameters with `valueFrom.supplied`."
           },
           "waitingForMe": {
             "type": "boolean",
@@ -6870,7 +6870,7 @@ export const spec = {
           },
           "actions": {
             "type": "integer",
-            "description": "The number of proposed actions, excluding those that are skipped because of an earlier attempt. Absent until the policy has evaluated them."
+            "description": "The number of actions that the agent proposes at this gate, excluding those that are skipped because an earlier attempt ran them, or may have. Absent until the policy has evaluated them."
           }
         }
       },
@@ -6900,7 +6900,7 @@ export const spec = {
           },
           "batches": {
             "type": "array",
-            "description": "With `groupBatches`: how many matching workloads of the batches on this page are in each state.",
+            "description": "The number of matching workloads for each batch and state, for the batches on this page. Returned with `groupBatches=true`, which lists only one workload of each batch in `items`.",
             "items": {
               "type": "object",
               "required": [
@@ -7058,7 +7058,7 @@ export const spec = {
               },
               "revocation": {
                 "type": "object",
-                "description": "Set if the workload is a request whose approval was revoked. Its gate stays Approved.",
+                "description": "Present if the workload represents an approval request whose approval was later cancelled, for example during an emergency stop. The client must not act on the approval, although the gate's state stays `Approved`.",
                 "required": [
                   "by"
                 ],
@@ -7070,7 +7070,7 @@ export const spec = {
                   "at": {
                     "type": "string",
                     "format": "date-time",
-                    "description": "When the approval was revoked. Absent if an earlier release recorded the revocation, or a database restore lost the time."
+                    "description": "When the request's approval was revoked. Absent if the time is unknown, because an earlier release didn't record it or a database restore lost it."
                   }
                 }
               },
@@ -7086,7 +7086,7 @@ export const spec = {
               },
               "replacedByBatch": {
                 "type": "string",
-                "description": "The ID of the corrected batch that has replaced this workload. A replaced workload can't run again or be sent back. Absent for archived workloads."
+                "description": "The ID of a newer batch, created with `copiedFrom` to correct this workload's batch, that has taken over its catalog entity. This workload then can't run again or be sent back to the agent. Absent for archived workloads."
               }
             }
           }
@@ -7103,12 +7103,12 @@ export const spec = {
         "properties": {
           "specDigest": {
             "type": "string",
-            "description": "A digest of the spec that the next attempt would use. Send it when you run the workload again."
+            "description": "A digest of the workload spec that a rerun would use. Send it as `specDigest` to `runAgain`, which refuses the rerun if the spec has changed in the meantime."
           },
           "specChanges": {
             "type": "object",
             "additionalProperties": true,
-            "description": "Fields of the resource's spec that were changed since the shown attempt began. The next attempt runs with them."
+            "description": "The fields of the `AgentWorkload`'s spec that were edited since its latest attempt began. A rerun uses the edited values, so show them to the user first."
           },
           "refusals": {
             "type": "object",
@@ -7177,7 +7177,7 @@ export const spec = {
                   "type": "string",
                   "maxLength": 32768
                 },
-                "description": "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted. They replace all earlier values, so omitted parameters return to their defaults. The target parameter is kept, and can't be changed."
+                "description": "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted. They replace all earlier values, so omitted parameters return to their defaults. The parameter that names the catalog component to work on (the pipeline's `targetParameter`) can't be changed."
               }
             }
           }
@@ -7335,7 +7335,7 @@ export const spec = {
           },
           "evidenceDigest": {
             "type": "string",
-            "description": "A digest of what approvers are shown. Send it with a decision, to confirm what you reviewed. It changes if an action that was shown as allowed later needs approval."
+            "description": "A digest of the proposal and other evidence that approvers see at this gate. Send it as `evidenceDigest` to `decideGate`, to confirm what you reviewed. It changes if the policy later requires approval for an action that it had allowed."
           },
           "proposalDigest": {
             "type": "string",
@@ -7351,11 +7351,11 @@ export const spec = {
           },
           "replacedByBatch": {
             "type": "string",
-            "description": "The ID of the corrected batch that has replaced this run. Set while the gate still waits."
+            "description": "The ID of a newer batch, created with `copiedFrom` to correct this run's batch, that has taken over its catalog entity. Review the run in that batch instead. Present only while this gate is waiting."
           },
           "evidenceChanged": {
             "type": "boolean",
-            "description": "True if the evidence or the run's steps have changed since the gate opened. The gate can then only be rejected."
+            "description": "True if the material under review, such as the proposal or the outputs of earlier steps, or the run's steps themselves have changed since the gate opened. The gate can then only be rejected."
           },
           "policy": {
             "type": "object",
@@ -7396,7 +7396,7 @@ export const spec = {
               },
               "deniedEdit": {
                 "type": "string",
-                "description": "Why the policy denies the final set of actions, after the approvers' edits and answers and without excluded or denied actions. The gate keeps waiting for a different selection."
+                "description": "The policy's reason for denying the proposal as approvers changed it, for example by editing an amount to exceed a limit. The gate keeps waiting, so that they can approve with different edits, exclusions or answers."
               },
               "actionVerdicts": {
                 "type": "string",
@@ -7404,7 +7404,7 @@ export const spec = {
               },
               "actionReasons": {
                 "type": "string",
-                "description": "Links actions to the reasons for their verdicts. It has one character per action, in the proposal's order: a zero-based index into `reasons`, or `-` for none."
+                "description": "Says which entry of `reasons` explains the policy's verdict on each proposed action. It has one character per action, in the proposal's order: a zero-based index, or `-` for none. For example, `0-` means that `reasons[0]` applies to the first action, and no reason to the second."
               },
               "reasons": {
                 "type": "array",
@@ -7426,7 +7426,7 @@ export const spec = {
                     },
                     "wouldPass": {
                       "type": "string",
-                      "description": "A hint from the policy about what would have to change for an auto-approval."
+                      "description": "The policy's hint about what would have to change for an auto-approval, such as a higher confidence, as text for display."
                     }
                   }
                 }
@@ -7494,7 +7494,7 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "The users whose approvals no longer count, because an action that was shown to them as allowed now needs approval. They can approve again."
+            "description": "The users whose approvals no longer count, because the policy now requires approval for an action that it allowed when they reviewed the gate. They can approve again."
           },
           "missing": {
             "type": "array",
@@ -7635,7 +7635,7 @@ export const spec = {
       },
       "GateContext": {
         "type": "object",
-        "description": "What approvers review at a gate that has no proposal: parameters, and the outputs and files of earlier steps. The gate's `evidenceDigest` covers them, and secrets are masked as in logs.",
+        "description": "What approvers review at a gate that has no agent proposal, such as a plain Argo suspend step: the run's parameters, and the outputs and files of earlier steps. Changes to them are detected with the gate's `evidenceDigest`. Secrets are masked.",
         "required": [
           "inputs",
           "parameters",
@@ -7715,11 +7715,11 @@ export const spec = {
                 },
                 "file": {
                   "type": "string",
-                  "description": "The path inside a directory or an archive."
+                  "description": "The file's path within the Argo artifact, if the artifact is a directory or an archive."
                 },
                 "text": {
                   "type": "string",
-                  "description": "The content of a text file."
+                  "description": "The content of the file that the earlier step stored, if it is a text file."
                 },
                 "problem": {
                   "type": "string",
@@ -7791,7 +7791,7 @@ export const spec = {
             "enum": [
               "completeness"
             ],
-            "description": "What the proposal's confidence values measure. `completeness` means how complete the collected data is."
+            "description": "Set to `completeness` if the agent's `confidence` values measure how complete its collected data is, and not how sure it is. It changes how the UI labels them."
           },
           "incomplete": {
             "type": "string",
@@ -7816,7 +7816,7 @@ export const spec = {
           },
           "mayContinue": {
             "type": "boolean",
-            "description": "True if approved Backstage actions are paused, and the caller may resume them with `continueActions`."
+            "description": "True if approved actions that the backend runs itself, such as software templates, are paused after a restart or a failure, and the caller may resume them with `continueActions`."
           },
           "actions": {
             "type": "array",
@@ -7864,7 +7864,7 @@ export const spec = {
                     },
                     "wouldPass": {
                       "type": "string",
-                      "description": "A hint from the policy about what would have to change for an auto-approval."
+                      "description": "The policy's hint about what would have to change for an auto-approval, such as a higher confidence, as text for display."
                     }
                   }
                 },
@@ -7901,7 +7901,7 @@ export const spec = {
                       "$ref": "#/components/schemas/ProposedAction"
                     }
                   ],
-                  "description": "The action as it will run, including the approvers' edits. While the gate is waiting, it reflects the latest approver's edits. Absent if the action is excluded, denied or skipped because of an earlier attempt. It can be present even if the gate was rejected."
+                  "description": "The proposed action with the approvers' edits applied, as it runs if the gate is approved. While the gate is waiting, it reflects the latest approver's edits. Absent if the action is excluded, denied, or skipped because an earlier attempt ran it. It can be present even if the gate was rejected."
                 }
               }
             }
@@ -7930,7 +7930,7 @@ export const spec = {
             "enum": [
               "completeness"
             ],
-            "description": "What the proposal's confidence values measure. `completeness` means how complete the collected data is."
+            "description": "Set to `completeness` if the agent's `confidence` values measure how complete its collected data is, and not how sure it is. It changes how the UI labels them."
           },
           "incomplete": {
             "type": "string",
@@ -8025,7 +8025,7 @@ export const spec = {
           },
           "kind": {
             "type": "string",
-            "description": "The type of action, as declared by the agent, such as the name of a tool. Rules can match on it, so the executing step must use it to choose what to run."
+            "description": "The type of action as declared by the agent, such as `refund` or the name of a tool. Policies and auto-approval rules can match on it, so the step that executes the action must use it to choose what to run."
           },
           "use": {
             "type": "string",
@@ -8033,7 +8033,7 @@ export const spec = {
           },
           "independent": {
             "type": "boolean",
-            "description": "True if the action depends on no other action. If it has `use` and the policy allows it, the backend runs it without waiting for the decision on the others."
+            "description": "True if the action depends on no other action in the proposal. If it is a Backstage action (`use` is set) and the policy allows it, the backend runs it without waiting for approvers to decide on the others."
           },
           "parameters": {
             "type": "object",
@@ -8063,19 +8063,19 @@ export const spec = {
               },
               "command": {
                 "type": "string",
-                "description": "The command that made the file."
+                "description": "The command that generated the evidence file, such as a codemod. If the file is a diff, approvers see the command with it."
               },
               "prompt": {
                 "type": "string",
-                "description": "The prompt from which an agent made the file."
+                "description": "The prompt from which an agent generated the evidence file. If the file is a diff and `command` is absent, approvers see the prompt with it."
               },
               "ignoresFeedback": {
                 "type": "boolean",
-                "description": "True if approvers' feedback can't influence how the file is generated. The UI then doesn't offer Send back."
+                "description": "True if approvers' comments can't influence the evidence file, for example because a fixed command generates it. The UI then doesn't offer to send the proposal back to the agent for revision."
               },
               "warnings": {
                 "type": "array",
-                "description": "What may go wrong after the approval. The gate shows each as a warning.",
+                "description": "Warnings from the proposing step about what may go wrong once the action is approved. Approvers see them on the gate's page.",
                 "items": {
                   "type": "string"
                 }
@@ -8099,7 +8099,7 @@ export const spec = {
               },
               "paths": {
                 "type": "object",
-                "description": "If the file is a diff: paths in it that the gate collapses or flags.",
+                "description": "If the evidence file is a diff: the changed files that the review page collapses as generated, or flags as outside the component that the run works on.",
                 "properties": {
                   "generated": {
                     "type": "array",
@@ -8110,14 +8110,14 @@ export const spec = {
                   },
                   "outsideFolder": {
                     "type": "array",
-                    "description": "The changed paths that are outside the target component's folder.",
+                    "description": "The paths in the diff that are outside the repository folder of the catalog component that the run works on. The UI flags them for approvers.",
                     "items": {
                       "type": "string"
                     }
                   },
                   "otherComponent": {
                     "type": "array",
-                    "description": "The changed paths that are in another component's folder.",
+                    "description": "The paths in the diff that are in the repository folder of a catalog component other than the one that the run works on. The UI flags them for approvers.",
                     "items": {
                       "type": "string"
                     }
@@ -8166,14 +8166,14 @@ export const spec = {
           },
           "readsUser": {
             "type": "boolean",
-            "description": "True if the software template reads the `user` variable, which will be the last approver and not the requester."
+            "description": "True if the software template that the action runs reads the scaffolder's `user` variable. The template runs as the last approver, so `user` is that person, and not the one who started the run."
           },
           "otherGates": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "The names of the other gates of the run that show this action. It runs once, and only if all of them approve it in the same form."
+            "description": "The names of the run's other gates at which the same action is up for approval. The backend runs the action once, and only if all of those gates approve it with the same parameters."
           }
         }
       },
@@ -8236,7 +8236,7 @@ export const spec = {
               "perhapsDone",
               "notDone"
             ],
-            "description": "The action's execution state. `waiting`: paused until an approver selects Continue. `perhapsDone`: the outcome is unknown, so check the target system. `notDone`: it never ran, because the run ended first or another gate did not approve it."
+            "description": "The execution state of an approved action that the backend runs itself. `waiting`: paused until an approver resumes it with `continueActions`. `perhapsDone`: the outcome is unknown, so check the system that the action changes. `notDone`: it never ran, because the run ended first or another gate did not approve it."
           },
           "by": {
             "type": "string",
@@ -8433,11 +8433,11 @@ export const spec = {
                   "type": "string",
                   "maxLength": 128
                 },
-                "description": "The IDs of the actions that the template's later steps can run only as proposed. An approval can't exclude or edit them."
+                "description": "The IDs of the actions that the requesting software template can carry out only exactly as proposed. Approvers can't exclude or edit them."
               },
               "readsWholeOutput": {
                 "type": "boolean",
-                "description": "True if the template's later steps use the approval step's whole output instead of individual actions, so it is unknown whether they respect edits and exclusions. The gate then shows a warning."
+                "description": "True if the requesting software template passes on the whole output of its approval step, instead of reading individual actions from it. Approvers then see a warning that the template may ignore their edits and exclusions."
               }
             }
           }
@@ -8586,19 +8586,19 @@ export const spec = {
               },
               "mayProceed": {
                 "type": "boolean",
-                "description": "True if the client may go ahead exactly as it proposed: the request is approved, no action was edited, excluded or denied, it isn't stopped or on hold, and every action with `use` is `done`."
+                "description": "True if the client may carry out its actions exactly as it proposed them. That requires that the request is approved, no action was edited, excluded or denied, `isStopped` and `isHeld` are false, and the backend has completed every action that it runs itself (those with `use`)."
               },
               "isStopped": {
                 "type": "boolean",
-                "description": "True if somebody withdrew the request, stopped its workload, or revoked it by deleting the workload. A deletion changes nothing once Backstage has carried out all approved actions."
+                "description": "True if somebody withdrew the request, or stopped or deleted the workload that represents it, so the client must not act on it. Deleting the workload has no effect if the backend has already run all approved actions itself."
               },
               "isEnded": {
                 "type": "boolean",
-                "description": "True once the request has finished, so that you can stop polling. False while it is undecided or on hold, and while the backend is still running an action, even after a stop."
+                "description": "True once the request has finished, so that you can stop polling. False while it is undecided, while `isHeld` is true, and while the backend is still running one of its actions, even if the request was stopped."
               },
               "isHeld": {
                 "type": "boolean",
-                "description": "True while an undecided or approved request is on hold, because an emergency stop covers it or the backend can't check for stops. After the stop's release, the hold lasts while the current policy denies the approval or is unavailable. During a hold, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty."
+                "description": "True while the client must wait, even if the request is approved, because an emergency stop covers it or the backend can't check for stops. After the stop is released, it stays true while the policy denies the approval or is unavailable. Meanwhile, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty."
               },
               "metadata": {
                 "type": "object",
@@ -8664,7 +8664,7 @@ export const spec = {
               },
               "actions": {
                 "type": "array",
-                "description": "The approved actions, including the approvers' edits. The backend runs those with `use`, so the client must not. If the request was stopped or failed after the approval, only those are listed, to report their results.",
+                "description": "The approved actions, including the approvers' edits. The client carries out those without `use`, and the backend runs those with `use`. If the request was stopped or failed after the approval, only actions with `use` are listed, to report their results.",
                 "items": {
                   "$ref": "#/components/schemas/AnsweredAction"
                 }
@@ -8869,7 +8869,7 @@ export const spec = {
           },
           "notificationProblem": {
             "type": "string",
-            "description": "Why the notification in the file is invalid and is not sent."
+            "description": "Why the `notification` in the step's `result.json` is invalid, and was therefore not sent to the workload's owner."
           },
           "perhapsDone": {
             "type": "array",
@@ -8970,7 +8970,7 @@ export const spec = {
           },
           "onPage": {
             "type": "boolean",
-            "description": "True if the user decided on the gate's own page, and not from a list of gates. Previews of auto-approval rules count a gate as approved from a list if none of its approvals set this."
+            "description": "Set it to true if the user reviewed the gate on its own page, and didn't approve it from a list of gates. It doesn't affect the decision. `previewRule` uses it to report how many past actions were approved only from a list (`fromList`)."
           }
         }
       },
@@ -9138,7 +9138,7 @@ export const spec = {
         "properties": {
           "name": {
             "type": "string",
-            "description": "The pipeline, approvers or policy reason that the gates in this group share. Empty for the overall total."
+            "description": "What the gates counted in this entry have in common: a pipeline's name, a list of approvers or a policy reason, depending on the list that the entry is in. Empty for the overall total."
           },
           "gates": {
             "type": "integer",
@@ -9176,7 +9176,7 @@ export const spec = {
       },
       "GateReport": {
         "type": "object",
-        "description": "Statistics on gates that have ended, in total (`all`) and in three groupings.",
+        "description": "Statistics on gates that have ended: in total (`all`), by pipeline (`pipelines`), by configured approvers (`approvers`), and by the policy's reason (`rules`).",
         "required": [
           "all",
           "pipelines",
@@ -9203,7 +9203,7 @@ export const spec = {
           },
           "rules": {
             "type": "array",
-            "description": "The statistics grouped by the first reason that the policy gave, largest group first.",
+            "description": "The outcomes and decision times of gates, grouped by the first reason that the policy gave for its verdict, such as low confidence. The largest group comes first.",
             "items": {
               "$ref": "#/components/schemas/GateStatistics"
             }
@@ -9365,7 +9365,7 @@ export const spec = {
           },
           "prunedBefore": {
             "type": "string",
-            "description": "The date before which data was deleted by the retention period. Present only if that affects this week, whose earlier days are then missing from `days`."
+            "description": "The date before which statistics were deleted because the retention period had passed. Present only if that affects the reported week, whose earlier days are then missing from `days`."
           },
           "isCatchingUp": {
             "type": "boolean",
@@ -9532,7 +9532,7 @@ export const spec = {
           },
           "upgradeReview": {
             "type": "object",
-            "description": "Present if the policy was written for the engine of earlier releases, and OPA may decide differently. It auto-approves nothing until somebody corrects or confirms it.",
+            "description": "Present if the policy was written for the Rego engine of earlier releases, and OPA may evaluate it differently. The policy auto-approves nothing until somebody corrects it with `putPolicy`, or accepts the differences with `confirmPolicy`.",
             "required": [
               "findings"
             ],
@@ -9608,7 +9608,7 @@ export const spec = {
           },
           "leftOvers": {
             "type": "array",
-            "description": "Policies in this environment whose pipeline was deleted or renamed. Absent if there are none.",
+            "description": "Policies that are still stored in this namespace, although their pipeline was deleted or renamed. To move one to this pipeline, save its `text` and `tests` with `putPolicy`, and set `replaces` to its `pipeline`. Absent if there are none.",
             "items": {
               "type": "object",
               "required": [
@@ -9632,7 +9632,7 @@ export const spec = {
                 },
                 "isAsked": {
                   "type": "boolean",
-                  "description": "True if this policy of a former pipeline may be meant for the requested pipeline, as after a rename. The pipeline auto-approves nothing until somebody says whether it is."
+                  "description": "True if this pipeline may be a renamed version of the one that left this policy behind. It then auto-approves nothing until somebody calls `putPolicy`, either with `replaces` to take over the old policy, or with an empty `text` to decline it."
                 }
               }
             }
@@ -9648,7 +9648,7 @@ export const spec = {
         "properties": {
           "problem": {
             "type": "string",
-            "description": "Why the test couldn't be run, such as a syntax error in the policy or an invalid sample proposal."
+            "description": "Why the draft policy couldn't be tested, such as a syntax error in its Rego or an invalid sample proposal."
           },
           "warnings": {
             "type": "array",
@@ -9723,7 +9723,7 @@ export const spec = {
                     },
                     "wouldPass": {
                       "type": "string",
-                      "description": "A hint from the policy about what would have to change for an auto-approval."
+                      "description": "The policy's hint about what would have to change for an auto-approval, such as a higher confidence, as text for display."
                     }
                   }
                 }
@@ -9781,7 +9781,7 @@ export const spec = {
         "properties": {
           "amountPerDay": {
             "type": "array",
-            "description": "The maximum total amount that may be auto-approved in one day, for each currency.",
+            "description": "The maximum amount of money that may be auto-approved in one day, for each currency. It limits the sum of the actions' `amount` parameters, such as the value of refunds.",
             "items": {
               "type": "object",
               "required": [
@@ -9808,7 +9808,7 @@ export const spec = {
       },
       "PipelineRules": {
         "type": "object",
-        "description": "A readable summary of the rules and limits that apply at a pipeline's gates.",
+        "description": "A readable summary of the policy rules, auto-approval rules and daily auto-approval limits that apply at a pipeline's gates.",
         "required": [
           "rules",
           "teamRules",
@@ -9822,18 +9822,18 @@ export const spec = {
           },
           "server": {
             "type": "string",
-            "description": "The OPA server or custom engine that evaluates the platform policy. Present if the backend doesn't have that policy's source."
+            "description": "The OPA server or custom engine that evaluates the platform policy, which applies to all pipelines. Present if the backend doesn't have that policy's Rego source to read its rules from."
           },
           "problems": {
             "type": "array",
-            "description": "Errors from reading the policies. If there are any, rules may be missing from the response.",
+            "description": "Errors from reading or evaluating the platform-wide policy or the pipeline's own. If there are any, `rules` and `teamRules` may be incomplete.",
             "items": {
               "type": "string"
             }
           },
           "rules": {
             "type": "array",
-            "description": "The rules of the platform policy and of the pipeline's policy.",
+            "description": "The Rego rules that decide whether a gate is auto-approved, reviewed or denied. They come from the platform policy, which applies to all pipelines, and from the pipeline's own policy.",
             "items": {
               "type": "object",
               "required": [
@@ -9848,11 +9848,11 @@ export const spec = {
                     "platform",
                     "pipeline"
                   ],
-                  "description": "Whether the rule is in the platform policy or in the pipeline's own."
+                  "description": "Whether the Rego rule is in the platform policy, which applies to all pipelines, or in the pipeline's own policy."
                 },
                 "codes": {
                   "type": "array",
-                  "description": "The reason codes that the rule can report, such as `action-confidence-low`.",
+                  "description": "The reason codes that this Rego rule can report at a gate, such as `action-confidence-low`.",
                   "items": {
                     "type": "string"
                   }
@@ -9863,11 +9863,11 @@ export const spec = {
                 },
                 "message": {
                   "type": "string",
-                  "description": "A message that the rule gives for one of the pipeline's recent gates, if any."
+                  "description": "An example of the explanation that this Rego rule gives approvers, taken from one of the pipeline's recent gates. Absent if it gave none at those gates."
                 },
                 "wouldPass": {
                   "type": "string",
-                  "description": "A hint from the policy about what would have to change for an auto-approval."
+                  "description": "The policy's hint about what would have to change for an auto-approval, such as a higher confidence, as text for display."
                 },
                 "verdict": {
                   "type": "string",
@@ -9876,17 +9876,17 @@ export const spec = {
                     "review",
                     "deny"
                   ],
-                  "description": "The verdict that the rule produces, if that can be determined from its source."
+                  "description": "What this Rego rule decides when it matches, such as `review` (people must approve) or `deny`. Absent if that can't be determined from its source."
                 },
                 "mayOverrule": {
                   "type": "boolean",
-                  "description": "True if the platform policy lets a pipeline's auto-approval rules approve actions that this rule flags for review."
+                  "description": "True if the pipeline's auto-approval rules may approve an action even though this rule of the platform-wide policy requires a review of it."
                 }
               }
             }
           },
           "frame": {
-            "description": "The daily limits that the platform policy sets for the pipeline's auto-approval rules, and today's usage. Absent if it allows no such rules.",
+            "description": "The most that all of the pipeline's auto-approval rules together may approve in one day, as set by the platform-wide policy, and how much they have approved today. Absent if that policy allows no auto-approval rules.",
             "allOf": [
               {
                 "$ref": "#/components/schemas/DailyLimits"
@@ -9911,7 +9911,7 @@ export const spec = {
                       },
                       "sums": {
                         "type": "array",
-                        "description": "The total amount of the auto-approved actions, for each currency.",
+                        "description": "The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency.",
                         "items": {
                           "type": "object",
                           "required": [
@@ -9965,7 +9965,7 @@ export const spec = {
                   },
                   "sums": {
                     "type": "array",
-                    "description": "The total amount of the auto-approved actions, for each currency.",
+                    "description": "The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency.",
                     "items": {
                       "type": "object",
                       "required": [
@@ -9988,7 +9988,7 @@ export const spec = {
               },
               "withoutAmount": {
                 "type": "integer",
-                "description": "How many of today's actions had neither an amount nor a cost, and are missing from the sums."
+                "description": "How many of the actions that were auto-approved today had neither an `amount` parameter nor a cost assigned by the policy, and so aren't included in `today.sums`."
               },
               "limits": {
                 "type": "array",
@@ -10020,15 +10020,15 @@ export const spec = {
             "properties": {
               "name": {
                 "type": "string",
-                "description": "Identifies the rule within the pipeline's policy. Pass it as `rule` to change the rule."
+                "description": "The name of the auto-approval rule, which is unique within the pipeline's policy. Pass it as `rule` to `changeRule`."
               },
               "title": {
                 "type": "string",
-                "description": "What the rule approves, as text for display."
+                "description": "What the auto-approval rule approves, as text for display, such as \"Auto-approve refunds up to 100 EUR\"."
               },
               "until": {
                 "type": "string",
-                "description": "The last day on which the rule applies unless it is renewed, as `YYYY-MM-DD`."
+                "description": "The last day on which the auto-approval rule applies, as `YYYY-MM-DD`. `changeRule` can renew a saved rule."
               },
               "state": {
                 "type": "string",
@@ -10039,11 +10039,11 @@ export const spec = {
                   "noFrame",
                   "paused"
                 ],
-                "description": "Whether the rule is in effect. `counts`: it is active. `ended`: it has expired. `unknownAuthor`: it is inactive until somebody saves the policy in Backstage. `noFrame`: the platform policy allows no auto-approval rules. `paused`: it is inactive until somebody resumes it."
+                "description": "Whether the auto-approval rule is in effect. `counts`: it is active. `ended`: it has expired. `unknownAuthor`: the policy was changed outside Backstage, so the rule is inactive until somebody saves the policy in Backstage. `noFrame`: the platform-wide policy allows no auto-approval rules. `paused`: approvers disagreed with it too often, and it is inactive until somebody resumes it."
               },
               "people": {
                 "type": "array",
-                "description": "The users who proposed, accepted or changed the rule. It never auto-approves their own runs.",
+                "description": "The entity refs of the auto-approval rule's authors: the users who proposed, accepted or changed it. The rule never approves runs that they started.",
                 "items": {
                   "type": "string"
                 }
@@ -10051,7 +10051,7 @@ export const spec = {
               "since": {
                 "type": "string",
                 "format": "date-time",
-                "description": "When the rule was created or last changed. It applies only to gates that opened later."
+                "description": "When the auto-approval rule was created or last changed. It applies only to gates that opened later."
               },
               "week": {
                 "type": "object",
@@ -10067,7 +10067,7 @@ export const spec = {
                   },
                   "sums": {
                     "type": "array",
-                    "description": "The total amount of the auto-approved actions, for each currency.",
+                    "description": "The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency.",
                     "items": {
                       "type": "object",
                       "required": [
@@ -10090,25 +10090,25 @@ export const spec = {
               },
               "examples": {
                 "type": "array",
-                "description": "Some gates that the rule auto-approved in the last seven days. Returned only to the rule's authors, and to callers with `agentworkload.pipeline.govern`.",
+                "description": "Examples of gates at which this auto-approval rule approved actions in the last seven days. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`.",
                 "items": {
                   "$ref": "#/components/schemas/GateLink"
                 }
               },
               "gates": {
                 "type": "array",
-                "description": "The most recent of the gates from whose decisions the rule was drafted. Returned only to the rule's authors, and to callers with `agentworkload.pipeline.govern`.",
+                "description": "The most recent of the manually approved gates on which this auto-approval rule was based. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`.",
                 "items": {
                   "$ref": "#/components/schemas/GateLink"
                 }
               },
               "needsReview": {
                 "type": "boolean",
-                "description": "True if an earlier release drafted the rule, and it may approve more than people did, such as a command that they mostly rejected. Keeping or renewing the rule clears the flag."
+                "description": "True if an earlier release drafted this auto-approval rule, and it may cover actions that approvers mostly rejected. Check the rule, then remove it, or clear the flag by calling `changeRule` with `keep` or `renew`."
               },
               "spotChecks": {
                 "type": "object",
-                "description": "The results of the last 30 spot checks, which are gates sent to approvers to measure how often the rule is wrong. Absent if the rule has no spot checks.",
+                "description": "The results of the auto-approval rule's last 30 spot checks. A spot check sends a gate that the rule matches to approvers anyway, to measure how often they disagree with the rule. Absent if the rule has no spot checks.",
                 "required": [
                   "acceptedRate",
                   "gates",
@@ -10119,23 +10119,23 @@ export const spec = {
                 "properties": {
                   "acceptedRate": {
                     "type": "number",
-                    "description": "The error rate that the rule's authors accepted: the share of its actions that approvers would reject, from 0 to 1."
+                    "description": "The share of the auto-approval rule's actions that approvers were expected to reject when it was saved, from 0 to 1. The rule is paused if approvers who check a sample of its actions reject clearly more."
                   },
                   "gates": {
                     "type": "integer",
-                    "description": "The number of gates that were spot-checked."
+                    "description": "The number of gates that were sent to approvers as a sample, although the auto-approval rule would have approved actions at them."
                   },
                   "actions": {
                     "type": "integer",
-                    "description": "The number of spot-checked actions that the rule would have approved."
+                    "description": "The number of actions that the auto-approval rule would have approved, but that were sent to approvers as a sample to check the rule."
                   },
                   "rejected": {
                     "type": "integer",
-                    "description": "The number of spot-checked actions that approvers rejected, sent back, excluded or edited."
+                    "description": "The number of sampled actions that the auto-approval rule would have approved, but that approvers rejected, sent back, excluded or edited."
                   },
                   "examples": {
                     "type": "array",
-                    "description": "The spot-checked gates at which approvers disagreed with the rule. Returned only to the rule's authors, and to callers with `agentworkload.pipeline.govern`.",
+                    "description": "The sampled gates at which approvers objected to an action that the auto-approval rule would have approved. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`.",
                     "items": {
                       "$ref": "#/components/schemas/GateLink"
                     }
@@ -10148,12 +10148,12 @@ export const spec = {
       },
       "RuleChoices": {
         "type": "object",
-        "description": "A user's adjustments to a drafted auto-approval rule. The backend chooses values for omitted fields.",
+        "description": "Options that control which actions a drafted auto-approval rule approves, and up to which limits. Send them as `choices` to `previewRule`, and again to `takeOffer` to save the rule. The backend chooses values for omitted fields.",
         "additionalProperties": false,
         "properties": {
           "free": {
             "type": "array",
-            "description": "The names of the action parameters for which the rule accepts any value.",
+            "description": "The names of the action parameters for which the auto-approval rule accepts any value, such as `customer`. Other parameters must match values that people have approved before.",
             "maxItems": 100,
             "items": {
               "type": "string",
@@ -10162,7 +10162,7 @@ export const spec = {
           },
           "combinations": {
             "type": "array",
-            "description": "The IDs of the combinations of parameter values that the rule approves, from the preview's `combinations`. The IDs change when `free` changes.",
+            "description": "Selects the sets of parameter values that the auto-approval rule approves, such as refunds with `method: \"card\"`. Use IDs from `combinations` in the response of `previewRule`. The IDs change when `free` changes.",
             "maxItems": 100,
             "items": {
               "type": "string",
@@ -10171,15 +10171,15 @@ export const spec = {
           },
           "suggested": {
             "type": "boolean",
-            "description": "Applies if `combinations` is omitted. If true, the rule approves the parameter values that the backend suggests. Otherwise it starts from the values of the chosen action."
+            "description": "If true, the auto-approval rule covers the parameter values that people have routinely approved. Otherwise, it starts from the values of the action in `actionId`, and adds the routine ones only if it is the first rule for such actions with an amount of money. `combinations` overrides this selection."
           },
           "limit": {
             "type": "number",
-            "description": "The highest amount of money that the rule approves for a single action."
+            "description": "The highest amount of money that the auto-approval rule approves for a single action, in the currency of the example action, such as `100` for refunds up to 100 EUR."
           },
           "dailyLimit": {
             "type": "number",
-            "description": "The most that the rule approves in one day: a total amount in the currency of `limit`, or a number of actions if they have no amount."
+            "description": "The most that the auto-approval rule approves in one day: a total amount of money in the currency of `limit`, or a number of actions if they involve no amount."
           }
         }
       },
@@ -10206,7 +10206,7 @@ export const spec = {
               "properties": {
                 "kind": {
                   "type": "string",
-                  "description": "What the actions have in common: their software template, `use` or `kind`, or else their title with `#` in place of each number."
+                  "description": "A label for the type of action, such as `refund`. It is based on the actions' software template, `use` or `kind`, or else on their title with `#` in place of each number."
                 },
                 "decided": {
                   "type": "integer",
@@ -10214,11 +10214,11 @@ export const spec = {
                 },
                 "reason": {
                   "type": "string",
-                  "description": "Why no rule is suggested for this kind of action. Absent if one is suggested."
+                  "description": "Why no auto-approval rule is suggested for this kind of action, as text for display. Absent if one is suggested."
                 },
                 "action": {
                   "type": "object",
-                  "description": "A sample action to pass to `previewRule`. Returned only to callers with `agentworkload.pipeline.govern`.",
+                  "description": "A past action of this kind. Pass its fields to `previewRule` to draft the suggested auto-approval rule. Present only if a rule is suggested, and the caller has `agentworkload.pipeline.govern`.",
                   "required": [
                     "workflowUid",
                     "nodeId",
@@ -10245,7 +10245,7 @@ export const spec = {
         }
       },
       "RuleOffer": {
-        "description": "A draft of an auto-approval rule, with the results of replaying the pipeline's past gates against it.",
+        "description": "An unsaved draft of an auto-approval rule, which approves routine actions without asking people. It includes statistics on what the rule would have approved at the pipeline's past gates. Save it with `takeOffer`.",
         "allOf": [
           {
             "$ref": "#/components/schemas/DailyLimits"
@@ -10277,15 +10277,15 @@ export const spec = {
             "properties": {
               "id": {
                 "type": "string",
-                "description": "Identifies this exact draft. Send it to add the rule to the policy."
+                "description": "Identifies this exact draft of the auto-approval rule. Send it as `id` to `takeOffer` to add the rule to the pipeline's policy."
               },
               "actionId": {
                 "type": "string",
-                "description": "The ID of the action from which the rule was drafted."
+                "description": "The ID of the proposed action that served as the example for this drafted auto-approval rule."
               },
               "kind": {
                 "type": "string",
-                "description": "What the actions have in common: their software template, `use` or `kind`, or else their title with `#` in place of each number."
+                "description": "A label for the type of action, such as `refund`. It is based on the actions' software template, `use` or `kind`, or else on their title with `#` in place of each number."
               },
               "kindSource": {
                 "type": "string",
@@ -10294,11 +10294,11 @@ export const spec = {
                   "kind",
                   "title"
                 ],
-                "description": "The field by which the rule recognizes matching actions."
+                "description": "The field of a proposed action by which the drafted auto-approval rule recognizes its type: `use` (the Backstage action that it runs), `kind` (the type that the agent declares), or `title` (ignoring numbers)."
               },
               "limit": {
                 "type": "object",
-                "description": "The highest amount that the rule approves for a single action. Absent if the actions have no amount.",
+                "description": "The highest amount of money that the drafted auto-approval rule approves for a single action, such as one refund. Absent if the actions involve no amount.",
                 "required": [
                   "value",
                   "currency"
@@ -10316,18 +10316,18 @@ export const spec = {
               },
               "dailyLimit": {
                 "type": "number",
-                "description": "The most that the rule approves in one day: a total amount in the currency of `limit`, or a number of actions if they have no amount."
+                "description": "The most that the auto-approval rule approves in one day: a total amount of money in the currency of `limit`, or a number of actions if they involve no amount."
               },
               "free": {
                 "type": "array",
-                "description": "Phrases for display that say what the rule leaves unrestricted, such as `any customer`.",
+                "description": "Phrases for display that say which action parameters the drafted auto-approval rule doesn't restrict, such as `any customer`.",
                 "items": {
                   "type": "string"
                 }
               },
               "parameters": {
                 "type": "array",
-                "description": "The action parameters that the rule can restrict, apart from the amount and its currency.",
+                "description": "The action parameters whose values the drafted auto-approval rule can check, apart from the amount of money and its currency. To accept any value for one, list its name in `choices.free` when you call `previewRule`.",
                 "items": {
                   "type": "object",
                   "required": [
@@ -10341,14 +10341,14 @@ export const spec = {
                     },
                     "isFree": {
                       "type": "boolean",
-                      "description": "True if the rule accepts any value for this parameter."
+                      "description": "True if the drafted auto-approval rule accepts any value for this action parameter. False if the value must match one that people have approved."
                     }
                   }
                 }
               },
               "combinations": {
                 "type": "array",
-                "description": "Up to 100 combinations of parameter values that people have approved. The rule approves only the selected ones.",
+                "description": "Up to 100 sets of parameter values that people have approved together in one action, such as `method: \"card\"` with `reason: \"late\"`. The drafted auto-approval rule approves only those with `isSelected`. To select others, pass their IDs as `choices.combinations` to `previewRule`.",
                 "items": {
                   "type": "object",
                   "required": [
@@ -10361,65 +10361,65 @@ export const spec = {
                   "properties": {
                     "id": {
                       "type": "string",
-                      "description": "The value to put in `choices.combinations` to select this combination."
+                      "description": "Identifies this set of parameter values. List it in `choices.combinations` when you call `previewRule` to make the drafted auto-approval rule approve actions that have them."
                     },
                     "values": {
                       "type": "array",
-                      "description": "The combination's conditions as text for display, such as `method: \"card\"` or `up to 20.00 EUR`. Empty if it has no conditions.",
+                      "description": "The conditions that an action must meet to match this set of parameter values, as text for display, such as `method: \"card\"` or `up to 20.00 EUR`. Empty if there are none.",
                       "items": {
                         "type": "string"
                       }
                     },
                     "approved": {
                       "type": "integer",
-                      "description": "The number of past actions with these values that people approved."
+                      "description": "The number of past actions that had the parameter values in `values`, and that people approved."
                     },
                     "rejected": {
                       "type": "integer",
-                      "description": "The number of past actions with these values that people rejected. It includes rejections of the same command with other parameters."
+                      "description": "The number of past actions that had the parameter values in `values`, and that people rejected. It includes rejected actions that did the same thing with other details, such as the same shell command with another timeout."
                     },
                     "isSelected": {
                       "type": "boolean",
-                      "description": "True if the drafted rule approves this combination."
+                      "description": "True if the drafted auto-approval rule approves actions that have the parameter values in `values`."
                     }
                   }
                 }
               },
               "problem": {
                 "type": "string",
-                "description": "Why the rule can't be saved with these choices. If the rule couldn't be replayed, the figures of the replay are 0."
+                "description": "Why the drafted auto-approval rule can't be saved, such as a daily limit above what the platform allows. Adjust `choices` and call `previewRule` again. If the draft is invalid or too large, it isn't tested against past gates, so statistics such as `approved` and `rejected` are 0."
               },
               "replaces": {
                 "type": "string",
-                "description": "The title of the rule that this one replaces."
+                "description": "The title of the existing auto-approval rule that saving this draft would replace. Absent if the draft adds a new rule."
               },
               "overlaps": {
                 "type": "string",
-                "description": "The title of another rule that approves the action already."
+                "description": "The title of an existing auto-approval rule that already matches the example action (`actionId`), so this draft may be redundant."
               },
               "isPaused": {
                 "type": "boolean",
-                "description": "True if this draft replaces a paused rule. The new rule is then also paused until somebody resumes it."
+                "description": "True if this draft replaces an auto-approval rule that was paused because approvers disagreed with it too often. The new rule is then also paused until somebody resumes it with `changeRule`."
               },
               "approved": {
                 "type": "integer",
-                "description": "The number of past actions that match the rule, and that people approved."
+                "description": "The number of past actions that the drafted auto-approval rule would have approved, ignoring daily limits, and that people also approved."
               },
               "rejected": {
                 "type": "integer",
-                "description": "The number of past actions that match the rule, but that people rejected, sent back, excluded or edited."
+                "description": "The number of past actions that the drafted auto-approval rule would have approved, ignoring daily limits, but that people rejected, sent back, excluded or edited."
               },
               "expectedRate": {
                 "type": "number",
-                "description": "The rule's estimated error rate: the share of the actions it approves that people would reject, from 0 to 1. It can exceed the past rate, because it allows for small samples and for rejections of the same command with other parameters. Saving the rule accepts this rate. Absent if no approved past action matches."
+                "description": "The estimated share of the drafted auto-approval rule's future approvals that people would have rejected, from 0 to 1. It can exceed the past rate, because it allows for small samples and for rejections of similar actions. Once saved, the rule is paused if approvers who check a sample reject clearly more. Absent if `approved` is 0."
               },
               "overDailyLimit": {
                 "type": "integer",
-                "description": "The number of matching past actions that would still have needed approval because of the daily limit."
+                "description": "The number of past actions that match the drafted auto-approval rule, but would still have needed a person's approval because a daily limit was used up."
               },
               "sums": {
                 "type": "array",
-                "description": "The total amount of all past actions that match the rule, for each currency.",
+                "description": "The total amount of money, for each currency, in the past actions that the drafted auto-approval rule would have approved, ignoring daily limits.",
                 "items": {
                   "type": "object",
                   "required": [
@@ -10440,7 +10440,7 @@ export const spec = {
               },
               "rejections": {
                 "type": "array",
-                "description": "The 20 most recent actions that match the rule but that people rejected, limited to workloads that the caller may read.",
+                "description": "The 20 most recent actions that people rejected, but that the drafted auto-approval rule would have approved. Includes only workloads that the caller may read.",
                 "items": {
                   "type": "object",
                   "required": [
@@ -10478,35 +10478,35 @@ export const spec = {
               },
               "fromList": {
                 "type": "integer",
-                "description": "The number of matching past actions that were approved only from a list of gates, and not on the gate's own page."
+                "description": "How many of the past actions counted in `approved` were approved from a list of gates, and not on the gate's own page. Such approvals may have been less careful, so they are weaker evidence for the drafted auto-approval rule."
               },
               "people": {
                 "type": "integer",
-                "description": "The number of different users who approved the matching past actions."
+                "description": "The number of different users who approved the past actions that the drafted auto-approval rule matches."
               },
               "days": {
                 "type": "integer",
-                "description": "The number of days from the oldest replayed gate to today, counting both. The replay covers at most 90 days and 2,000 gates."
+                "description": "How many days of the pipeline's history the drafted auto-approval rule was tested against, including today. The test covers at most 90 days and 2,000 gates."
               },
               "gates": {
                 "type": "integer",
-                "description": "The number of gates that people decided in the replayed period."
+                "description": "The number of past gates that people decided, and that the drafted auto-approval rule was tested against. `spared` says how many of them it would have approved."
               },
               "spared": {
                 "type": "integer",
-                "description": "The number of manually decided gates that the rule would have auto-approved, ignoring spot checks."
+                "description": "The number of past gates that people decided, but that would have needed no person with the drafted auto-approval rule. It ignores the sample of gates that would still go to approvers to check the rule."
               },
               "until": {
                 "type": "string",
-                "description": "The last day on which the rule applies unless it is renewed, as `YYYY-MM-DD`."
+                "description": "The last day on which the auto-approval rule applies, as `YYYY-MM-DD`. `changeRule` can renew a saved rule."
               },
               "text": {
                 "type": "string",
-                "description": "The Rego source that would be added to the policy."
+                "description": "The Rego source of the drafted auto-approval rule, which `takeOffer` adds to the pipeline's policy."
               },
               "mayTake": {
                 "type": "boolean",
-                "description": "True if the caller may add the rule directly, which needs `agentworkload.pipeline.govern`. Otherwise, adding it creates an approval request."
+                "description": "True if `takeOffer` adds the drafted auto-approval rule to the policy directly, because the caller has `agentworkload.pipeline.govern`. If false, it creates an approval request for the rule instead."
               }
             }
           }
@@ -10524,15 +10524,15 @@ export const spec = {
         "properties": {
           "gates": {
             "type": "integer",
-            "description": "The number of past gates that were evaluated."
+            "description": "The number of the pipeline's past gates that the draft policy was tested against."
           },
           "automatic": {
             "type": "integer",
-            "description": "How many of the evaluated gates were auto-approved at the time."
+            "description": "How many of the past gates that the draft policy was tested against were in fact auto-approved, by the policy in effect at the time."
           },
           "verdicts": {
             "type": "object",
-            "description": "The past gates, counted by the verdict that the draft would give, and then by their actual outcome.",
+            "description": "The pipeline's past gates, counted by the verdict that the draft policy would give, and then by their actual outcome. For example, `allow.Rejected` counts rejected gates that the draft would have auto-approved.",
             "required": [
               "allow",
               "review",
@@ -10541,7 +10541,7 @@ export const spec = {
             "properties": {
               "allow": {
                 "type": "object",
-                "description": "The past gates that would get this verdict, counted by their actual outcome.",
+                "description": "The past gates to which the draft policy would give the verdict that this field is named after, counted by their actual outcome. `allow` means auto-approve, `review` means ask people, and `deny` means refuse.",
                 "required": [
                   "Approved",
                   "Rejected",
@@ -10550,21 +10550,21 @@ export const spec = {
                 "properties": {
                   "Approved": {
                     "type": "integer",
-                    "description": "The number of gates with this verdict that were in fact approved."
+                    "description": "How many of the past gates that would get this verdict from the draft policy were in fact approved."
                   },
                   "Rejected": {
                     "type": "integer",
-                    "description": "The number of gates with this verdict that were in fact rejected."
+                    "description": "How many of the past gates that would get this verdict from the draft policy were in fact rejected."
                   },
                   "TimedOut": {
                     "type": "integer",
-                    "description": "The number of gates with this verdict that in fact expired."
+                    "description": "How many of the past gates that would get this verdict from the draft policy in fact expired without a decision."
                   }
                 }
               },
               "review": {
                 "type": "object",
-                "description": "The past gates that would get this verdict, counted by their actual outcome.",
+                "description": "The past gates to which the draft policy would give the verdict that this field is named after, counted by their actual outcome. `allow` means auto-approve, `review` means ask people, and `deny` means refuse.",
                 "required": [
                   "Approved",
                   "Rejected",
@@ -10573,21 +10573,21 @@ export const spec = {
                 "properties": {
                   "Approved": {
                     "type": "integer",
-                    "description": "The number of gates with this verdict that were in fact approved."
+                    "description": "How many of the past gates that would get this verdict from the draft policy were in fact approved."
                   },
                   "Rejected": {
                     "type": "integer",
-                    "description": "The number of gates with this verdict that were in fact rejected."
+                    "description": "How many of the past gates that would get this verdict from the draft policy were in fact rejected."
                   },
                   "TimedOut": {
                     "type": "integer",
-                    "description": "The number of gates with this verdict that in fact expired."
+                    "description": "How many of the past gates that would get this verdict from the draft policy in fact expired without a decision."
                   }
                 }
               },
               "deny": {
                 "type": "object",
-                "description": "The past gates that would get this verdict, counted by their actual outcome.",
+                "description": "The past gates to which the draft policy would give the verdict that this field is named after, counted by their actual outcome. `allow` means auto-approve, `review` means ask people, and `deny` means refuse.",
                 "required": [
                   "Approved",
                   "Rejected",
@@ -10596,15 +10596,15 @@ export const spec = {
                 "properties": {
                   "Approved": {
                     "type": "integer",
-                    "description": "The number of gates with this verdict that were in fact approved."
+                    "description": "How many of the past gates that would get this verdict from the draft policy were in fact approved."
                   },
                   "Rejected": {
                     "type": "integer",
-                    "description": "The number of gates with this verdict that were in fact rejected."
+                    "description": "How many of the past gates that would get this verdict from the draft policy were in fact rejected."
                   },
                   "TimedOut": {
                     "type": "integer",
-                    "description": "The number of gates with this verdict that in fact expired."
+                    "description": "How many of the past gates that would get this verdict from the draft policy in fact expired without a decision."
                   }
                 }
               }
@@ -10612,7 +10612,7 @@ export const spec = {
           },
           "waiting": {
             "type": "array",
-            "description": "Why gates would still wait for people, the most frequent reason first. A gate can have several.",
+            "description": "The reasons why past gates would still need a person's approval with the draft policy, most frequent first. Lists at most 12 reasons. A gate can have several.",
             "items": {
               "type": "object",
               "required": [
@@ -10629,7 +10629,7 @@ export const spec = {
                 },
                 "message": {
                   "type": "string",
-                  "description": "The title of the rule that requires approval, or else its most recent message."
+                  "description": "Why past gates would need a person's approval, as text for display: the title of the Rego rule that requires it, or else the most recent message for this reason."
                 },
                 "source": {
                   "type": "string",
@@ -10638,15 +10638,15 @@ export const spec = {
                     "pipeline",
                     "portal"
                   ],
-                  "description": "Where the reason comes from: the platform policy, the pipeline's policy, or a check built into the backend (`portal`)."
+                  "description": "What requires a person's approval: the policy that applies to all pipelines (`platform`), the pipeline's draft policy (`pipeline`), or a check built into the backend (`portal`)."
                 },
                 "count": {
                   "type": "integer",
-                  "description": "The number of past gates that would need approval for this reason."
+                  "description": "The number of past gates that would need a person's approval for this reason with the draft policy."
                 },
                 "gates": {
                   "type": "array",
-                  "description": "The most recent gates that would need approval for this reason.",
+                  "description": "Up to three recent gates that would need a person's approval for this reason with the draft policy.",
                   "items": {
                     "$ref": "#/components/schemas/GateLink"
                   }
@@ -10656,7 +10656,7 @@ export const spec = {
           },
           "changed": {
             "type": "array",
-            "description": "A sample of the past gates that would have ended differently with the draft.",
+            "description": "Up to 20 past gates that the draft policy would have handled differently, such as by auto-approving a gate that people decided, or by denying one that was approved.",
             "items": {
               "type": "object",
               "required": [
@@ -10736,7 +10736,7 @@ export const spec = {
           "namespace": {
             "type": "string",
             "maxLength": 63,
-            "description": "The namespace to launch in, which must be an environment or a connected namespace."
+            "description": "The namespace to launch in. It must be an environment (a namespace prepared for agent runs), or be listed in `agentWorkloads.connectedNamespaces`."
           },
           "name": {
             "type": "string",
@@ -10752,12 +10752,12 @@ export const spec = {
           "owner": {
             "type": "string",
             "maxLength": 253,
-            "description": "The entity ref of the user or group that owns the workload, such as `group:default/payments`. It must be the caller, which is the default, or one of their groups. Ignored in a connected namespace."
+            "description": "The entity ref of the user or group that owns the workload, such as `group:default/payments`. It must be the caller, which is the default, or one of their groups. Ignored in namespaces listed in `agentWorkloads.connectedNamespaces`."
           },
           "jobId": {
             "type": "string",
             "maxLength": 63,
-            "description": "An identifier for the job that is passed to the pipeline, and stays the same across attempts. Default: the workload's name."
+            "description": "An identifier that all attempts of the workload share. It is part of the S3 keys of their artifacts, and the pipeline receives it as the parameter `job_id`. Default: the workload's name."
           },
           "targetUrls": {
             "type": "array",
@@ -10828,7 +10828,7 @@ export const spec = {
           "timeouts": {
             "type": "object",
             "additionalProperties": false,
-            "description": "Time limits for the run and for its gates. Ignored in a connected namespace.",
+            "description": "Time limits for the run and for its gates. Ignored in namespaces listed in `agentWorkloads.connectedNamespaces`.",
             "properties": {
               "execution": {
                 "type": "integer",
@@ -10861,7 +10861,7 @@ export const spec = {
                 "$ref": "#/components/schemas/LaunchRequest"
               }
             ],
-            "description": "The workload to launch for each target. Omit `name`, `jobId` and the pipeline's target parameter."
+            "description": "The workload to launch for each catalog entity in `targets`. Omit `name`, `jobId` and the parameter that takes the entity's ref (the pipeline's `targetParameter`), because the backend sets them."
           },
           "targets": {
             "type": "array",
@@ -10876,11 +10876,11 @@ export const spec = {
           "copiedFrom": {
             "type": "string",
             "maxLength": 64,
-            "description": "The ID of an earlier batch that this one corrects. The caller must have created it, or be allowed to rerun its targets. Steps of both batches get the same `batch` in `request.json`. Launching a target stops its unfinished runs in the earlier batches, if the caller may stop them."
+            "description": "The ID of an earlier batch that this one corrects, so that the new runs continue its pull requests. Steps of both batches get the same `batch` in their `request.json`. Launching a catalog entity stops its unfinished runs in the earlier batches, if the caller may stop them. The caller must have created the earlier batch, or be allowed to rerun its workloads."
           },
           "tryFirst": {
             "type": "boolean",
-            "description": "If true, launches only the first target, so that you can check its result. `POST /batches/{id}/launch` launches the rest."
+            "description": "If true, launches a run only for the first catalog entity in `targets`, so that you can check its result. `POST /batches/{id}/launch` launches the rest."
           }
         }
       },
@@ -10914,7 +10914,7 @@ export const spec = {
           },
           "targetCount": {
             "type": "integer",
-            "description": "The number of catalog entities in the batch. Outside the list of batches, it counts only the targets that the caller may see."
+            "description": "The number of catalog entities in the batch. Except in `listBatches`, it counts only the entities that the caller may see."
           }
         }
       },
@@ -10964,7 +10964,7 @@ export const spec = {
               },
               "canControl": {
                 "type": "boolean",
-                "description": "True if the caller created the batch, or may rerun some of its targets."
+                "description": "True if the caller created the batch, or may rerun some of its workloads. The UI then lets them create a corrected copy of the batch with `copiedFrom`."
               },
               "isPartial": {
                 "type": "boolean",
@@ -11006,7 +11006,7 @@ export const spec = {
           },
           "message": {
             "type": "string",
-            "description": "Why the target is in this state, or what the last step of its run reported."
+            "description": "Why the run for this catalog entity is in its current `state`, or what its last step reported, as text for display."
           },
           "workload": {
             "type": "string",
@@ -11032,19 +11032,19 @@ export const spec = {
           },
           "failedCheck": {
             "type": "string",
-            "description": "The failure message, if a check of the target's latest proposed change failed."
+            "description": "The failure message of an automated check, such as a test run, of the latest change that the run proposed for this catalog entity. Absent if no check failed."
           },
           "hasUnapprovedDiff": {
             "type": "boolean",
-            "description": "True if the target shared a pull request that now has a diff that its owner hasn't approved. That pull request doesn't count for it, so `pullRequest` and `url` are absent."
+            "description": "True if this catalog entity shared a pull request with another one, and that pull request now has a diff that was approved only for the other entity. It no longer counts for this entity, so `pullRequest` and `url` are absent."
           },
           "continuedIn": {
             "type": "string",
-            "description": "The ID of the corrected copy of this batch that has taken over the target."
+            "description": "The ID of a newer batch, created with `copiedFrom` to correct this one, that has taken over this catalog entity. The entity can't run again in this batch."
           },
           "canRun": {
             "type": "boolean",
-            "description": "True if the caller can launch or rerun this target."
+            "description": "True if the caller can launch or rerun the pipeline for this catalog entity with `runBatchTargets`."
           },
           "canStop": {
             "type": "boolean",
@@ -11129,7 +11129,7 @@ export const spec = {
           },
           "isRefreshing": {
             "type": "boolean",
-            "description": "True while a requested refresh is waiting."
+            "description": "True if somebody called `refreshPullRequests` for this pull request, and the backend hasn't yet fetched its state from the Git server."
           }
         }
       },
@@ -11197,7 +11197,7 @@ export const spec = {
       },
       "EmergencyStop": {
         "type": "object",
-        "description": "An emergency stop, which terminates the runs in its scope, and blocks launches, approvals and actions until it is released.",
+        "description": "An emergency stop, which terminates running work in one pipeline, one environment or everywhere, and blocks launches, approvals and actions there until it is released. Runs that only wait at a gate keep waiting.",
         "required": [
           "id",
           "scope",
@@ -11279,7 +11279,7 @@ export const spec = {
       },
       "HeldApprovalPage": {
         "type": "object",
-        "description": "One page of the approved requests that an emergency stop has put on hold.",
+        "description": "One page of the approved requests that clients may not act on while an emergency stop is active. They can proceed after its release unless somebody revokes them.",
         "required": [
           "items",
           "counts"
@@ -11287,7 +11287,7 @@ export const spec = {
         "properties": {
           "items": {
             "type": "array",
-            "description": "The held approvals on this page, newest first.",
+            "description": "The approved requests on this page that the emergency stop keeps from proceeding, newest first.",
             "items": {
               "type": "object",
               "required": [
@@ -11363,7 +11363,7 @@ export const spec = {
           },
           "counts": {
             "type": "object",
-            "description": "How many approvals the stop has put on hold. For callers who may release the stop, this includes approvals that they may not read.",
+            "description": "How many approved requests the emergency stop keeps from proceeding, across all pages. For callers who may release the stop, this includes requests that they may not read.",
             "required": [
               "notReceived",
               "received"
@@ -11371,11 +11371,11 @@ export const spec = {
             "properties": {
               "notReceived": {
                 "type": "integer",
-                "description": "The number of held approvals that no client has received yet."
+                "description": "The number of approved requests blocked by the emergency stop whose approval hasn't been read through the API or delivered by webhook, so no client has acted on it."
               },
               "received": {
                 "type": "integer",
-                "description": "The number of held approvals that a client has already received, and may have acted on."
+                "description": "The number of approved requests blocked by the emergency stop whose approval was already read through the API or delivered by webhook, so a client may have acted on it."
               }
             }
           }
@@ -11384,7 +11384,7 @@ export const spec = {
       "RevocationRequest": {
         "type": "object",
         "additionalProperties": false,
-        "description": "Selects which of the approvals held by an emergency stop to revoke.",
+        "description": "Selects which of the approved requests that an emergency stop is blocking to cancel permanently. Set `ids`, `allNotReceived`, or both.",
         "properties": {
           "ids": {
             "type": "array",
@@ -11393,17 +11393,17 @@ export const spec = {
               "type": "string",
               "maxLength": 64
             },
-            "description": "The IDs of the requests to revoke, whether a client has received them or not."
+            "description": "The IDs of the approved requests to cancel, from `listHeldApprovals`. They are cancelled even if a client has already received the approval."
           },
           "allNotReceived": {
             "type": "boolean",
-            "description": "Revokes every held approval that no client has received."
+            "description": "If true, cancels every approved request that the emergency stop is blocking, unless a client has already read its approval through the API or received it by webhook."
           }
         }
       },
       "RevocationResult": {
         "type": "object",
-        "description": "The result of revoking approvals held by an emergency stop.",
+        "description": "The result of permanently cancelling approved requests that an emergency stop was blocking.",
         "required": [
           "revoked",
           "notHeld"
@@ -11411,14 +11411,14 @@ export const spec = {
         "properties": {
           "revoked": {
             "type": "integer",
-            "description": "How many approvals this call revoked."
+            "description": "How many approved requests this call cancelled. Their state is now `Failed`."
           },
           "notHeld": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "The given IDs that the stop doesn't hold, for example because they were already revoked."
+            "description": "The entries of the request's `ids` that were skipped because the emergency stop isn't blocking such an approved request, for example because it was already revoked."
           }
         }
       },
@@ -11698,7 +11698,7 @@ export const spec = {
           },
           "manifest": {
             "type": "string",
-            "description": "The spec of the schedule's workloads as YAML. Review it before an update, because you become their requester. Omitted in lists."
+            "description": "The spec of the workloads that the schedule launches, as YAML. Review it before you update the schedule, because its workloads then run in your name. Omitted in lists."
           },
           "requester": {
             "type": "string",

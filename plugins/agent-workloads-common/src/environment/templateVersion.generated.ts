@@ -1,4 +1,8 @@
 // Generated from templates/pipeline-environment/skeleton by `npm run generate`. Do not edit.
 /* eslint-disable */
-/** The version of the environment skeleton: a digest of its files. @public */
-export const TEMPLATE_VERSION = '7fe93fec';
+/**
+ * A hash of the template files from which a pipeline environment's manifests are rendered. The backend compares it
+ * with the hash recorded on an environment to tell whether that environment is out of date.
+ * @public
+ */
+export const TEMPLATE_VERSION = '3b485fff';
