@@ -471,7 +471,7 @@ escalateTo?: string[]
  */
 threshold: string
 /**
- * Whether the policy applies its `strict` or its `permissive` checks before it auto-approves this gate. See `spec.opaPolicy`.
+ * How cautious the default policy is about auto-approving this gate. `strict` checks the confidence of each action, and treats an action as destructive unless it says otherwise, so people decide more often. `permissive` skips those checks.
  */
 opaPolicy: ("strict" | "permissive")
 /**

@@ -90,7 +90,7 @@ export const spec = {
         "description": "Returns the configured clusters with the health of the backend's connection to each, and the health of the policy engine.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The configured clusters with their health, and the health of the policy engine.",
             "content": {
               "application/json": {
                 "schema": {
@@ -130,7 +130,7 @@ export const spec = {
         "description": "Runs the checks of the Setup page, and says how to fix those that fail. Callers who may not view all namespaces of a cluster learn only whether it works.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The result of each installation check, grouped by cluster.",
             "content": {
               "application/json": {
                 "schema": {
@@ -231,7 +231,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The pipelines that the caller may view.",
             "content": {
               "application/json": {
                 "schema": {
@@ -290,7 +290,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The unfinished runs and the latest results of each requested pipeline.",
             "content": {
               "application/json": {
                 "schema": {
@@ -347,7 +347,7 @@ export const spec = {
         "description": "Returns the pipeline's own Rego policy, with its tests and recent changes. The platform policy, which administrators set for all pipelines, always applies in addition.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The pipeline's Rego policy, its tests and its recent changes.",
             "content": {
               "application/json": {
                 "schema": {
@@ -402,7 +402,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The policy was saved. The body has it as it is now stored.",
             "content": {
               "application/json": {
                 "schema": {
@@ -480,7 +480,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The confirmation was recorded. The body has the pipeline's policy.",
             "content": {
               "application/json": {
                 "schema": {
@@ -559,7 +559,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The pipeline was removed, or with a dry run, what its removal would affect.",
             "content": {
               "application/json": {
                 "schema": {
@@ -616,7 +616,7 @@ export const spec = {
         "description": "Returns the values with which the software template \"New pipeline\" would recreate this pipeline, to prefill the form for editing it. Requires `agentworkload.pipeline.apply` in its namespace.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The values with which to prefill the form that changes this pipeline.",
             "content": {
               "application/json": {
                 "schema": {
@@ -673,7 +673,7 @@ export const spec = {
         "description": "Returns a readable summary of the policy rules, auto-approval rules and daily limits that apply at the pipeline's gates.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The policy rules, auto-approval rules and daily limits that apply at the pipeline's gates, as text for display.",
             "content": {
               "application/json": {
                 "schema": {
@@ -738,7 +738,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The auto-approval rule was added, or an approval request for adding it was created.",
             "content": {
               "application/json": {
                 "schema": {
@@ -837,7 +837,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The policy rules, auto-approval rules and daily limits that apply at the pipeline's gates, as text for display.",
             "content": {
               "application/json": {
                 "schema": {
@@ -916,7 +916,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The suggested auto-approval rule, if there is one for this gate and caller.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1028,7 +1028,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The drafted auto-approval rule, and what it would have approved at past gates.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1085,7 +1085,7 @@ export const spec = {
         "description": "Lists the kinds of action that approvers decided most often, and says for each whether an auto-approval rule is suggested, or why not.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The most frequent kinds of action, each with its suggested auto-approval rule or the reason why it has none.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1172,7 +1172,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The results of the draft policy's tests, and what it would have decided at past gates.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1239,7 +1239,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The gates that have ended, newest first.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1294,7 +1294,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "Statistics on how gates ended, and how long the decisions took.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1333,7 +1333,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The runs, model cost and gate outcomes of the seven days.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1380,7 +1380,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "What applying would do to each object. Nothing was changed.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1427,7 +1427,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The outcome for each object. Check it, because a failure partway through also returns this status.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1487,7 +1487,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "Whether each of the requested objects is ready.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1561,7 +1561,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The errors and warnings that were found in the WorkflowTemplate, if any.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1610,7 +1610,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The environments that the caller may view.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1681,7 +1681,7 @@ export const spec = {
         "description": "Returns an environment's current state in the cluster. `form` is included only for callers who may change the environment.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The environment with its quotas, health checks and contents.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1716,7 +1716,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The progress of the removal, or with a dry run, what would be deleted.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1824,7 +1824,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The network rules that the environment would get, with warnings about them.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1871,7 +1871,7 @@ export const spec = {
         "description": "Returns the result of the environment's latest trial run, a small Workflow that tests its services and network isolation, together with checks of its current NetworkPolicies.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The state and results of the latest test of the environment's services and network isolation.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1894,7 +1894,7 @@ export const spec = {
         "description": "Starts a small Workflow that tests the environment's services and network isolation, replacing one that is still running. Returns immediately, so poll while `state` is `Running`. Returns 409 during an emergency stop.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The state of the test that was started. Poll `getEnvironmentTrial` for its results.",
             "content": {
               "application/json": {
                 "schema": {
@@ -2156,7 +2156,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "One page of the matching workloads, with totals.",
             "content": {
               "application/json": {
                 "schema": {
@@ -2308,7 +2308,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The clusters, namespaces, owners and pipelines by which the list of workloads can be filtered.",
             "content": {
               "application/json": {
                 "schema": {
@@ -2388,7 +2388,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The workload with its spec, conditions, attempts and gates.",
             "content": {
               "application/json": {
                 "schema": {
@@ -2639,7 +2639,7 @@ export const spec = {
         "description": "Returns the graph of the attempt's steps, including those that haven't started. It comes from the archive once Argo has removed the Workflow.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The attempt, with the graph of its steps.",
             "content": {
               "application/json": {
                 "schema": {
@@ -2717,7 +2717,7 @@ export const spec = {
         "description": "Lists the files that the attempt's steps stored.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The files that the attempt's steps stored, without their content.",
             "content": {
               "application/json": {
                 "schema": {
@@ -2849,7 +2849,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "The whole file.",
+            "description": "The whole content of the file.",
             "content": {
               "*/*": {
                 "schema": {
@@ -2949,7 +2949,7 @@ export const spec = {
         "description": "Returns what an approver needs to decide: the proposal, the policy's verdict on each action, what earlier attempts did, and what an approval would run. Requires `agentworkload.read` and `agentworkload.artifact.read`.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The gate with its proposal, the policy's verdicts and the decisions so far.",
             "content": {
               "application/json": {
                 "schema": {
@@ -3037,7 +3037,7 @@ export const spec = {
         "description": "Returns signed proof of what happened at a decided or cancelled gate, as a Sigstore bundle. Returns 409 if the gate is still waiting, or if the backend can't prove what the approvers saw and decided. Returns 503 if signing isn't configured.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The gate's signed record, as a Sigstore bundle.",
             "content": {
               "application/json": {
                 "schema": {
@@ -3062,7 +3062,7 @@ export const spec = {
         "description": "Returns the public keys that verify the signed records of gates. The list is empty if signing isn't configured.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The public keys that verify signed records.",
             "content": {
               "application/json": {
                 "schema": {
@@ -3152,7 +3152,7 @@ export const spec = {
         "description": "Returns the events that Kubernetes and Argo reported for the attempt. Clusters usually delete events after an hour.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The Kubernetes events of the attempt that the cluster still has.",
             "content": {
               "application/json": {
                 "schema": {
@@ -3385,7 +3385,7 @@ export const spec = {
         "description": "Returns the actions that the agent proposed at a gate. The content is checked against the digest, so it is the same as when the gate opened.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The proposal, as it was when the gate opened.",
             "content": {
               "application/json": {
                 "schema": {
@@ -3480,7 +3480,7 @@ export const spec = {
         "description": "Returns which actions the attempt's steps report as done or failed.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The actions that the attempt's steps report as done or failed.",
             "content": {
               "application/json": {
                 "schema": {
@@ -3884,7 +3884,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The state of the approval request, and the decision if there is one.",
             "content": {
               "application/json": {
                 "schema": {
@@ -3939,7 +3939,7 @@ export const spec = {
         "description": "Withdraws an approval request, and returns its state. If it had already ended, or `mayProceed` was true, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A user must be the requester, or have `agentworkload.stop`.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The state of the approval request, and the decision if there is one.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4038,7 +4038,7 @@ export const spec = {
         "description": "Returns the state of an approval request that was made by creating an `AgentWorkload`, for example with `kubectl`, instead of with `POST /approvals`. It reports the decision at the first gate of the first attempt, combined with any other gates that show the same proposal.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The state of the approval request, and the decision if there is one.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4159,7 +4159,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "One page of the schedules that the caller may read.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4231,7 +4231,7 @@ export const spec = {
         },
         "responses": {
           "201": {
-            "description": "Created",
+            "description": "The schedule that was created, with its next run times.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4298,7 +4298,7 @@ export const spec = {
         "description": "Returns a schedule with its next run times and the spec of the workloads that it launches.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The schedule, with its next run times.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4331,7 +4331,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The schedule as it is after the change.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4449,7 +4449,7 @@ export const spec = {
         },
         "responses": {
           "201": {
-            "description": "Created",
+            "description": "The workload that was launched.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4487,7 +4487,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The pull requests that runs opened for the entity, with their last known state.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4601,7 +4601,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "One page of the caller's batches.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4867,7 +4867,7 @@ export const spec = {
         "description": "Returns the emergency stops that the caller may view: the active ones, and those released in the last 7 days.",
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "The active and recently released emergency stops.",
             "content": {
               "application/json": {
                 "schema": {
@@ -5016,7 +5016,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "One page of the approved requests that this emergency stop keeps on hold.",
             "content": {
               "application/json": {
                 "schema": {
@@ -5063,7 +5063,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "How many approvals were revoked, and which of the requested ones were skipped.",
             "content": {
               "application/json": {
                 "schema": {
@@ -5124,7 +5124,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "OK",
+            "description": "One page of the runs that the emergency stop terminated.",
             "content": {
               "application/json": {
                 "schema": {
@@ -9774,7 +9774,7 @@ export const spec = {
       },
       "DailyLimits": {
         "type": "object",
-        "description": "Limits on how much may be auto-approved in one day.",
+        "description": "Limits on the number of actions, and their total amount of money, that may be auto-approved in one pipeline in one day. An action that would exceed a limit needs approval by people. The counts reset at midnight in `agentWorkloads.policy.timeZone`.",
         "required": [
           "amountPerDay"
         ],

@@ -23,11 +23,12 @@ const nodes = listNodes(spec, 'spec');
 const operations = nodes.filter(({ node }) => node.operationId);
 
 describe('openapi.yaml', () => {
-  it('describes every operation, parameter, schema and field', () => {
+  it('describes every operation, parameter, response, schema and field', () => {
     // OpenAPI 3.0 ignores the siblings of a $ref, so such a field has its schema's description.
     const definitions = nodes.filter(
       ({ path, node }) =>
-        / (parameters \d+|(schemas|properties) \S+)$/.test(path) && !node.$ref,
+        / ((parameters|responses) \d+|(schemas|properties) \S+)$/.test(path) &&
+        !node.$ref,
     );
     const undescribed = [...operations, ...definitions].filter(
       ({ node }) => String(node.description).split(' ').length < 4,

@@ -52,7 +52,7 @@ paths:
       description: Returns the configured clusters with the health of the backend's connection to each, and the health of the policy engine.
       responses:
         '200':
-          description: OK
+          description: "The configured clusters with their health, and the health of the policy engine."
           content:
             application/json:
               schema:
@@ -70,7 +70,7 @@ paths:
       description: Runs the checks of the Setup page, and says how to fix those that fail. Callers who may not view all namespaces of a cluster learn only whether it works.
       responses:
         '200':
-          description: OK
+          description: "The result of each installation check, grouped by cluster."
           content: { application/json: { schema: { $ref: '#/components/schemas/SetupReport' } } }
         default: { $ref: '#/components/responses/Error' }
   /health:
@@ -103,7 +103,7 @@ paths:
         - { name: namespace, in: query, allowReserved: true, description: Returns only results from this Kubernetes namespace., schema: { type: string, maxLength: 63 } }
       responses:
         '200':
-          description: OK
+          description: The pipelines that the caller may view.
           content:
             application/json:
               schema:
@@ -123,7 +123,7 @@ paths:
         - { name: pipelines, in: query, required: true, allowReserved: true, description: 'Up to 30 pipelines as `cluster/namespace/name`, separated by commas.', schema: { type: string, maxLength: 12000, pattern: '^[^/,]+/[^/,]+/[^/,]+(,[^/,]+/[^/,]+/[^/,]+){0,29}$' } }
       responses:
         '200':
-          description: OK
+          description: The unfinished runs and the latest results of each requested pipeline.
           content: { application/json: { schema: { $ref: '#/components/schemas/PipelineActivityList' } } }
         default: { $ref: '#/components/responses/Error' }
 
@@ -139,7 +139,7 @@ paths:
       description: "Returns the pipeline's own Rego policy, with its tests and recent changes. The platform policy, which administrators set for all pipelines, always applies in addition."
       responses:
         '200':
-          description: OK
+          description: "The pipeline's Rego policy, its tests and its recent changes."
           content: { application/json: { schema: { $ref: '#/components/schemas/PipelinePolicy' } } }
         default: { $ref: '#/components/responses/Error' }
     put:
@@ -161,7 +161,7 @@ paths:
                     replaces: { type: string, maxLength: 253, description: 'The name of a deleted or renamed pipeline whose policy is still stored, from `leftOvers` in the response of `getPolicy`. Saving deletes that old policy, so copy its Rego into `text` and `tests` if you want to keep using it.' }
       responses:
         '200':
-          description: OK
+          description: The policy was saved. The body has it as it is now stored.
           content: { application/json: { schema: { $ref: '#/components/schemas/PipelinePolicy' } } }
         default: { $ref: '#/components/responses/Error' }
   /pipelines/{cluster}/{namespace}/{name}/policy/confirmations:
@@ -183,7 +183,7 @@ paths:
                 version: { type: string, maxLength: 128, description: The `version` of the policy that you reviewed. The call returns 409 if the policy has changed since. }
       responses:
         '200':
-          description: OK
+          description: The confirmation was recorded. The body has the pipeline's policy.
           content: { application/json: { schema: { $ref: '#/components/schemas/PipelinePolicy' } } }
         default: { $ref: '#/components/responses/Error' }
   /pipelines/{cluster}/{namespace}/{name}:
@@ -198,7 +198,7 @@ paths:
         - { name: uid, in: query, allowReserved: true, description: "The pipeline's `uid`, as returned by a dry run. Prevents removing a newer pipeline with the same name.", schema: { type: string, maxLength: 64 } }
       responses:
         '200':
-          description: OK
+          description: "The pipeline was removed, or with a dry run, what its removal would affect."
           content: { application/json: { schema: { $ref: '#/components/schemas/PipelineRemoval' } } }
         default: { $ref: '#/components/responses/Error' }
   /pipelines/{cluster}/{namespace}/{name}/form:
@@ -210,7 +210,7 @@ paths:
       description: Returns the values with which the software template "New pipeline" would recreate this pipeline, to prefill the form for editing it. Requires `agentworkload.pipeline.apply` in its namespace.
       responses:
         '200':
-          description: OK
+          description: The values with which to prefill the form that changes this pipeline.
           content: { application/json: { schema: { $ref: '#/components/schemas/TemplateForm' } } }
         default: { $ref: '#/components/responses/Error' }
   /pipelines/{cluster}/{namespace}/{name}/rules:
@@ -222,7 +222,7 @@ paths:
       description: Returns a readable summary of the policy rules, auto-approval rules and daily limits that apply at the pipeline's gates.
       responses: &rules
         '200':
-          description: OK
+          description: "The policy rules, auto-approval rules and daily limits that apply at the pipeline's gates, as text for display."
           content: { application/json: { schema: { $ref: '#/components/schemas/PipelineRules' } } }
         default: { $ref: '#/components/responses/Error' }
     post:
@@ -247,7 +247,7 @@ paths:
                 choices: { $ref: '#/components/schemas/RuleChoices' }
       responses:
         '200':
-          description: OK
+          description: "The auto-approval rule was added, or an approval request for adding it was created."
           content:
             application/json:
               schema:
@@ -286,7 +286,7 @@ paths:
         - { name: nodeId, in: query, required: true, description: 'The Argo node ID of the gate, which identifies it within its run.', schema: { type: string, maxLength: 253 } }
       responses:
         '200':
-          description: OK
+          description: "The suggested auto-approval rule, if there is one for this gate and caller."
           content:
             application/json:
               schema:
@@ -320,7 +320,7 @@ paths:
                 choices: { $ref: '#/components/schemas/RuleChoices' }
       responses:
         '200':
-          description: OK
+          description: "The drafted auto-approval rule, and what it would have approved at past gates."
           content: { application/json: { schema: { $ref: '#/components/schemas/RuleOffer' } } }
         default: { $ref: '#/components/responses/Error' }
 
@@ -333,7 +333,7 @@ paths:
       description: Lists the kinds of action that approvers decided most often, and says for each whether an auto-approval rule is suggested, or why not.
       responses:
         '200':
-          description: OK
+          description: "The most frequent kinds of action, each with its suggested auto-approval rule or the reason why it has none."
           content: { application/json: { schema: { $ref: '#/components/schemas/RuleSuggestions' } } }
         default: { $ref: '#/components/responses/Error' }
   /pipelines/{cluster}/{namespace}/{name}/policy/trials:
@@ -356,7 +356,7 @@ paths:
                     gates: { type: integer, minimum: 0, maximum: 10000, description: "How many of the pipeline's most recent gates to evaluate with the draft. Default: 200." }
       responses:
         '200':
-          description: OK
+          description: "The results of the draft policy's tests, and what it would have decided at past gates."
           content: { application/json: { schema: { $ref: '#/components/schemas/PolicyTrial' } } }
         default: { $ref: '#/components/responses/Error' }
   /gates/decided:
@@ -372,7 +372,7 @@ paths:
         - { name: pipeline, in: query, allowReserved: true, description: Returns only results for the pipeline with this name., schema: { type: string, maxLength: 253 } }
       responses:
         '200':
-          description: OK
+          description: "The gates that have ended, newest first."
           content:
             application/json:
               schema:
@@ -392,7 +392,7 @@ paths:
         - { name: days, in: query, allowReserved: true, description: How many days back the report reaches., schema: { type: integer, minimum: 1, maximum: 365, default: 30 } }
       responses:
         '200':
-          description: OK
+          description: "Statistics on how gates ended, and how long the decisions took."
           content: { application/json: { schema: { $ref: '#/components/schemas/GateReport' } } }
         default: { $ref: '#/components/responses/Error' }
   /insights:
@@ -405,7 +405,7 @@ paths:
         - { name: weeksAgo, in: query, allowReserved: true, description: 'Which week to report. 0 is the seven days that end today, 1 the seven days before those, and so on.', schema: { type: integer, minimum: 0, maximum: 999, default: 0 } }
       responses:
         '200':
-          description: OK
+          description: "The runs, model cost and gate outcomes of the seven days."
           content: { application/json: { schema: { $ref: '#/components/schemas/Insights' } } }
         default: { $ref: '#/components/responses/Error' }
   /clusters/{cluster}/manifests/plan:
@@ -418,7 +418,7 @@ paths:
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ManifestRequest' } } } }
       responses:
         '200':
-          description: OK
+          description: What applying would do to each object. Nothing was changed.
           content: { application/json: { schema: { $ref: '#/components/schemas/ManifestResult' } } }
         default: { $ref: '#/components/responses/Error' }
   /clusters/{cluster}/manifests/apply:
@@ -431,7 +431,7 @@ paths:
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ManifestRequest' } } } }
       responses:
         '200':
-          description: OK
+          description: "The outcome for each object. Check it, because a failure partway through also returns this status."
           content: { application/json: { schema: { $ref: '#/components/schemas/ManifestResult' } } }
         default: { $ref: '#/components/responses/Error' }
   /clusters/{cluster}/manifests/status:
@@ -452,7 +452,7 @@ paths:
                 objects: { type: array, maxItems: 200, description: The Kubernetes objects to check., items: { $ref: '#/components/schemas/ObjectKey' } }
       responses:
         '200':
-          description: OK
+          description: Whether each of the requested objects is ready.
           content:
             application/json:
               schema:
@@ -480,7 +480,7 @@ paths:
                 namespace: { type: string, maxLength: 63, description: The namespace in which the pipeline would be applied. Objects that it refers to are looked up there. }
       responses:
         '200':
-          description: OK
+          description: "The errors and warnings that were found in the WorkflowTemplate, if any."
           content:
             application/json:
               schema:
@@ -499,7 +499,7 @@ paths:
         - { name: cluster, in: query, allowReserved: true, description: Returns only results from the cluster with this name., schema: { type: string, maxLength: 63 } }
       responses:
         '200':
-          description: OK
+          description: The environments that the caller may view.
           content:
             application/json:
               schema:
@@ -519,7 +519,7 @@ paths:
       description: Returns an environment's current state in the cluster. `form` is included only for callers who may change the environment.
       responses:
         '200':
-          description: OK
+          description: "The environment with its quotas, health checks and contents."
           content: { application/json: { schema: { $ref: '#/components/schemas/EnvironmentDetail' } } }
         default: { $ref: '#/components/responses/Error' }
     delete:
@@ -531,7 +531,7 @@ paths:
         - { name: dryRun, in: query, allowReserved: true, description: 'If true, reports what would be removed, without removing anything.', schema: { type: boolean, default: false } }
       responses:
         '200':
-          description: OK
+          description: "The progress of the removal, or with a dry run, what would be deleted."
           content: { application/json: { schema: { $ref: '#/components/schemas/EnvironmentRemoval' } } }
         default: { $ref: '#/components/responses/Error' }
   /environments/{cluster}/{namespace}/prepare:
@@ -563,7 +563,7 @@ paths:
                 values: { type: object, additionalProperties: true, description: "The settings of the environment to preview, such as `allowedHosts` or `proxyUrl`, named as in the values of the `pipeline-environment` software template. Omitted settings default to the cluster's values in `agentWorkloads.provisioning.sharedServices`." }
       responses:
         '200':
-          description: OK
+          description: "The network rules that the environment would get, with warnings about them."
           content: { application/json: { schema: { $ref: '#/components/schemas/NetworkPreview' } } }
         default: { $ref: '#/components/responses/Error' }
   /environments/{cluster}/{namespace}/trial:
@@ -575,7 +575,7 @@ paths:
       description: "Returns the result of the environment's latest trial run, a small Workflow that tests its services and network isolation, together with checks of its current NetworkPolicies."
       responses:
         '200':
-          description: OK
+          description: The state and results of the latest test of the environment's services and network isolation.
           content: { application/json: { schema: { $ref: '#/components/schemas/EnvironmentTrial' } } }
         default: { $ref: '#/components/responses/Error' }
     post:
@@ -585,7 +585,7 @@ paths:
       description: Starts a small Workflow that tests the environment's services and network isolation, replacing one that is still running. Returns immediately, so poll while `state` is `Running`. Returns 409 during an emergency stop.
       responses:
         '200':
-          description: OK
+          description: "The state of the test that was started. Poll `getEnvironmentTrial` for its results."
           content: { application/json: { schema: { $ref: '#/components/schemas/EnvironmentTrial' } } }
         default: { $ref: '#/components/responses/Error' }
   /workloads:
@@ -618,7 +618,7 @@ paths:
         - { name: groupBatches, in: query, allowReserved: true, description: 'If true, lists only one workload of each batch (a set of workloads that run one pipeline for many catalog entities), so that a UI can show the batch as one row. `batches` and `total` in the response still count all workloads.', schema: { type: boolean } }
       responses:
         '200':
-          description: OK
+          description: "One page of the matching workloads, with totals."
           content:
             application/json:
               schema: { $ref: '#/components/schemas/WorkloadPage' }
@@ -692,7 +692,7 @@ paths:
         - { name: archived, in: query, allowReserved: true, description: 'If true, takes the values from the archive instead of the workloads in the clusters.', schema: { type: boolean, default: false } }
       responses:
         '200':
-          description: OK
+          description: "The clusters, namespaces, owners and pipelines by which the list of workloads can be filtered."
           content: { application/json: { schema: { $ref: '#/components/schemas/WorkloadFilters' } } }
         default: { $ref: '#/components/responses/Error' }
   /workloads/{cluster}/{namespace}/{name}:
@@ -710,7 +710,7 @@ paths:
         - { name: attempt, in: query, allowReserved: true, description: 'The number of an earlier attempt to return, with the spec and gates that it had. Default: the latest attempt.', schema: { type: integer, minimum: 1, maximum: 1001 } }
       responses:
         '200':
-          description: OK
+          description: "The workload with its spec, conditions, attempts and gates."
           content: { application/json: { schema: { $ref: '#/components/schemas/WorkloadDetail' } } }
         default: { $ref: '#/components/responses/Error' }
     delete:
@@ -766,7 +766,7 @@ paths:
       description: Returns the graph of the attempt's steps, including those that haven't started. It comes from the archive once Argo has removed the Workflow.
       responses:
         '200':
-          description: OK
+          description: "The attempt, with the graph of its steps."
           content: { application/json: { schema: { $ref: '#/components/schemas/Attempt' } } }
         default: { $ref: '#/components/responses/Error' }
   /workloads/{cluster}/{namespace}/{name}/attempts/{attempt}/artifacts:
@@ -778,7 +778,7 @@ paths:
       description: Lists the files that the attempt's steps stored.
       responses:
         '200':
-          description: OK
+          description: "The files that the attempt's steps stored, without their content."
           content:
             application/json:
               schema:
@@ -805,7 +805,7 @@ paths:
         - { name: file, in: query, allowReserved: true, description: 'The path of a file inside a directory artifact, as in `file` in the list of artifacts.', schema: { type: string, maxLength: 512 } }
         - { name: download, in: query, allowReserved: true, description: 'If true, tells the browser to save the response as a file instead of displaying it.', schema: { type: boolean, default: false } }
       responses:
-        '200': { description: The whole file., content: { '*/*': { schema: { type: string, format: binary } } } }
+        '200': { description: The whole content of the file., content: { '*/*': { schema: { type: string, format: binary } } } }
         '206': { description: The part of the file that the `Range` header selects., content: { '*/*': { schema: { type: string, format: binary } } } }
         default: { $ref: '#/components/responses/Error' }
   /workloads/{cluster}/{namespace}/{name}/attempts/{attempt}/gates/{nodeId}:
@@ -823,7 +823,7 @@ paths:
       description: "Returns what an approver needs to decide: the proposal, the policy's verdict on each action, what earlier attempts did, and what an approval would run. Requires `agentworkload.read` and `agentworkload.artifact.read`."
       responses:
         '200':
-          description: OK
+          description: "The gate with its proposal, the policy's verdicts and the decisions so far."
           content: { application/json: { schema: { $ref: '#/components/schemas/GateDossier' } } }
         default: { $ref: '#/components/responses/Error' }
   /workloads/{cluster}/{namespace}/{name}/attempts/{attempt}/gates/{nodeId}/attestation:
@@ -835,7 +835,7 @@ paths:
       description: Returns signed proof of what happened at a decided or cancelled gate, as a Sigstore bundle. Returns 409 if the gate is still waiting, or if the backend can't prove what the approvers saw and decided. Returns 503 if signing isn't configured.
       responses:
         '200':
-          description: OK
+          description: "The gate's signed record, as a Sigstore bundle."
           content: { application/json: { schema: { $ref: '#/components/schemas/SignedRecord' } } }
         default: { $ref: '#/components/responses/Error' }
   /signing-keys:
@@ -846,7 +846,7 @@ paths:
       description: Returns the public keys that verify the signed records of gates. The list is empty if signing isn't configured.
       responses:
         '200':
-          description: OK
+          description: The public keys that verify signed records.
           content:
             application/json:
               schema:
@@ -864,7 +864,7 @@ paths:
       description: Returns the events that Kubernetes and Argo reported for the attempt. Clusters usually delete events after an hour.
       responses:
         '200':
-          description: OK
+          description: The Kubernetes events of the attempt that the cluster still has.
           content:
             application/json:
               schema:
@@ -909,7 +909,7 @@ paths:
       description: Returns the actions that the agent proposed at a gate. The content is checked against the digest, so it is the same as when the gate opened.
       responses:
         '200':
-          description: OK
+          description: "The proposal, as it was when the gate opened."
           content:
             application/json:
               schema: { $ref: '#/components/schemas/Proposal' }
@@ -935,7 +935,7 @@ paths:
       description: Returns which actions the attempt's steps report as done or failed.
       responses:
         '200':
-          description: OK
+          description: The actions that the attempt's steps report as done or failed.
           content:
             application/json:
               schema:
@@ -1046,7 +1046,7 @@ paths:
         - { name: wait, in: query, description: How many seconds to wait for the final decision before responding (long polling). Values above 25 count as 25. Repeat the call until `isEnded` or `mayProceed` is true., schema: { type: integer, minimum: 0 } }
       responses:
         '200': &approval
-          description: OK
+          description: "The state of the approval request, and the decision if there is one."
           content:
             application/json:
               schema: { $ref: '#/components/schemas/Approval' }
@@ -1109,7 +1109,7 @@ paths:
         - { name: limit, in: query, allowReserved: true, description: The maximum number of items on a page., schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
       responses:
         '200':
-          description: OK
+          description: One page of the schedules that the caller may read.
           content: { application/json: { schema: { $ref: '#/components/schemas/SchedulePage' } } }
         default: { $ref: '#/components/responses/Error' }
     post:
@@ -1145,7 +1145,7 @@ paths:
                 concurrencyPolicy: Forbid
       responses:
         '201':
-          description: Created
+          description: "The schedule that was created, with its next run times."
           content: { application/json: { schema: { $ref: '#/components/schemas/Schedule' } } }
         default: { $ref: '#/components/responses/Error' }
   /schedules/{cluster}/{namespace}/{name}:
@@ -1161,7 +1161,7 @@ paths:
       description: Returns a schedule with its next run times and the spec of the workloads that it launches.
       responses:
         '200':
-          description: OK
+          description: "The schedule, with its next run times."
           content: { application/json: { schema: { $ref: '#/components/schemas/Schedule' } } }
         default: { $ref: '#/components/responses/Error' }
     patch:
@@ -1172,7 +1172,7 @@ paths:
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ScheduleChange' } } } }
       responses:
         '200':
-          description: OK
+          description: The schedule as it is after the change.
           content: { application/json: { schema: { $ref: '#/components/schemas/Schedule' } } }
         default: { $ref: '#/components/responses/Error' }
     delete:
@@ -1197,7 +1197,7 @@ paths:
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ScheduleRunRequest' } } } }
       responses:
         '201':
-          description: Created
+          description: The workload that was launched.
           content: { application/json: { schema: { $ref: '#/components/schemas/WorkloadDetail' } } }
         default: { $ref: '#/components/responses/Error' }
   /pull-requests:
@@ -1210,7 +1210,7 @@ paths:
         - { name: target, in: query, required: true, allowReserved: true, description: 'The ref of the catalog entity, such as `component:default/shop`.', schema: { type: string, maxLength: 253 } }
       responses:
         '200':
-          description: OK
+          description: "The pull requests that runs opened for the entity, with their last known state."
           content:
             application/json:
               schema:
@@ -1250,7 +1250,7 @@ paths:
         - { name: limit, in: query, allowReserved: true, description: The maximum number of items on a page., schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
       responses:
         '200':
-          description: OK
+          description: One page of the caller's batches.
           content: { application/json: { schema: { $ref: '#/components/schemas/BatchPage' } } }
         default: { $ref: '#/components/responses/Error' }
     post:
@@ -1342,7 +1342,7 @@ paths:
       description: 'Returns the emergency stops that the caller may view: the active ones, and those released in the last 7 days.'
       responses:
         '200':
-          description: OK
+          description: The active and recently released emergency stops.
           content: { application/json: { schema: { $ref: '#/components/schemas/EmergencyStopList' } } }
         default: { $ref: '#/components/responses/Error' }
     post:
@@ -1390,7 +1390,7 @@ paths:
         - { name: limit, in: query, allowReserved: true, description: The maximum number of items on a page., schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
       responses:
         '200':
-          description: OK
+          description: One page of the approved requests that this emergency stop keeps on hold.
           content: { application/json: { schema: { $ref: '#/components/schemas/HeldApprovalPage' } } }
         default: { $ref: '#/components/responses/Error' }
   /emergency-stops/{id}/revocations:
@@ -1403,7 +1403,7 @@ paths:
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/RevocationRequest' } } } }
       responses:
         '200':
-          description: OK
+          description: 'How many approvals were revoked, and which of the requested ones were skipped.'
           content: { application/json: { schema: { $ref: '#/components/schemas/RevocationResult' } } }
         default: { $ref: '#/components/responses/Error' }
   /emergency-stops/{id}/workloads:
@@ -1418,7 +1418,7 @@ paths:
         - { name: limit, in: query, allowReserved: true, description: The maximum number of items on a page., schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
       responses:
         '200':
-          description: OK
+          description: One page of the runs that the emergency stop terminated.
           content: { application/json: { schema: { $ref: '#/components/schemas/WorkloadPage' } } }
         default: { $ref: '#/components/responses/Error' }
 components:
@@ -2763,7 +2763,7 @@ components:
         at: { type: string, format: date-time, description: When the gate was decided. }
     DailyLimits:
       type: object
-      description: Limits on how much may be auto-approved in one day.
+      description: 'Limits on the number of actions, and their total amount of money, that may be auto-approved in one pipeline in one day. An action that would exceed a limit needs approval by people. The counts reset at midnight in `agentWorkloads.policy.timeZone`.'
       required: [amountPerDay]
       properties:
         amountPerDay:
