@@ -345,7 +345,8 @@ export interface Config {
       requiredClaim?: string;
       /**
        * The servers that can receive a webhook when an approval request is decided. A request with
-       * a webhook URL on any other server is refused. Default: none.
+       * a webhook URL on any other server is refused. Each entry has an `origin`, such as
+       * `https://bot.example.com`. Default: none.
        */
       webhooks?: Array<{
         /**
@@ -462,7 +463,8 @@ export interface Config {
      */
     integrity: {
       /**
-       * The key that seals gates and decisions, with at least 32 characters. Create one with
+       * The secret with which the backend computes an HMAC of each gate and decision that it stores
+       * in the cluster, to detect forgeries. It needs at least 32 characters. Create one with
        * `openssl rand -hex 32`. It takes precedence over `keyFile`.
        * @visibility secret
        */

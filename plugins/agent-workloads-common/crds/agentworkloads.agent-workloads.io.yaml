@@ -733,8 +733,9 @@ spec:
                           approvers:
                             type: array
                             description: >-
-                              The entity refs of the users and groups who can decide at this gate. The groups in
-                              `mustInclude` are added, unless an approval floor limits the approvers.
+                              The entity refs of the users and groups who can decide at this gate. They include the
+                              groups in `mustInclude`, each of which must have a member approve. If `approvalFloor` in
+                              app-config or the pipeline's annotation lists the approvers, those groups aren't added.
                             maxItems: 24
                             x-kubernetes-list-type: atomic
                             items: { type: string, maxLength: 191 }

@@ -443,7 +443,7 @@ terms: {
  */
 mode: ("Policy" | "PolicyThenManual" | "Manual")
 /**
- * The entity refs of the users and groups who can decide at this gate. The groups in `mustInclude` are added, unless an approval floor limits the approvers.
+ * The entity refs of the users and groups who can decide at this gate. They include the groups in `mustInclude`, each of which must have a member approve. If `approvalFloor` in app-config or the pipeline's annotation lists the approvers, those groups aren't added.
  */
 approvers?: string[]
 /**

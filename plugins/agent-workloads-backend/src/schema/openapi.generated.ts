@@ -4985,7 +4985,7 @@ export const spec = {
             "name": "received",
             "in": "query",
             "allowReserved": true,
-            "description": "If true, lists the approved requests whose approval was already read through the API or delivered by webhook, so a client may have acted on it. If false, lists the others.",
+            "description": "If true, lists the approved requests whose approval was already read through the API or delivered by webhook, so a client may have acted on it. If false, which is the default, lists the approved requests that no client has received yet.",
             "schema": {
               "type": "boolean",
               "default": false

@@ -1385,7 +1385,7 @@ paths:
       summary: List held approvals
       description: 'Lists the approved requests that clients may not act on while this emergency stop is active, newest first. Review them to decide which to cancel with `revokeHeldApprovals`. Includes only requests that the caller may read, even if their workloads were deleted. Empty once the stop is released.'
       parameters:
-        - { name: received, in: query, allowReserved: true, description: 'If true, lists the approved requests whose approval was already read through the API or delivered by webhook, so a client may have acted on it. If false, lists the others.', schema: { type: boolean, default: false } }
+        - { name: received, in: query, allowReserved: true, description: 'If true, lists the approved requests whose approval was already read through the API or delivered by webhook, so a client may have acted on it. If false, which is the default, lists the approved requests that no client has received yet.', schema: { type: boolean, default: false } }
         - { name: cursor, in: query, allowReserved: true, description: The `nextCursor` of the previous page. Omit it to get the first page., schema: { type: string, maxLength: 1024 } }
         - { name: limit, in: query, allowReserved: true, description: The maximum number of items on a page., schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
       responses:

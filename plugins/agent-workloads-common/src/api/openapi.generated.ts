@@ -6946,7 +6946,7 @@ export interface operations {
     listHeldApprovals: {
         parameters: {
             query?: {
-                /** @description If true, lists the approved requests whose approval was already read through the API or delivered by webhook, so a client may have acted on it. If false, lists the others. */
+                /** @description If true, lists the approved requests whose approval was already read through the API or delivered by webhook, so a client may have acted on it. If false, which is the default, lists the approved requests that no client has received yet. */
                 received?: boolean;
                 /** @description The `nextCursor` of the previous page. Omit it to get the first page. */
                 cursor?: string;
