@@ -101,6 +101,12 @@ describe.skipIf(!isInstalled)('kubectl, if it is installed', () => {
     expect(shown).toContain('mode: PolicyThenManual');
   });
 
+  it('explains a field of a custom resource', async () => {
+    expect(await kubectl('explain', 'aw.spec.opaPolicy')).toContain(
+      'How cautious the default policy is',
+    );
+  });
+
   it('is told of typing mistakes and of broken rules', async () => {
     const typo = await manifest(workload('wrong', 'targetUrl: x'));
     expect(await refused('apply', '-f', typo)).toContain(

@@ -1,3 +1,4 @@
+import { appendFile } from 'node:fs/promises';
 import { KINDS } from '../../store/kinds';
 import type { ObjectStore } from '../../store/ObjectStore';
 import type { KubeObject } from '../../store/types';
@@ -21,6 +22,7 @@ import { observe } from '../observe';
 import type { PathMap } from './pathMap';
 import type { PodFolder, PodResult } from './podFolder';
 import { POD_KEYS } from './podObject';
+import { MISSING_OUTPUT_HINT } from './withoutImages';
 
 /** Access of a pod to its artifact repository. */
 export interface PodArtifacts {
@@ -68,6 +70,9 @@ export function openArtifacts(
   };
 }
 
+const isMissingFile = (problem: string): boolean =>
+  problem.endsWith('no such file or directory');
+
 /** Stores the outputs of a container. In Argo, a problem ends the `wait` container. */
 export async function collectOutputs(ended: {
   template: Template;
@@ -101,6 +106,8 @@ export async function collectOutputs(ended: {
       if (saved) outputs.artifacts = [...(outputs.artifacts ?? []), saved];
     });
   }
+  if (result.exitCode === 0 && problems.some(isMissingFile))
+    await attempt(() => appendFile(folder.log, MISSING_OUTPUT_HINT));
   if (archiveLogs) {
     await attempt(async () => {
       const key = `${places.keyPrefix}/main.log`;

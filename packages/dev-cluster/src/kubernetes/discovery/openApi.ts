@@ -13,6 +13,19 @@ function patchOf({ resource: { group, version, kind } }: ServedKind) {
   };
 }
 
+/** `kubectl explain` finds a kind's schema by its group, version and kind. */
+function listSchemas({
+  resource,
+  schema,
+}: ServedKind): Array<[string, object]> {
+  if (!schema) return [];
+  const { group, version, kind } = resource;
+  const identity = {
+    'x-kubernetes-group-version-kind': [{ group, version, kind }],
+  };
+  return [[kind, { ...schema.schema, ...identity }]];
+}
+
 /**
  * The documents below /openapi/v3; undefined for other paths. Before a write, kubectl looks for `fieldValidation`
  * there. If it is missing, kubectl refuses to write without `--validate=false`.
@@ -38,5 +51,6 @@ export function openApiDocument(
         { patch: patchOf(kind) },
       ]),
     ),
+    components: { schemas: Object.fromEntries(own.flatMap(listSchemas)) },
   };
 }

@@ -40,6 +40,13 @@ describe('a pod of a workflow', () => {
     );
   });
 
+  it('explains in its log how to write an output that is missing', async () => {
+    const outputs = { parameters: [{ name: 'p', valueFrom: { path: '/p' } }] };
+    await harness.submit(single({ container: shell('true'), outputs }));
+    await harness.until('run', ended);
+    expect(output()).toContain("pass the file's path in an environment var");
+  });
+
   it('passes on the end of its log, if it may', async () => {
     const more = { terminationMessagePolicy: 'FallbackToLogsOnError' };
     const container = shell('echo "no file agent.py" >&2; exit 2', more);
