@@ -43,5 +43,6 @@ export const controlMessages = {
   specChangedElsewhere:
     'Its resource has changed since the last attempt. Open the workload and review the changes before you run it again.',
   inputs: 'Change the inputs',
-  inputsHelp: 'Only the new attempt uses them. The resource isn’t changed.',
+  inputsHelp:
+    'The new attempt uses them, and later ones that you start here keep them. The resource isn’t changed.',
 } as const;
