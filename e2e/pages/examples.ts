@@ -17,6 +17,7 @@ export const RUNS = {
   failed: 'new-prices-for-summer',
   blocked: 'new-prices-for-autumn',
   refunds: 'weekly-refunds',
+  approvedRefunds: 'routine-refunds',
   wide: 'prices-of-thirty-shops',
   longNames: 'quarterly-comparison-of-outdoor-equipment-in-norway',
 };
@@ -143,6 +144,13 @@ export async function launchAll(portal: string): Promise<void> {
     objective: 'Refund the open complaints of this week',
     pipeline: { name: 'refunds' },
   });
+  await launch({
+    ...PLACE,
+    name: RUNS.approvedRefunds,
+    objective: 'Refund the routine complaints',
+    pipeline: { name: 'refunds' },
+    parameters: { complaints: 'routine' },
+  });
   for (let i = 1; i <= 20; i += 1) {
     await launch({
       ...priceWatch(`Check the prices of aisle ${i}.`, {
@@ -167,10 +175,11 @@ export async function launchAll(portal: string): Promise<void> {
     decision: 'approve',
     comment: 'Looks complete.',
   });
+  await adam.decide(RUNS.approvedRefunds, { decision: 'approve' });
   for (const name of [RUNS.waiting, RUNS.longNames, RUNS.wide, RUNS.refunds]) {
     await rita.until(name, run => isWaiting(run) || hasEnded(run));
   }
-  for (const name of [RUNS.rejected, RUNS.completed]) {
+  for (const name of [RUNS.rejected, RUNS.completed, RUNS.approvedRefunds]) {
     await rita.until(name, hasEnded);
   }
 }

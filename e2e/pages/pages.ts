@@ -64,6 +64,24 @@ const tryExample = async (page: Page) => {
 const openFacts = (page: Page) =>
   page.getByRole('button', { name: 'View facts', exact: true }).click();
 
+const openRuleForm = (page: Page) =>
+  page
+    .getByRole('button', { name: /^Auto-approve actions like this/ })
+    .first()
+    .click();
+
+const prepareEmergencyStop = async (page: Page) => {
+  await page.getByRole('button', { name: 'Emergency stop' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('One pipeline').check();
+  await dialog.getByRole('textbox', { name: 'Pipeline' }).fill('refunds');
+  await page
+    .getByRole('option', { name: /refunds/i })
+    .first()
+    .click();
+  await dialog.getByLabel('Reason').fill('It refunds some orders twice.');
+};
+
 const scheduleOf = (name: string) => own(`/schedules${pathOf(name)}`);
 
 const A_ROW = /^\d+ workloads$/;
@@ -181,7 +199,8 @@ export const PAGES: Shown[] = [
     name: 'budget',
     user: USERS.platform,
     path: own(`/pipelines${pathOf('price-watch')}/budget`),
-    says: 'No limit',
+    says: 'A budget limits what the pipeline spends',
+    inDocs: 'budget.png',
   },
   {
     name: 'setup',
@@ -457,6 +476,24 @@ export const PAGES: Shown[] = [
     ...asRita,
     path: '/catalog/default/component/visual-analysis/agent-workloads',
     says: ANALYSIS,
+  },
+  {
+    name: 'rule-form',
+    user: USERS.platform,
+    path: own(`${pathOf(RUNS.approvedRefunds)}/gate`),
+    act: openRuleForm,
+    part: 'dialog',
+    says: 'Add auto-approval rule',
+    inDocs: 'rule-form.png',
+  },
+  {
+    name: 'emergency-stop',
+    user: USERS.platform,
+    path: own(),
+    act: prepareEmergencyStop,
+    part: 'dialog',
+    says: 'Stop pipeline',
+    inDocs: 'emergency-stop.png',
   },
   {
     name: 'policy-empty',

@@ -6,6 +6,7 @@ metadata:
   labels:
     agent-workloads.io/pipeline: 'true'
   annotations:
+    agent-workloads.io/budget: '{"runUsd":2,"monthUsd":100}'
     agent-workloads.io/title: Price watch
     agent-workloads.io/description: Reads the price lists of some shops and proposes new prices for ours.
     agent-workloads.io/owner: group:default/market-research
