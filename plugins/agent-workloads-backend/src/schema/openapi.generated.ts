@@ -3936,7 +3936,7 @@ export const spec = {
           "Approval requests"
         ],
         "summary": "Withdraw a request",
-        "description": "Withdraws an approval request, and returns its state. If it had already ended, or `mayProceed` was true, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A user must be the requester, or have `agentworkload.stop`.",
+        "description": "Withdraws an approval request, and returns its state. If it had already ended, or `mayProceed` was true, nothing changes. `isStopped` is true only if this or an earlier call withdrew it, or it was stopped otherwise. A service can withdraw only its own requests. A user must be the requester, or have `agentworkload.stop`.",
         "responses": {
           "200": {
             "description": "The state of the approval request, and the decision if there is one.",
@@ -6554,7 +6554,7 @@ export const spec = {
           },
           "threshold": {
             "type": "string",
-            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string from 0 to 1, such as `0.95`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
+            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
           },
           "opaPolicy": {
             "type": "string",
@@ -10812,7 +10812,7 @@ export const spec = {
           },
           "autoApproveThreshold": {
             "type": "string",
-            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string such as `0.95`. Takes precedence over `approval.threshold`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
+            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
           },
           "opaPolicy": {
             "type": "string",
@@ -11812,7 +11812,7 @@ export const spec = {
           },
           "manifest": {
             "type": "string",
-            "description": "The `AgentWorkload` that would be created, as YAML."
+            "description": "The `AgentWorkload` that would be created, as YAML. For an approval request, it has only `metadata` and `spec`."
           },
           "terms": {
             "$ref": "#/components/schemas/GateTerms"

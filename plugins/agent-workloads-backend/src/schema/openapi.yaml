@@ -1080,7 +1080,7 @@ paths:
       operationId: withdrawApproval
       tags: [Approval requests]
       summary: Withdraw a request
-      description: Withdraws an approval request, and returns its state. If it had already ended, or `mayProceed` was true, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A user must be the requester, or have `agentworkload.stop`.
+      description: Withdraws an approval request, and returns its state. If it had already ended, or `mayProceed` was true, nothing changes. `isStopped` is true only if this or an earlier call withdrew it, or it was stopped otherwise. A service can withdraw only its own requests. A user must be the requester, or have `agentworkload.stop`.
       responses:
         '200': *approval
         default: { $ref: '#/components/responses/Error' }
@@ -1822,7 +1822,7 @@ components:
         allowSelfApproval: { type: boolean, description: Whether the requester may approve their own run. It takes effect only if app-config allows it and the pipeline doesn't forbid it. }
         onTimeout: { type: string, description: 'What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting. `Escalate`: those in `escalateTo` can decide too, until a second deadline.', enum: [Reject, Hold, Escalate] }
         escalateTo: { type: array, maxItems: 16, description: 'The entity refs of the users and groups who can also decide after the first deadline, if `onTimeout` is `Escalate`.', items: { type: string, maxLength: 253 } }
-        threshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string from 0 to 1, such as `0.95`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
+        threshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
         opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%." }
     GateTerms:
       description: "The approval settings in effect at a gate: the strictest combination of app-config, the pipeline and the workload's spec."
@@ -3037,7 +3037,7 @@ components:
             name: { type: string, maxLength: 253, description: The name of the pipeline's WorkflowTemplate or ClusterWorkflowTemplate. }
             kind: { type: string, enum: [WorkflowTemplate, ClusterWorkflowTemplate], description: Whether the pipeline is a namespaced or a cluster-wide Argo template. }
         parameters: { type: object, maxProperties: 64, additionalProperties: { type: string, maxLength: 32768 }, description: "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted." }
-        autoApproveThreshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string such as `0.95`. Takes precedence over `approval.threshold`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
+        autoApproveThreshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
         opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%." }
         approval: { $ref: '#/components/schemas/ApprovalRules' }
         timeouts:
@@ -3340,7 +3340,7 @@ components:
       required: [name, manifest, terms, problems, warnings]
       properties:
         name: { type: string, description: The name that the workload would get. }
-        manifest: { type: string, description: 'The `AgentWorkload` that would be created, as YAML.' }
+        manifest: { type: string, description: 'The `AgentWorkload` that would be created, as YAML. For an approval request, it has only `metadata` and `spec`.' }
         terms: { $ref: '#/components/schemas/GateTerms' }
         problems:
           type: array

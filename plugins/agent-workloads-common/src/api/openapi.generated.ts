@@ -1252,7 +1252,7 @@ export interface paths {
         post?: never;
         /**
          * Withdraw a request
-         * @description Withdraws an approval request, and returns its state. If it had already ended, or `mayProceed` was true, nothing changes and `isStopped` is false. A service can withdraw only its own requests. A user must be the requester, or have `agentworkload.stop`.
+         * @description Withdraws an approval request, and returns its state. If it had already ended, or `mayProceed` was true, nothing changes. `isStopped` is true only if this or an earlier call withdrew it, or it was stopped otherwise. A service can withdraw only its own requests. A user must be the requester, or have `agentworkload.stop`.
          */
         delete: operations["withdrawApproval"];
         options?: never;
@@ -2188,7 +2188,7 @@ export interface components {
             onTimeout?: "Reject" | "Hold" | "Escalate";
             /** @description The entity refs of the users and groups who can also decide after the first deadline, if `onTimeout` is `Escalate`. */
             escalateTo?: string[];
-            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string from 0 to 1, such as `0.95`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. */
+            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. */
             threshold?: string;
             /**
              * @description How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%.
@@ -3822,7 +3822,7 @@ export interface components {
             parameters?: {
                 [key: string]: string;
             };
-            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a decimal string such as `0.95`. Takes precedence over `approval.threshold`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. */
+            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. */
             autoApproveThreshold?: string;
             /**
              * @description How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%.
@@ -4223,7 +4223,7 @@ export interface components {
         LaunchPreview: {
             /** @description The name that the workload would get. */
             name: string;
-            /** @description The `AgentWorkload` that would be created, as YAML. */
+            /** @description The `AgentWorkload` that would be created, as YAML. For an approval request, it has only `metadata` and `spec`. */
             manifest: string;
             terms: components["schemas"]["GateTerms"];
             /** @description Why the launch would fail. Empty if it would succeed. */

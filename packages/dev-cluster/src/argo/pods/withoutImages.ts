@@ -7,7 +7,7 @@ export function ignoredImage(image: string): string {
 
 /** Last line of the log of a step that may have written an output to the same path on this machine instead. */
 export const MISSING_OUTPUT_HINT =
-  "An output file is missing. The embedded cluster doesn't translate paths inside a script, so pass the file's path in an environment variable, and write to that.\n";
+  "\nAn output file is missing. The embedded cluster doesn't translate paths inside a script, so pass the file's path in an environment variable. Create its folder, and write to that path.\n";
 
 export function notInstalled(program: string): string {
   return `${program} is not installed on this machine. The embedded cluster runs commands without their images. Install it, or use a real cluster.`;
