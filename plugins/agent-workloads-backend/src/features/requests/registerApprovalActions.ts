@@ -303,7 +303,7 @@ function createApprovalSchema(z: typeof zod) {
     mayProceed: z
       .boolean()
       .describe(
-        'True if you may go ahead exactly as you proposed: the request is approved, no action was edited or excluded, it is not withdrawn, stopped or paused (isHeld), and all actions that Backstage runs for you (those with "use") are done',
+        'True if you may go ahead exactly as you proposed: the request is approved, no action was edited or excluded, it is not withdrawn, stopped or on hold (isHeld), and all actions that Backstage runs for you (those with "use") are done',
       ),
     isStopped: z
       .boolean()
@@ -313,13 +313,13 @@ function createApprovalSchema(z: typeof zod) {
     isEnded: z
       .boolean()
       .describe(
-        'True once the approval request has finished, so you can stop polling. False while it is undecided or paused (isHeld), and while Backstage runs its approved actions',
+        'True once the approval request has finished, so you can stop polling. False while it is undecided or on hold (isHeld), and while Backstage runs its approved actions',
       ),
     isHeld: z
       .boolean()
       .optional()
       .describe(
-        'True while the request is paused by an emergency stop, which blocks all work in its scope. Do not act on it, even if it is approved. After the stop is released, the pause lasts while the policy denies the request or is unavailable',
+        'True while the request is on hold because of an emergency stop, which blocks all work in its scope. Do not act on it, even if it is approved. After the stop is released, the hold lasts while the policy denies the request or is unavailable',
       ),
     url: z.string().describe("The URL of the request's page in Backstage"),
     policyReasons: z
