@@ -456,7 +456,7 @@ export interface Config {
      */
     unknownRequester?: 'allow' | 'twoApprovers' | 'refuse';
     /**
-     * The secret key with which the backend seals the gates, decisions and requesters that it
+     * The integrity key, with which the backend seals the gates, decisions and requesters that it
      * stores in the cluster, so that it can detect forgeries. Set `key` or `keyFile`. Without a
      * key, the plugin logs an error and stays disabled. All replicas need the same key, and
      * changing it invalidates existing seals.
@@ -487,14 +487,14 @@ export interface Config {
      */
     signing?: {
       /**
-       * The private key that signs audit records: an ECDSA P-256 key in PEM format (PKCS#8). It
-       * takes precedence over `keyFile`.
+       * The private key for the signed records of gates: an ECDSA P-256 key in PEM format (PKCS#8).
+       * It takes precedence over `keyFile`.
        * @visibility secret
        */
       key?: string;
       /**
-       * The path of a PEM file with the private key that signs audit records. Ignored if `key` is set. A
-       * relative path starts at the backend's working directory.
+       * The path of a PEM file with the private key for the signed records of gates. Ignored if
+       * `key` is set. A relative path starts at the backend's working directory.
        */
       keyFile?: string;
       /**
@@ -580,18 +580,19 @@ export interface Config {
          */
         teams_may_overrule?: {
           /**
-           * The policy's reason codes that a team's rule can overrule, such as `confidence-low`. An
-           * action that is flagged for any other reason still needs approval.
+           * The policy's reason codes that an auto-approval rule can overrule, such as
+           * `confidence-low`. An action that is flagged for any other reason still needs
+           * approval.
            */
           reasons: string[];
           /**
-           * The total amount of money that teams' rules can auto-approve per pipeline and day, by
-           * currency, such as `EUR: 500`. People decide about an action that would exceed the
+           * The total amount of money that auto-approval rules can approve per pipeline and day,
+           * by currency, such as `EUR: 500`. People decide about an action that would exceed the
            * total, or whose currency isn't listed.
            */
           amountPerDay?: { [currency: string]: number };
           /**
-           * How many actions teams' rules can auto-approve per pipeline and day, up to 10000.
+           * How many actions auto-approval rules can approve per pipeline and day, up to 10000.
            * People decide about further actions. If unset, the rules can only approve actions that
            * have an amount of money.
            */

@@ -575,17 +575,17 @@ paths:
       description: "Returns the result of the environment's latest trial run, a small Workflow that tests its services and network isolation, together with checks of its current NetworkPolicies."
       responses:
         '200':
-          description: The state and results of the latest test of the environment's services and network isolation.
+          description: The state and results of the environment's latest trial run.
           content: { application/json: { schema: { $ref: '#/components/schemas/EnvironmentTrial' } } }
         default: { $ref: '#/components/responses/Error' }
     post:
       operationId: startEnvironmentTrial
       tags: [Environments]
       summary: Start a trial run
-      description: Starts a small Workflow that tests the environment's services and network isolation, replacing one that is still running. Returns immediately, so poll while `state` is `Running`. Returns 409 during an emergency stop.
+      description: Starts a trial run (a small Workflow) that tests the environment's services and network isolation, replacing one that is still running. Returns immediately, so poll while `state` is `Running`. Returns 409 during an emergency stop.
       responses:
         '200':
-          description: "The state of the test that was started. Poll `getEnvironmentTrial` for its results."
+          description: "The state of the trial run that was started. Poll `getEnvironmentTrial` for its results."
           content: { application/json: { schema: { $ref: '#/components/schemas/EnvironmentTrial' } } }
         default: { $ref: '#/components/responses/Error' }
   /workloads:
@@ -1383,7 +1383,7 @@ paths:
       operationId: listHeldApprovals
       tags: [Emergency stops]
       summary: List held approvals
-      description: 'Lists the approved requests that clients may not act on while this emergency stop is active, newest first. Review them to decide which to cancel with `revokeHeldApprovals`. Includes only requests that the caller may read, even if their workloads were deleted. Empty once the stop is released.'
+      description: 'Lists the approved requests that clients may not act on while this emergency stop is active, newest first. Review them to decide which to revoke with `revokeHeldApprovals`. Includes only requests that the caller may read, even if their workloads were deleted. Empty once the stop is released.'
       parameters:
         - { name: received, in: query, allowReserved: true, description: 'If true, lists the approved requests whose approval was already read through the API or delivered by webhook, so a client may have acted on it. If false, which is the default, lists the approved requests that no client has received yet.', schema: { type: boolean, default: false } }
         - { name: cursor, in: query, allowReserved: true, description: The `nextCursor` of the previous page. Omit it to get the first page., schema: { type: string, maxLength: 1024 } }
@@ -1399,7 +1399,7 @@ paths:
       operationId: revokeHeldApprovals
       tags: [Emergency stops]
       summary: Revoke held approvals
-      description: "Permanently cancels approved requests that this emergency stop has put on hold, so that clients can't act on them after the stop is released. The requests become `Failed`. Safe to repeat. Returns 409 once the stop is released."
+      description: "Permanently revokes approved requests that this emergency stop has put on hold, so that clients can't act on them after the stop is released. The requests become `Failed`. Safe to repeat. Returns 409 once the stop is released."
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/RevocationRequest' } } } }
       responses:
         '200':
@@ -1668,8 +1668,8 @@ components:
       required: [state, checks, network, mayStart]
       properties:
         state: { type: string, enum: [NotRun, Running, Succeeded, Failed], description: "The state of the latest trial run, a Workflow that tests the environment's services and network isolation. Poll while it is `Running`." }
-        startedAt: { type: string, format: date-time, description: "When the latest test of the environment's services and network isolation started." }
-        checks: { type: array, items: { $ref: '#/components/schemas/SetupLine' }, description: 'The result of each test that the trial Workflow ran in the environment, such as whether a pod can reach S3. Empty until the Workflow has ended.' }
+        startedAt: { type: string, format: date-time, description: "When the latest trial run started." }
+        checks: { type: array, items: { $ref: '#/components/schemas/SetupLine' }, description: 'The result of each test in the trial run, such as whether a pod can reach S3. Empty until the trial run has ended.' }
         network: { type: array, items: { $ref: '#/components/schemas/SetupLine' }, description: "Checks of the environment's current NetworkPolicies, including whether the backend trusts them to keep steps off the internet. If it doesn't, the default policy doesn't auto-approve runs that use a model before the gate." }
         mayStart: { type: boolean, description: "Whether the caller may test the environment's services and network isolation with `startEnvironmentTrial`." }
     NetworkPreview:
@@ -1683,7 +1683,7 @@ components:
           required: [networkRules, requireTrial, discoveredApiServer]
           properties:
             networkRules: { type: string, enum: [strict, legacy], description: 'Which NetworkPolicies the environment gets: the current `strict` ones, or the `legacy` ones of earlier releases, which open more ports to public addresses. An existing environment keeps `legacy` unless the request sets `values.networkRules` to `strict`.' }
-            requireTrial: { type: boolean, description: 'If true, the policy assumes that every step in the environment can reach the internet until a test Workflow (`startEnvironmentTrial`) has shown that the cluster enforces its NetworkPolicies.' }
+            requireTrial: { type: boolean, description: 'If true, the policy assumes that every step in the environment can reach the internet until a trial run (`startEnvironmentTrial`) has shown that the cluster enforces its NetworkPolicies.' }
             discoveredApiServer:
               type: object
               description: "The current addresses and ports of the Kubernetes API server, which the environment's NetworkPolicies must let pods reach. The lists are empty if the backend can't read them."
@@ -1809,14 +1809,14 @@ components:
             runTokens: { type: integer, description: The maximum number of model tokens that one run may use. }
             monthUsd: { type: number, description: "The monthly budget for the model cost of all of the pipeline's runs, in US dollars." }
         runSeconds: { type: integer, description: 'The default time limit of a run in seconds, used if a launch omits `timeouts.execution`. Absent if the pipeline sets no default.' }
-        gateSeconds: { type: integer, description: "How many seconds the pipeline's author wants approvers to have at each gate. To use it, send it as `timeouts.suspendGate` when you launch a workload, as the UI does. A launch without that field gets 30 minutes." }
+        gateSeconds: { type: integer, description: "How many seconds approvers should have at each gate: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`. To use it, send it as `timeouts.suspendGate` when you launch a workload, as the UI does. A launch without that field gets 30 minutes." }
         problems: { type: array, items: { type: string }, description: Why the caller can't launch the pipeline. Empty if they can. }
     ApprovalRules:
       type: object
-      description: Who approves at a workload's gates, and what happens at the deadline. Minimum requirements in app-config and on the pipeline override less strict values.
+      description: Who approves at a workload's gates, and what happens at the deadline. The approval floors (minimum requirements) in app-config and on the pipeline override less strict values.
       properties:
         mode: { type: string, enum: [Policy, PolicyThenManual, Manual], description: 'Who decides at a gate. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although the policy can still deny. A pipeline that works on a catalog component (`targetParameter`) always uses `Manual`, but a proposal without actions can still be auto-approved.' }
-        approvers: { type: array, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the minimum requirements in app-config or on the pipeline name approvers, this list can only narrow theirs.', items: { type: string, maxLength: 253 } }
+        approvers: { type: array, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs.', items: { type: string, maxLength: 253 } }
         requiredApprovals: { type: integer, minimum: 1, maximum: 10, description: "How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)." }
         mustInclude: { type: array, description: The entity refs of groups from each of which at least one member must approve., maxItems: 12, items: { type: string, maxLength: 253 } }
         allowSelfApproval: { type: boolean, description: Whether the requester may approve their own run. It takes effect only if app-config allows it and the pipeline doesn't forbid it. }
@@ -1972,7 +1972,7 @@ components:
             warnings: { type: array, items: { type: string }, description: 'Possible problems with the gates and approvers, such as an unknown approver. Returned only by a launch.' }
             revocation:
               type: object
-              description: "Present if the workload represents an approval request whose approval was later cancelled, for example during an emergency stop. The client must not act on the approval, although the gate's state stays `Approved`."
+              description: "Present if the workload represents an approval request whose approval was later revoked, for example during an emergency stop. The client must not act on the approval, although the gate's state stays `Approved`."
               required: [by]
               properties:
                 by: { type: string, description: "Who revoked the approval: a user's entity ref, or `service SUBJECT` for a service." }
@@ -2085,7 +2085,7 @@ components:
                   wouldPass: { type: string, description: "The policy's hint about what would have to change for an auto-approval, such as a higher confidence, as text for display." }
         outcome:
           type: object
-          description: How the gate ended, as recorded and signed by the backend. Absent while it is undecided, if it was ended outside Backstage, or if its record was tampered with.
+          description: How the gate ended, as recorded and sealed by the backend. Absent while it is undecided, if it was ended outside Backstage, or if its record was tampered with.
           required: [state, by]
           properties:
             state: { type: string, enum: [Approved, Answered, Rejected, TimedOut], description: "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that nobody decided in time." }
@@ -2337,7 +2337,7 @@ components:
               name: { type: string, minLength: 1, maxLength: 128, description: 'The file name that approvers see, such as `plan.md`.' }
               text: { type: string, nullable: true, description: The content of a text file. Set either this or `base64`. }
               base64: { type: string, nullable: true, description: The Base64-encoded content of a binary file. Set either this or `text`. }
-        approvers: { type: array, nullable: true, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the minimum requirements in app-config or on the pipeline name approvers, this list can only narrow theirs.', items: { type: string, maxLength: 253 } }
+        approvers: { type: array, nullable: true, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs.', items: { type: string, maxLength: 253 } }
         requiredApprovals: { type: integer, nullable: true, minimum: 1, maximum: 10, description: "How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)." }
         mustInclude: { type: array, nullable: true, maxItems: 12, description: The entity refs of groups from each of which at least one member must approve., items: { type: string, maxLength: 253 } }
         mode: { type: string, nullable: true, enum: [Manual, PolicyThenManual, null], description: 'Who decides. With `Manual`, approvers always do. With `PolicyThenManual`, the policy can auto-approve. Default: `Manual`.' }
@@ -2405,7 +2405,7 @@ components:
             mayProceed: { type: boolean, description: 'True if the client may carry out its actions exactly as it proposed them. That requires that the request is approved, no action was edited, excluded or denied, `isStopped` and `isHeld` are false, and the backend has completed every action that it runs itself (those with `use`).' }
             isStopped: { type: boolean, description: 'True if somebody withdrew the request, or stopped or deleted the workload that represents it, so the client must not act on it. Deleting the workload has no effect if the backend has already run all approved actions itself.' }
             isEnded: { type: boolean, description: 'True once the request has finished, so that you can stop polling. False while it is undecided, while `isHeld` is true, and while the backend is still running one of its actions, even if the request was stopped.' }
-            isHeld: { type: boolean, description: "True while the client must wait, even if the request is approved, because an emergency stop covers it or the backend can't check for stops. After the stop is released, it stays true while the policy denies the approval or is unavailable. Meanwhile, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty." }
+            isHeld: { type: boolean, description: "True while the request is on hold, so the client must wait even if it is approved. This happens when an emergency stop covers it or the backend can't check for stops. After the stop is released, it stays true while the policy denies the approval or is unavailable. Meanwhile, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty." }
             metadata: { type: object, additionalProperties: true, description: "The client's own `metadata` from the request, returned unchanged." }
             policyReasons: { type: array, items: { type: string }, description: "Why the policy denies the request, individual actions or the approvers' changes. While `state` is `Waiting`, it also says why the request wasn't auto-approved." }
             excluded: { type: array, items: { type: string }, description: The IDs of the actions that approvers excluded from an approval or that the policy denied. }
@@ -2783,7 +2783,7 @@ components:
       properties:
         mayEdit: { type: boolean, description: Whether the caller may change the pipeline's policy. }
         server: { type: string, description: "The OPA server or custom engine that evaluates the platform policy, which applies to all pipelines. Present if the backend doesn't have that policy's Rego source to read its rules from." }
-        problems: { type: array, description: "Errors from reading or evaluating the platform-wide policy or the pipeline's own. If there are any, `rules` and `teamRules` may be incomplete.", items: { type: string } }
+        problems: { type: array, description: "Errors from reading or evaluating the platform policy or the pipeline's own. If there are any, `rules` and `teamRules` may be incomplete.", items: { type: string } }
         rules:
           type: array
           description: "The Rego rules that decide whether a gate is auto-approved, reviewed or denied. They come from the platform policy, which applies to all pipelines, and from the pipeline's own policy."
@@ -2797,9 +2797,9 @@ components:
               message: { type: string, description: "An example of the explanation that this Rego rule gives approvers, taken from one of the pipeline's recent gates. Absent if it gave none at those gates." }
               wouldPass: { type: string, description: "The policy's hint about what would have to change for an auto-approval, such as a higher confidence, as text for display." }
               verdict: { type: string, enum: [allow, review, deny], description: "What this Rego rule decides when it matches, such as `review` (people must approve) or `deny`. Absent if that can't be determined from its source." }
-              mayOverrule: { type: boolean, description: "True if the pipeline's auto-approval rules may approve an action even though this rule of the platform-wide policy requires a review of it." }
+              mayOverrule: { type: boolean, description: "True if the pipeline's auto-approval rules may approve an action even though this rule of the platform policy requires a review of it." }
         frame:
-          description: "The most that all of the pipeline's auto-approval rules together may approve in one day, as set by the platform-wide policy, and how much they have approved today. Absent if that policy allows no auto-approval rules."
+          description: "The platform limits (the most that all of the pipeline's auto-approval rules together may approve in one day), and how much the rules have approved today. Absent if the platform policy allows no auto-approval rules."
           allOf:
             - $ref: '#/components/schemas/DailyLimits'
             - type: object
@@ -2831,7 +2831,7 @@ components:
             name: { type: string, description: "The name of the auto-approval rule, which is unique within the pipeline's policy. Pass it as `rule` to `changeRule`." }
             title: { type: string, description: 'What the auto-approval rule approves, as text for display, such as "Auto-approve refunds up to 100 EUR".' }
             until: { type: string, description: 'The last day on which the auto-approval rule applies, as `YYYY-MM-DD`. `changeRule` can renew a saved rule.' }
-            state: { type: string, enum: [counts, ended, unknownAuthor, noFrame, paused], description: 'Whether the auto-approval rule is in effect. `counts`: it is active. `ended`: it has expired. `unknownAuthor`: the policy was changed outside Backstage, so the rule is inactive until somebody saves the policy in Backstage. `noFrame`: the platform-wide policy allows no auto-approval rules. `paused`: approvers disagreed with it too often, and it is inactive until somebody resumes it.' }
+            state: { type: string, enum: [counts, ended, unknownAuthor, noFrame, paused], description: 'Whether the auto-approval rule is in effect. `counts`: it is active. `ended`: it has expired. `unknownAuthor`: the policy was changed outside Backstage, so the rule is inactive until somebody saves the policy in Backstage. `noFrame`: the platform policy allows no auto-approval rules. `paused`: approvers disagreed with it too often, and it is inactive until somebody resumes it.' }
             people: { type: array, description: "The entity refs of the auto-approval rule's authors: the users who proposed, accepted or changed it. The rule never approves runs that they started.", items: { type: string } }
             since: { type: string, format: date-time, description: When the auto-approval rule was created or last changed. It applies only to gates that opened later. }
             week: *passed
@@ -2843,11 +2843,11 @@ components:
               description: "The results of the auto-approval rule's last 30 spot checks. A spot check sends a gate that the rule matches to approvers anyway, to measure how often they disagree with the rule. Absent if the rule has no spot checks."
               required: [acceptedRate, gates, actions, rejected, examples]
               properties:
-                acceptedRate: { type: number, description: "The share of the auto-approval rule's actions that approvers were expected to reject when it was saved, from 0 to 1. The rule is paused if approvers who check a sample of its actions reject clearly more." }
-                gates: { type: integer, description: 'The number of gates that were sent to approvers as a sample, although the auto-approval rule would have approved actions at them.' }
-                actions: { type: integer, description: 'The number of actions that the auto-approval rule would have approved, but that were sent to approvers as a sample to check the rule.' }
-                rejected: { type: integer, description: 'The number of sampled actions that the auto-approval rule would have approved, but that approvers rejected, sent back, excluded or edited.' }
-                examples: { type: array, description: "The sampled gates at which approvers objected to an action that the auto-approval rule would have approved. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`.", items: { $ref: '#/components/schemas/GateLink' } }
+                acceptedRate: { type: number, description: "The share of the auto-approval rule's actions that approvers were expected to reject when it was saved, from 0 to 1. The rule is paused if they reject clearly more in spot checks." }
+                gates: { type: integer, description: 'The number of gates that were sent to approvers as spot checks, although the auto-approval rule would have approved actions at them.' }
+                actions: { type: integer, description: 'The number of actions that the auto-approval rule would have approved, but that were sent to approvers in spot checks.' }
+                rejected: { type: integer, description: 'The number of actions in spot checks that the auto-approval rule would have approved, but that approvers rejected, sent back, excluded or edited.' }
+                examples: { type: array, description: "The spot checks at which approvers objected to an action that the auto-approval rule would have approved. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`.", items: { $ref: '#/components/schemas/GateLink' } }
     RuleChoices:
       type: object
       description: 'Options that control which actions a drafted auto-approval rule approves, and up to which limits. Send them as `choices` to `previewRule`, and again to `takeOffer` to save the rule. The backend chooses values for omitted fields.'
@@ -2929,7 +2929,7 @@ components:
             isPaused: { type: boolean, description: True if this draft replaces an auto-approval rule that was paused because approvers disagreed with it too often. The new rule is then also paused until somebody resumes it with `changeRule`. }
             approved: { type: integer, description: 'The number of past actions that the drafted auto-approval rule would have approved, ignoring daily limits, and that people also approved.' }
             rejected: { type: integer, description: 'The number of past actions that the drafted auto-approval rule would have approved, ignoring daily limits, but that people rejected, sent back, excluded or edited.' }
-            expectedRate: { type: number, description: "The estimated share of the drafted auto-approval rule's future approvals that people would have rejected, from 0 to 1. It can exceed the past rate, because it allows for small samples and for rejections of similar actions. Once saved, the rule is paused if approvers who check a sample reject clearly more. Absent if `approved` is 0." }
+            expectedRate: { type: number, description: "The estimated share of the drafted auto-approval rule's future approvals that people would have rejected, from 0 to 1. It can exceed the past rate, because it allows for small samples and for rejections of similar actions. Once saved, the rule is paused if approvers reject clearly more in spot checks (a sample of gates that people still decide). Absent if `approved` is 0." }
             overDailyLimit: { type: integer, description: "The number of past actions that match the drafted auto-approval rule, but would still have needed a person's approval because a daily limit was used up." }
             sums:
               type: array
@@ -2960,7 +2960,7 @@ components:
             people: { type: integer, description: The number of different users who approved the past actions that the drafted auto-approval rule matches. }
             days: { type: integer, description: "How many days of the pipeline's history the drafted auto-approval rule was tested against, including today. The test covers at most 90 days and 2,000 gates." }
             gates: { type: integer, description: 'The number of past gates that people decided, and that the drafted auto-approval rule was tested against. `spared` says how many of them it would have approved.' }
-            spared: { type: integer, description: 'The number of past gates that people decided, but that would have needed no person with the drafted auto-approval rule. It ignores the sample of gates that would still go to approvers to check the rule.' }
+            spared: { type: integer, description: 'The number of past gates that people decided, but that would have needed no person with the drafted auto-approval rule. It ignores spot checks (a sample of gates that people would still decide).' }
             until: { type: string, description: 'The last day on which the auto-approval rule applies, as `YYYY-MM-DD`. `changeRule` can renew a saved rule.' }
             text: { type: string, description: "The Rego source of the drafted auto-approval rule, which `takeOffer` adds to the pipeline's policy." }
             mayTake: { type: boolean, description: 'True if `takeOffer` adds the drafted auto-approval rule to the policy directly, because the caller has `agentworkload.pipeline.govern`. If false, it creates an approval request for the rule instead.' }
@@ -3178,7 +3178,7 @@ components:
       properties:
         items:
           type: array
-          description: 'The approved requests on this page that the emergency stop keeps from proceeding, newest first.'
+          description: 'The approved requests on this page that the emergency stop keeps on hold, newest first.'
           items:
             type: object
             required: [id, workload, title, pipeline, approvedBy]
@@ -3201,25 +3201,25 @@ components:
         nextCursor: { type: string, description: Pass this value as `cursor` to get the next page. Absent on the last page. }
         counts:
           type: object
-          description: 'How many approved requests the emergency stop keeps from proceeding, across all pages. For callers who may release the stop, this includes requests that they may not read.'
+          description: 'How many approved requests the emergency stop keeps on hold, across all pages. For callers who may release the stop, this includes requests that they may not read.'
           required: [notReceived, received]
           properties:
-            notReceived: { type: integer, description: "The number of approved requests blocked by the emergency stop whose approval hasn't been read through the API or delivered by webhook, so no client has acted on it." }
-            received: { type: integer, description: 'The number of approved requests blocked by the emergency stop whose approval was already read through the API or delivered by webhook, so a client may have acted on it.' }
+            notReceived: { type: integer, description: "The number of approved requests on hold whose approval hasn't been read through the API or delivered by webhook, so no client has acted on it." }
+            received: { type: integer, description: 'The number of approved requests on hold whose approval was already read through the API or delivered by webhook, so a client may have acted on it.' }
     RevocationRequest:
       type: object
       additionalProperties: false
-      description: 'Selects which of the approved requests that an emergency stop is blocking to cancel permanently. Set `ids`, `allNotReceived`, or both.'
+      description: 'The approved requests to revoke permanently, among those that an emergency stop keeps on hold. Set `ids`, `allNotReceived`, or both.'
       properties:
-        ids: { type: array, maxItems: 1000, items: { type: string, maxLength: 64 }, description: 'The IDs of the approved requests to cancel, from `listHeldApprovals`. They are cancelled even if a client has already received the approval.' }
-        allNotReceived: { type: boolean, description: 'If true, cancels every approved request that the emergency stop is blocking, unless a client has already read its approval through the API or received it by webhook.' }
+        ids: { type: array, maxItems: 1000, items: { type: string, maxLength: 64 }, description: 'The IDs of the approved requests to revoke, from `listHeldApprovals`. They are revoked even if a client has already received the approval.' }
+        allNotReceived: { type: boolean, description: 'If true, revokes every approved request that the emergency stop keeps on hold, unless a client has already read its approval through the API or received it by webhook.' }
     RevocationResult:
       type: object
-      description: The result of permanently cancelling approved requests that an emergency stop was blocking.
+      description: The result of revoking approved requests that an emergency stop kept on hold.
       required: [revoked, notHeld]
       properties:
-        revoked: { type: integer, description: How many approved requests this call cancelled. Their state is now `Failed`. }
-        notHeld: { type: array, items: { type: string }, description: "The entries of the request's `ids` that were skipped because the emergency stop isn't blocking such an approved request, for example because it was already revoked." }
+        revoked: { type: integer, description: How many approved requests this call revoked. Their state is now `Failed`. }
+        notHeld: { type: array, items: { type: string }, description: "The entries of the request's `ids` that were skipped because the emergency stop has no such approved request on hold, for example because it was already revoked." }
     EmergencyStopList:
       type: object
       description: The active and recently released emergency stops.
@@ -3315,7 +3315,7 @@ components:
             kind: { type: string, enum: [WorkflowTemplate, ClusterWorkflowTemplate], description: Whether the pipeline is a namespaced or a cluster-wide Argo template. }
             title: { type: string, description: "The pipeline's display name. Absent if it has none, or no longer exists." }
         timing: { $ref: '#/components/schemas/ScheduleTiming' }
-        nextRuns: { type: array, description: 'Up to five upcoming launch times. Empty while the schedule is suspended, or if its timing is invalid.', items: { type: string, format: date-time } }
+        nextRuns: { type: array, description: 'Up to five upcoming launch times. Empty while the schedule is paused, or if its timing is invalid.', items: { type: string, format: date-time } }
         lastRun:
           type: object
           description: The schedule's most recent workload that is still in the cluster.

@@ -53,7 +53,7 @@ export const createApprovalAction = (
           z
             .array(z.string())
             .describe(
-              'The entity refs of the users and groups who can approve. If the minimum approval requirements in app-config or on the pipeline list approvers, other entries are ignored, and if none is left, the listed approvers decide. Default: the approvers of the pipeline that handles the request.',
+              'The entity refs of the users and groups who can approve. If the approval floors (minimum requirements) in app-config or on the pipeline list approvers, other entries are ignored, and if none is left, the listed approvers decide. Default: the approvers of the pipeline that handles the request.',
             )
             .optional(),
         requiredApprovals: z =>
@@ -77,7 +77,7 @@ export const createApprovalAction = (
           z
             .enum(['Manual', 'PolicyThenManual'])
             .describe(
-              "Who decides on the request. `Manual` always requires a person's approval, and app-config or the pipeline can enforce it. `PolicyThenManual` lets the OPA policy auto-approve, and asks approvers if it requires a review. The step reports a confidence of 1 to the policy, so it meets any minimum confidence unless an action states a lower one. Default: `Manual`.",
+              "Who decides on the request. `Manual` always requires a person's approval, and app-config or the pipeline can enforce it. `PolicyThenManual` lets the policy auto-approve, and asks approvers if it requires a review. The step reports a confidence of 1 to the policy, so it meets any minimum confidence unless an action states a lower one. Default: `Manual`.",
             )
             .optional(),
         timeout: z =>

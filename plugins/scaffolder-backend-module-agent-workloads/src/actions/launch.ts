@@ -122,7 +122,7 @@ export const createLaunchAction = (backend: BackendOptions) =>
           z
             .enum(['strict', 'permissive'])
             .describe(
-              "How strictly the OPA policy judges what the agent proposes: `strict` or `permissive`. The built-in policy requires a person's approval if more than 20% (`strict`) or 50% (`permissive`) of the web pages that the agent crawled failed. With `strict`, it also checks each action's confidence, and treats actions as destructive unless they say otherwise. Default: the pipeline's setting, or `strict`.",
+              "How strictly the policy judges what the agent proposes: `strict` or `permissive`. The default policy requires a person's approval if more than 20% (`strict`) or 50% (`permissive`) of the web pages that the agent crawled failed. With `strict`, it also checks each action's confidence, and treats actions as destructive unless they say otherwise. Default: the pipeline's setting, or `strict`.",
             )
             .optional(),
         approval: z =>
@@ -131,13 +131,13 @@ export const createLaunchAction = (backend: BackendOptions) =>
               mode: z
                 .enum(['Policy', 'PolicyThenManual', 'Manual'])
                 .describe(
-                  "Who decides on what the agent proposes: only the OPA policy (`Policy`), approvers if the policy requires a review (`PolicyThenManual`), or always approvers (`Manual`). Default: the pipeline's setting, or `PolicyThenManual`.",
+                  "Who decides on what the agent proposes: only the policy (`Policy`), approvers if the policy requires a review (`PolicyThenManual`), or always approvers (`Manual`). Default: the pipeline's setting, or `PolicyThenManual`.",
                 )
                 .optional(),
               approvers: z
                 .array(z.string())
                 .describe(
-                  "The entity refs of the users and groups who can approve. If the minimum approval requirements in app-config or on the pipeline list approvers, other entries are ignored, and if none is left, the listed approvers decide. Default: the pipeline's approvers.",
+                  "The entity refs of the users and groups who can approve. If the approval floors (minimum requirements) in app-config or on the pipeline list approvers, other entries are ignored, and if none is left, the listed approvers decide. Default: the pipeline's approvers.",
                 )
                 .optional(),
               requiredApprovals: z
@@ -182,12 +182,12 @@ export const createLaunchAction = (backend: BackendOptions) =>
               opaPolicy: z
                 .enum(['strict', 'permissive'])
                 .describe(
-                  'How strictly the OPA policy judges what the agent proposes: `strict` or `permissive`. An alias of the top-level `opaPolicy`, which takes precedence.',
+                  'How strictly the policy judges what the agent proposes: `strict` or `permissive`. An alias of the top-level `opaPolicy`, which takes precedence.',
                 )
                 .optional(),
             })
             .describe(
-              'Who must approve what the agent proposes, and what happens if nobody decides in time. Settings that are weaker than the minimum requirements in app-config or on the pipeline are raised to that minimum.',
+              'Who must approve what the agent proposes, and what happens if nobody decides in time. Settings that are weaker than the approval floors (minimum requirements) in app-config or on the pipeline are raised to that minimum.',
             )
             .optional(),
         timeouts: z =>

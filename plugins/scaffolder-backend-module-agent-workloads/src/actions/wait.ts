@@ -80,7 +80,7 @@ export const createWaitAction = (
           z
             .string()
             .describe(
-              "The workload's state when the wait ended: `Suspended` (waiting for approval), `Completed`, `Failed`, or `Rejected` if approval was refused or timed out.",
+              "The workload's state when the wait ended: `Suspended` (waiting for approval), `Completed`, `Failed`, or `Rejected` if the approval was rejected or expired.",
             ),
         shown: z =>
           z

@@ -142,7 +142,7 @@ function registerGetWorkload(services: CoreServices): void {
           state: z
             .string()
             .describe(
-              "The state of the workload's run: Pending, Running, Suspended (waiting for approval), Completed, Failed, or Rejected if approval was refused or timed out",
+              "The state of the workload's run: Pending, Running, Suspended (waiting for approval), Completed, Failed, or Rejected if the approval was rejected or expired",
             ),
           shown: z
             .string()
