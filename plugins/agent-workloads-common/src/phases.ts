@@ -19,7 +19,7 @@ export type Phase = (typeof PHASES)[number];
 
 /**
  * The values of a workload's `state` in the REST API: `Pending`, `Running`, `Suspended` (waiting for approval),
- * `Completed`, `Failed`, and `Rejected` if approval was refused or timed out.
+ * `Completed`, `Failed`, and `Rejected` if approval was rejected or expired.
  * @public
  */
 export const WORKLOAD_STATES = [...PHASES, 'Rejected'] as const;

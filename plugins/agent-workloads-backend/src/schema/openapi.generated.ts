@@ -1871,7 +1871,7 @@ export const spec = {
         "description": "Returns the result of the environment's latest trial run, a small Workflow that tests its services and network isolation, together with checks of its current NetworkPolicies.",
         "responses": {
           "200": {
-            "description": "The state and results of the latest test of the environment's services and network isolation.",
+            "description": "The state and results of the environment's latest trial run.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1891,10 +1891,10 @@ export const spec = {
           "Environments"
         ],
         "summary": "Start a trial run",
-        "description": "Starts a small Workflow that tests the environment's services and network isolation, replacing one that is still running. Returns immediately, so poll while `state` is `Running`. Returns 409 during an emergency stop.",
+        "description": "Starts a trial run (a small Workflow) that tests the environment's services and network isolation, replacing one that is still running. Returns immediately, so poll while `state` is `Running`. Returns 409 during an emergency stop.",
         "responses": {
           "200": {
-            "description": "The state of the test that was started. Poll `getEnvironmentTrial` for its results.",
+            "description": "The state of the trial run that was started. Poll `getEnvironmentTrial` for its results.",
             "content": {
               "application/json": {
                 "schema": {
@@ -4979,7 +4979,7 @@ export const spec = {
           "Emergency stops"
         ],
         "summary": "List held approvals",
-        "description": "Lists the approved requests that clients may not act on while this emergency stop is active, newest first. Review them to decide which to cancel with `revokeHeldApprovals`. Includes only requests that the caller may read, even if their workloads were deleted. Empty once the stop is released.",
+        "description": "Lists the approved requests that clients may not act on while this emergency stop is active, newest first. Review them to decide which to revoke with `revokeHeldApprovals`. Includes only requests that the caller may read, even if their workloads were deleted. Empty once the stop is released.",
         "parameters": [
           {
             "name": "received",
@@ -5050,7 +5050,7 @@ export const spec = {
           "Emergency stops"
         ],
         "summary": "Revoke held approvals",
-        "description": "Permanently cancels approved requests that this emergency stop has put on hold, so that clients can't act on them after the stop is released. The requests become `Failed`. Safe to repeat. Returns 409 once the stop is released.",
+        "description": "Permanently revokes approved requests that this emergency stop has put on hold, so that clients can't act on them after the stop is released. The requests become `Failed`. Safe to repeat. Returns 409 once the stop is released.",
         "requestBody": {
           "required": true,
           "content": {
@@ -5955,14 +5955,14 @@ export const spec = {
           "startedAt": {
             "type": "string",
             "format": "date-time",
-            "description": "When the latest test of the environment's services and network isolation started."
+            "description": "When the latest trial run started."
           },
           "checks": {
             "type": "array",
             "items": {
               "$ref": "#/components/schemas/SetupLine"
             },
-            "description": "The result of each test that the trial Workflow ran in the environment, such as whether a pod can reach S3. Empty until the Workflow has ended."
+            "description": "The result of each test in the trial run, such as whether a pod can reach S3. Empty until the trial run has ended."
           },
           "network": {
             "type": "array",
@@ -6004,7 +6004,7 @@ export const spec = {
               },
               "requireTrial": {
                 "type": "boolean",
-                "description": "If true, the policy assumes that every step in the environment can reach the internet until a test Workflow (`startEnvironmentTrial`) has shown that the cluster enforces its NetworkPolicies."
+                "description": "If true, the policy assumes that every step in the environment can reach the internet until a trial run (`startEnvironmentTrial`) has shown that the cluster enforces its NetworkPolicies."
               },
               "discoveredApiServer": {
                 "type": "object",
@@ -6482,7 +6482,7 @@ export const spec = {
           },
           "gateSeconds": {
             "type": "integer",
-            "description": "How many seconds the pipeline's author wants approvers to have at each gate. To use it, send it as `timeouts.suspendGate` when you launch a workload, as the UI does. A launch without that field gets 30 minutes."
+            "description": "How many seconds approvers should have at each gate: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`. To use it, send it as `timeouts.suspendGate` when you launch a workload, as the UI does. A launch without that field gets 30 minutes."
           },
           "problems": {
             "type": "array",
@@ -6495,7 +6495,7 @@ export const spec = {
       },
       "ApprovalRules": {
         "type": "object",
-        "description": "Who approves at a workload's gates, and what happens at the deadline. Minimum requirements in app-config and on the pipeline override less strict values.",
+        "description": "Who approves at a workload's gates, and what happens at the deadline. The approval floors (minimum requirements) in app-config and on the pipeline override less strict values.",
         "properties": {
           "mode": {
             "type": "string",
@@ -6509,7 +6509,7 @@ export const spec = {
           "approvers": {
             "type": "array",
             "maxItems": 40,
-            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the minimum requirements in app-config or on the pipeline name approvers, this list can only narrow theirs.",
+            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs.",
             "items": {
               "type": "string",
               "maxLength": 253
@@ -7058,7 +7058,7 @@ export const spec = {
               },
               "revocation": {
                 "type": "object",
-                "description": "Present if the workload represents an approval request whose approval was later cancelled, for example during an emergency stop. The client must not act on the approval, although the gate's state stays `Approved`.",
+                "description": "Present if the workload represents an approval request whose approval was later revoked, for example during an emergency stop. The client must not act on the approval, although the gate's state stays `Approved`.",
                 "required": [
                   "by"
                 ],
@@ -7435,7 +7435,7 @@ export const spec = {
           },
           "outcome": {
             "type": "object",
-            "description": "How the gate ended, as recorded and signed by the backend. Absent while it is undecided, if it was ended outside Backstage, or if its record was tampered with.",
+            "description": "How the gate ended, as recorded and sealed by the backend. Absent while it is undecided, if it was ended outside Backstage, or if its record was tampered with.",
             "required": [
               "state",
               "by"
@@ -8335,7 +8335,7 @@ export const spec = {
             "type": "array",
             "nullable": true,
             "maxItems": 40,
-            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the minimum requirements in app-config or on the pipeline name approvers, this list can only narrow theirs.",
+            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs.",
             "items": {
               "type": "string",
               "maxLength": 253
@@ -8598,7 +8598,7 @@ export const spec = {
               },
               "isHeld": {
                 "type": "boolean",
-                "description": "True while the client must wait, even if the request is approved, because an emergency stop covers it or the backend can't check for stops. After the stop is released, it stays true while the policy denies the approval or is unavailable. Meanwhile, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty."
+                "description": "True while the request is on hold, so the client must wait even if it is approved. This happens when an emergency stop covers it or the backend can't check for stops. After the stop is released, it stays true while the policy denies the approval or is unavailable. Meanwhile, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty."
               },
               "metadata": {
                 "type": "object",
@@ -9826,7 +9826,7 @@ export const spec = {
           },
           "problems": {
             "type": "array",
-            "description": "Errors from reading or evaluating the platform-wide policy or the pipeline's own. If there are any, `rules` and `teamRules` may be incomplete.",
+            "description": "Errors from reading or evaluating the platform policy or the pipeline's own. If there are any, `rules` and `teamRules` may be incomplete.",
             "items": {
               "type": "string"
             }
@@ -9880,13 +9880,13 @@ export const spec = {
                 },
                 "mayOverrule": {
                   "type": "boolean",
-                  "description": "True if the pipeline's auto-approval rules may approve an action even though this rule of the platform-wide policy requires a review of it."
+                  "description": "True if the pipeline's auto-approval rules may approve an action even though this rule of the platform policy requires a review of it."
                 }
               }
             }
           },
           "frame": {
-            "description": "The most that all of the pipeline's auto-approval rules together may approve in one day, as set by the platform-wide policy, and how much they have approved today. Absent if that policy allows no auto-approval rules.",
+            "description": "The platform limits (the most that all of the pipeline's auto-approval rules together may approve in one day), and how much the rules have approved today. Absent if the platform policy allows no auto-approval rules.",
             "allOf": [
               {
                 "$ref": "#/components/schemas/DailyLimits"
@@ -10039,7 +10039,7 @@ export const spec = {
                   "noFrame",
                   "paused"
                 ],
-                "description": "Whether the auto-approval rule is in effect. `counts`: it is active. `ended`: it has expired. `unknownAuthor`: the policy was changed outside Backstage, so the rule is inactive until somebody saves the policy in Backstage. `noFrame`: the platform-wide policy allows no auto-approval rules. `paused`: approvers disagreed with it too often, and it is inactive until somebody resumes it."
+                "description": "Whether the auto-approval rule is in effect. `counts`: it is active. `ended`: it has expired. `unknownAuthor`: the policy was changed outside Backstage, so the rule is inactive until somebody saves the policy in Backstage. `noFrame`: the platform policy allows no auto-approval rules. `paused`: approvers disagreed with it too often, and it is inactive until somebody resumes it."
               },
               "people": {
                 "type": "array",
@@ -10119,23 +10119,23 @@ export const spec = {
                 "properties": {
                   "acceptedRate": {
                     "type": "number",
-                    "description": "The share of the auto-approval rule's actions that approvers were expected to reject when it was saved, from 0 to 1. The rule is paused if approvers who check a sample of its actions reject clearly more."
+                    "description": "The share of the auto-approval rule's actions that approvers were expected to reject when it was saved, from 0 to 1. The rule is paused if they reject clearly more in spot checks."
                   },
                   "gates": {
                     "type": "integer",
-                    "description": "The number of gates that were sent to approvers as a sample, although the auto-approval rule would have approved actions at them."
+                    "description": "The number of gates that were sent to approvers as spot checks, although the auto-approval rule would have approved actions at them."
                   },
                   "actions": {
                     "type": "integer",
-                    "description": "The number of actions that the auto-approval rule would have approved, but that were sent to approvers as a sample to check the rule."
+                    "description": "The number of actions that the auto-approval rule would have approved, but that were sent to approvers in spot checks."
                   },
                   "rejected": {
                     "type": "integer",
-                    "description": "The number of sampled actions that the auto-approval rule would have approved, but that approvers rejected, sent back, excluded or edited."
+                    "description": "The number of actions in spot checks that the auto-approval rule would have approved, but that approvers rejected, sent back, excluded or edited."
                   },
                   "examples": {
                     "type": "array",
-                    "description": "The sampled gates at which approvers objected to an action that the auto-approval rule would have approved. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`.",
+                    "description": "The spot checks at which approvers objected to an action that the auto-approval rule would have approved. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`.",
                     "items": {
                       "$ref": "#/components/schemas/GateLink"
                     }
@@ -10411,7 +10411,7 @@ export const spec = {
               },
               "expectedRate": {
                 "type": "number",
-                "description": "The estimated share of the drafted auto-approval rule's future approvals that people would have rejected, from 0 to 1. It can exceed the past rate, because it allows for small samples and for rejections of similar actions. Once saved, the rule is paused if approvers who check a sample reject clearly more. Absent if `approved` is 0."
+                "description": "The estimated share of the drafted auto-approval rule's future approvals that people would have rejected, from 0 to 1. It can exceed the past rate, because it allows for small samples and for rejections of similar actions. Once saved, the rule is paused if approvers reject clearly more in spot checks (a sample of gates that people still decide). Absent if `approved` is 0."
               },
               "overDailyLimit": {
                 "type": "integer",
@@ -10494,7 +10494,7 @@ export const spec = {
               },
               "spared": {
                 "type": "integer",
-                "description": "The number of past gates that people decided, but that would have needed no person with the drafted auto-approval rule. It ignores the sample of gates that would still go to approvers to check the rule."
+                "description": "The number of past gates that people decided, but that would have needed no person with the drafted auto-approval rule. It ignores spot checks (a sample of gates that people would still decide)."
               },
               "until": {
                 "type": "string",
@@ -11287,7 +11287,7 @@ export const spec = {
         "properties": {
           "items": {
             "type": "array",
-            "description": "The approved requests on this page that the emergency stop keeps from proceeding, newest first.",
+            "description": "The approved requests on this page that the emergency stop keeps on hold, newest first.",
             "items": {
               "type": "object",
               "required": [
@@ -11363,7 +11363,7 @@ export const spec = {
           },
           "counts": {
             "type": "object",
-            "description": "How many approved requests the emergency stop keeps from proceeding, across all pages. For callers who may release the stop, this includes requests that they may not read.",
+            "description": "How many approved requests the emergency stop keeps on hold, across all pages. For callers who may release the stop, this includes requests that they may not read.",
             "required": [
               "notReceived",
               "received"
@@ -11371,11 +11371,11 @@ export const spec = {
             "properties": {
               "notReceived": {
                 "type": "integer",
-                "description": "The number of approved requests blocked by the emergency stop whose approval hasn't been read through the API or delivered by webhook, so no client has acted on it."
+                "description": "The number of approved requests on hold whose approval hasn't been read through the API or delivered by webhook, so no client has acted on it."
               },
               "received": {
                 "type": "integer",
-                "description": "The number of approved requests blocked by the emergency stop whose approval was already read through the API or delivered by webhook, so a client may have acted on it."
+                "description": "The number of approved requests on hold whose approval was already read through the API or delivered by webhook, so a client may have acted on it."
               }
             }
           }
@@ -11384,7 +11384,7 @@ export const spec = {
       "RevocationRequest": {
         "type": "object",
         "additionalProperties": false,
-        "description": "Selects which of the approved requests that an emergency stop is blocking to cancel permanently. Set `ids`, `allNotReceived`, or both.",
+        "description": "The approved requests to revoke permanently, among those that an emergency stop keeps on hold. Set `ids`, `allNotReceived`, or both.",
         "properties": {
           "ids": {
             "type": "array",
@@ -11393,17 +11393,17 @@ export const spec = {
               "type": "string",
               "maxLength": 64
             },
-            "description": "The IDs of the approved requests to cancel, from `listHeldApprovals`. They are cancelled even if a client has already received the approval."
+            "description": "The IDs of the approved requests to revoke, from `listHeldApprovals`. They are revoked even if a client has already received the approval."
           },
           "allNotReceived": {
             "type": "boolean",
-            "description": "If true, cancels every approved request that the emergency stop is blocking, unless a client has already read its approval through the API or received it by webhook."
+            "description": "If true, revokes every approved request that the emergency stop keeps on hold, unless a client has already read its approval through the API or received it by webhook."
           }
         }
       },
       "RevocationResult": {
         "type": "object",
-        "description": "The result of permanently cancelling approved requests that an emergency stop was blocking.",
+        "description": "The result of revoking approved requests that an emergency stop kept on hold.",
         "required": [
           "revoked",
           "notHeld"
@@ -11411,14 +11411,14 @@ export const spec = {
         "properties": {
           "revoked": {
             "type": "integer",
-            "description": "How many approved requests this call cancelled. Their state is now `Failed`."
+            "description": "How many approved requests this call revoked. Their state is now `Failed`."
           },
           "notHeld": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "The entries of the request's `ids` that were skipped because the emergency stop isn't blocking such an approved request, for example because it was already revoked."
+            "description": "The entries of the request's `ids` that were skipped because the emergency stop has no such approved request on hold, for example because it was already revoked."
           }
         }
       },
@@ -11735,7 +11735,7 @@ export const spec = {
           },
           "nextRuns": {
             "type": "array",
-            "description": "Up to five upcoming launch times. Empty while the schedule is suspended, or if its timing is invalid.",
+            "description": "Up to five upcoming launch times. Empty while the schedule is paused, or if its timing is invalid.",
             "items": {
               "type": "string",
               "format": "date-time"

@@ -38,7 +38,7 @@ export type ApprovalRules = Schemas['ApprovalRules'];
 export type WorkloadSummary = Schemas['WorkloadSummary'];
 /**
  * The state of a workload's run: `Pending`, `Running`, `Suspended` (waiting for approval), `Completed`, `Failed`, or
- * `Rejected` if it ended because approval was refused or timed out.
+ * `Rejected` if it ended because approval was rejected or expired.
  * @public
  */
 export type WorkloadState = Schemas['WorkloadState'];

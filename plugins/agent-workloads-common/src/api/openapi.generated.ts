@@ -650,7 +650,7 @@ export interface paths {
         put?: never;
         /**
          * Start a trial run
-         * @description Starts a small Workflow that tests the environment's services and network isolation, replacing one that is still running. Returns immediately, so poll while `state` is `Running`. Returns 409 during an emergency stop.
+         * @description Starts a trial run (a small Workflow) that tests the environment's services and network isolation, replacing one that is still running. Returns immediately, so poll while `state` is `Running`. Returns 409 during an emergency stop.
          */
         post: operations["startEnvironmentTrial"];
         delete?: never;
@@ -1599,7 +1599,7 @@ export interface paths {
         };
         /**
          * List held approvals
-         * @description Lists the approved requests that clients may not act on while this emergency stop is active, newest first. Review them to decide which to cancel with `revokeHeldApprovals`. Includes only requests that the caller may read, even if their workloads were deleted. Empty once the stop is released.
+         * @description Lists the approved requests that clients may not act on while this emergency stop is active, newest first. Review them to decide which to revoke with `revokeHeldApprovals`. Includes only requests that the caller may read, even if their workloads were deleted. Empty once the stop is released.
          */
         get: operations["listHeldApprovals"];
         put?: never;
@@ -1624,7 +1624,7 @@ export interface paths {
         put?: never;
         /**
          * Revoke held approvals
-         * @description Permanently cancels approved requests that this emergency stop has put on hold, so that clients can't act on them after the stop is released. The requests become `Failed`. Safe to repeat. Returns 409 once the stop is released.
+         * @description Permanently revokes approved requests that this emergency stop has put on hold, so that clients can't act on them after the stop is released. The requests become `Failed`. Safe to repeat. Returns 409 once the stop is released.
          */
         post: operations["revokeHeldApprovals"];
         delete?: never;
@@ -1955,10 +1955,10 @@ export interface components {
             state: "NotRun" | "Running" | "Succeeded" | "Failed";
             /**
              * Format: date-time
-             * @description When the latest test of the environment's services and network isolation started.
+             * @description When the latest trial run started.
              */
             startedAt?: string;
-            /** @description The result of each test that the trial Workflow ran in the environment, such as whether a pod can reach S3. Empty until the Workflow has ended. */
+            /** @description The result of each test in the trial run, such as whether a pod can reach S3. Empty until the trial run has ended. */
             checks: components["schemas"]["SetupLine"][];
             /** @description Checks of the environment's current NetworkPolicies, including whether the backend trusts them to keep steps off the internet. If it doesn't, the default policy doesn't auto-approve runs that use a model before the gate. */
             network: components["schemas"]["SetupLine"][];
@@ -1974,7 +1974,7 @@ export interface components {
                  * @enum {string}
                  */
                 networkRules: "strict" | "legacy";
-                /** @description If true, the policy assumes that every step in the environment can reach the internet until a test Workflow (`startEnvironmentTrial`) has shown that the cluster enforces its NetworkPolicies. */
+                /** @description If true, the policy assumes that every step in the environment can reach the internet until a trial run (`startEnvironmentTrial`) has shown that the cluster enforces its NetworkPolicies. */
                 requireTrial: boolean;
                 /** @description The current addresses and ports of the Kubernetes API server, which the environment's NetworkPolicies must let pods reach. The lists are empty if the backend can't read them. */
                 discoveredApiServer: {
@@ -2161,19 +2161,19 @@ export interface components {
             };
             /** @description The default time limit of a run in seconds, used if a launch omits `timeouts.execution`. Absent if the pipeline sets no default. */
             runSeconds?: number;
-            /** @description How many seconds the pipeline's author wants approvers to have at each gate. To use it, send it as `timeouts.suspendGate` when you launch a workload, as the UI does. A launch without that field gets 30 minutes. */
+            /** @description How many seconds approvers should have at each gate: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`. To use it, send it as `timeouts.suspendGate` when you launch a workload, as the UI does. A launch without that field gets 30 minutes. */
             gateSeconds?: number;
             /** @description Why the caller can't launch the pipeline. Empty if they can. */
             problems: string[];
         };
-        /** @description Who approves at a workload's gates, and what happens at the deadline. Minimum requirements in app-config and on the pipeline override less strict values. */
+        /** @description Who approves at a workload's gates, and what happens at the deadline. The approval floors (minimum requirements) in app-config and on the pipeline override less strict values. */
         ApprovalRules: {
             /**
              * @description Who decides at a gate. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although the policy can still deny. A pipeline that works on a catalog component (`targetParameter`) always uses `Manual`, but a proposal without actions can still be auto-approved.
              * @enum {string}
              */
             mode?: "Policy" | "PolicyThenManual" | "Manual";
-            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the minimum requirements in app-config or on the pipeline name approvers, this list can only narrow theirs. */
+            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. */
             approvers?: string[];
             /** @description How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`). */
             requiredApprovals?: number;
@@ -2390,7 +2390,7 @@ export interface components {
             usage?: components["schemas"]["ModelUsage"];
             /** @description Possible problems with the gates and approvers, such as an unknown approver. Returned only by a launch. */
             warnings?: string[];
-            /** @description Present if the workload represents an approval request whose approval was later cancelled, for example during an emergency stop. The client must not act on the approval, although the gate's state stays `Approved`. */
+            /** @description Present if the workload represents an approval request whose approval was later revoked, for example during an emergency stop. The client must not act on the approval, although the gate's state stays `Approved`. */
             revocation?: {
                 /** @description Who revoked the approval: a user's entity ref, or `service SUBJECT` for a service. */
                 by: string;
@@ -2563,7 +2563,7 @@ export interface components {
                     wouldPass?: string;
                 }[];
             };
-            /** @description How the gate ended, as recorded and signed by the backend. Absent while it is undecided, if it was ended outside Backstage, or if its record was tampered with. */
+            /** @description How the gate ended, as recorded and sealed by the backend. Absent while it is undecided, if it was ended outside Backstage, or if its record was tampered with. */
             outcome?: {
                 /**
                  * @description The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that nobody decided in time.
@@ -2911,7 +2911,7 @@ export interface components {
                 /** @description The Base64-encoded content of a binary file. Set either this or `text`. */
                 base64?: string | null;
             }[] | null;
-            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the minimum requirements in app-config or on the pipeline name approvers, this list can only narrow theirs. */
+            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. */
             approvers?: string[] | null;
             /** @description How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`). */
             requiredApprovals?: number | null;
@@ -3000,7 +3000,7 @@ export interface components {
             isStopped: boolean;
             /** @description True once the request has finished, so that you can stop polling. False while it is undecided, while `isHeld` is true, and while the backend is still running one of its actions, even if the request was stopped. */
             isEnded: boolean;
-            /** @description True while the client must wait, even if the request is approved, because an emergency stop covers it or the backend can't check for stops. After the stop is released, it stays true while the policy denies the approval or is unavailable. Meanwhile, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty. */
+            /** @description True while the request is on hold, so the client must wait even if it is approved. This happens when an emergency stop covers it or the backend can't check for stops. After the stop is released, it stays true while the policy denies the approval or is unavailable. Meanwhile, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty. */
             isHeld?: boolean;
             /** @description The client's own `metadata` from the request, returned unchanged. */
             metadata?: {
@@ -3463,7 +3463,7 @@ export interface components {
             mayEdit: boolean;
             /** @description The OPA server or custom engine that evaluates the platform policy, which applies to all pipelines. Present if the backend doesn't have that policy's Rego source to read its rules from. */
             server?: string;
-            /** @description Errors from reading or evaluating the platform-wide policy or the pipeline's own. If there are any, `rules` and `teamRules` may be incomplete. */
+            /** @description Errors from reading or evaluating the platform policy or the pipeline's own. If there are any, `rules` and `teamRules` may be incomplete. */
             problems: string[];
             /** @description The Rego rules that decide whether a gate is auto-approved, reviewed or denied. They come from the platform policy, which applies to all pipelines, and from the pipeline's own policy. */
             rules: {
@@ -3485,10 +3485,10 @@ export interface components {
                  * @enum {string}
                  */
                 verdict?: "allow" | "review" | "deny";
-                /** @description True if the pipeline's auto-approval rules may approve an action even though this rule of the platform-wide policy requires a review of it. */
+                /** @description True if the pipeline's auto-approval rules may approve an action even though this rule of the platform policy requires a review of it. */
                 mayOverrule: boolean;
             }[];
-            /** @description The most that all of the pipeline's auto-approval rules together may approve in one day, as set by the platform-wide policy, and how much they have approved today. Absent if that policy allows no auto-approval rules. */
+            /** @description The platform limits (the most that all of the pipeline's auto-approval rules together may approve in one day), and how much the rules have approved today. Absent if the platform policy allows no auto-approval rules. */
             frame?: components["schemas"]["DailyLimits"] & {
                 /** @description The number and total amounts of auto-approved actions. `today` covers the current day, and `week` the last seven days. */
                 today: {
@@ -3534,7 +3534,7 @@ export interface components {
             /** @description The last day on which the auto-approval rule applies, as `YYYY-MM-DD`. `changeRule` can renew a saved rule. */
             until?: string;
             /**
-             * @description Whether the auto-approval rule is in effect. `counts`: it is active. `ended`: it has expired. `unknownAuthor`: the policy was changed outside Backstage, so the rule is inactive until somebody saves the policy in Backstage. `noFrame`: the platform-wide policy allows no auto-approval rules. `paused`: approvers disagreed with it too often, and it is inactive until somebody resumes it.
+             * @description Whether the auto-approval rule is in effect. `counts`: it is active. `ended`: it has expired. `unknownAuthor`: the policy was changed outside Backstage, so the rule is inactive until somebody saves the policy in Backstage. `noFrame`: the platform policy allows no auto-approval rules. `paused`: approvers disagreed with it too often, and it is inactive until somebody resumes it.
              * @enum {string}
              */
             state: "counts" | "ended" | "unknownAuthor" | "noFrame" | "paused";
@@ -3565,15 +3565,15 @@ export interface components {
             needsReview?: boolean;
             /** @description The results of the auto-approval rule's last 30 spot checks. A spot check sends a gate that the rule matches to approvers anyway, to measure how often they disagree with the rule. Absent if the rule has no spot checks. */
             spotChecks?: {
-                /** @description The share of the auto-approval rule's actions that approvers were expected to reject when it was saved, from 0 to 1. The rule is paused if approvers who check a sample of its actions reject clearly more. */
+                /** @description The share of the auto-approval rule's actions that approvers were expected to reject when it was saved, from 0 to 1. The rule is paused if they reject clearly more in spot checks. */
                 acceptedRate: number;
-                /** @description The number of gates that were sent to approvers as a sample, although the auto-approval rule would have approved actions at them. */
+                /** @description The number of gates that were sent to approvers as spot checks, although the auto-approval rule would have approved actions at them. */
                 gates: number;
-                /** @description The number of actions that the auto-approval rule would have approved, but that were sent to approvers as a sample to check the rule. */
+                /** @description The number of actions that the auto-approval rule would have approved, but that were sent to approvers in spot checks. */
                 actions: number;
-                /** @description The number of sampled actions that the auto-approval rule would have approved, but that approvers rejected, sent back, excluded or edited. */
+                /** @description The number of actions in spot checks that the auto-approval rule would have approved, but that approvers rejected, sent back, excluded or edited. */
                 rejected: number;
-                /** @description The sampled gates at which approvers objected to an action that the auto-approval rule would have approved. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`. */
+                /** @description The spot checks at which approvers objected to an action that the auto-approval rule would have approved. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`. */
                 examples: components["schemas"]["GateLink"][];
             };
         };
@@ -3669,7 +3669,7 @@ export interface components {
             approved: number;
             /** @description The number of past actions that the drafted auto-approval rule would have approved, ignoring daily limits, but that people rejected, sent back, excluded or edited. */
             rejected: number;
-            /** @description The estimated share of the drafted auto-approval rule's future approvals that people would have rejected, from 0 to 1. It can exceed the past rate, because it allows for small samples and for rejections of similar actions. Once saved, the rule is paused if approvers who check a sample reject clearly more. Absent if `approved` is 0. */
+            /** @description The estimated share of the drafted auto-approval rule's future approvals that people would have rejected, from 0 to 1. It can exceed the past rate, because it allows for small samples and for rejections of similar actions. Once saved, the rule is paused if approvers reject clearly more in spot checks (a sample of gates that people still decide). Absent if `approved` is 0. */
             expectedRate?: number;
             /** @description The number of past actions that match the drafted auto-approval rule, but would still have needed a person's approval because a daily limit was used up. */
             overDailyLimit: number;
@@ -3701,7 +3701,7 @@ export interface components {
             days: number;
             /** @description The number of past gates that people decided, and that the drafted auto-approval rule was tested against. `spared` says how many of them it would have approved. */
             gates: number;
-            /** @description The number of past gates that people decided, but that would have needed no person with the drafted auto-approval rule. It ignores the sample of gates that would still go to approvers to check the rule. */
+            /** @description The number of past gates that people decided, but that would have needed no person with the drafted auto-approval rule. It ignores spot checks (a sample of gates that people would still decide). */
             spared: number;
             /** @description The last day on which the auto-approval rule applies, as `YYYY-MM-DD`. `changeRule` can renew a saved rule. */
             until: string;
@@ -4020,7 +4020,7 @@ export interface components {
         };
         /** @description One page of the approved requests that clients may not act on while an emergency stop is active. They can proceed after its release unless somebody revokes them. */
         HeldApprovalPage: {
-            /** @description The approved requests on this page that the emergency stop keeps from proceeding, newest first. */
+            /** @description The approved requests on this page that the emergency stop keeps on hold, newest first. */
             items: {
                 /** @description The ID of the approval request, for use in `/approvals/{id}`. */
                 id: string;
@@ -4051,26 +4051,26 @@ export interface components {
             }[];
             /** @description Pass this value as `cursor` to get the next page. Absent on the last page. */
             nextCursor?: string;
-            /** @description How many approved requests the emergency stop keeps from proceeding, across all pages. For callers who may release the stop, this includes requests that they may not read. */
+            /** @description How many approved requests the emergency stop keeps on hold, across all pages. For callers who may release the stop, this includes requests that they may not read. */
             counts: {
-                /** @description The number of approved requests blocked by the emergency stop whose approval hasn't been read through the API or delivered by webhook, so no client has acted on it. */
+                /** @description The number of approved requests on hold whose approval hasn't been read through the API or delivered by webhook, so no client has acted on it. */
                 notReceived: number;
-                /** @description The number of approved requests blocked by the emergency stop whose approval was already read through the API or delivered by webhook, so a client may have acted on it. */
+                /** @description The number of approved requests on hold whose approval was already read through the API or delivered by webhook, so a client may have acted on it. */
                 received: number;
             };
         };
-        /** @description Selects which of the approved requests that an emergency stop is blocking to cancel permanently. Set `ids`, `allNotReceived`, or both. */
+        /** @description The approved requests to revoke permanently, among those that an emergency stop keeps on hold. Set `ids`, `allNotReceived`, or both. */
         RevocationRequest: {
-            /** @description The IDs of the approved requests to cancel, from `listHeldApprovals`. They are cancelled even if a client has already received the approval. */
+            /** @description The IDs of the approved requests to revoke, from `listHeldApprovals`. They are revoked even if a client has already received the approval. */
             ids?: string[];
-            /** @description If true, cancels every approved request that the emergency stop is blocking, unless a client has already read its approval through the API or received it by webhook. */
+            /** @description If true, revokes every approved request that the emergency stop keeps on hold, unless a client has already read its approval through the API or received it by webhook. */
             allNotReceived?: boolean;
         };
-        /** @description The result of permanently cancelling approved requests that an emergency stop was blocking. */
+        /** @description The result of revoking approved requests that an emergency stop kept on hold. */
         RevocationResult: {
-            /** @description How many approved requests this call cancelled. Their state is now `Failed`. */
+            /** @description How many approved requests this call revoked. Their state is now `Failed`. */
             revoked: number;
-            /** @description The entries of the request's `ids` that were skipped because the emergency stop isn't blocking such an approved request, for example because it was already revoked. */
+            /** @description The entries of the request's `ids` that were skipped because the emergency stop has no such approved request on hold, for example because it was already revoked. */
             notHeld: string[];
         };
         /** @description The active and recently released emergency stops. */
@@ -4191,7 +4191,7 @@ export interface components {
                 title?: string;
             };
             timing: components["schemas"]["ScheduleTiming"];
-            /** @description Up to five upcoming launch times. Empty while the schedule is suspended, or if its timing is invalid. */
+            /** @description Up to five upcoming launch times. Empty while the schedule is paused, or if its timing is invalid. */
             nextRuns: string[];
             /** @description The schedule's most recent workload that is still in the cluster. */
             lastRun?: {
@@ -5352,7 +5352,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The state and results of the latest test of the environment's services and network isolation. */
+            /** @description The state and results of the environment's latest trial run. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5378,7 +5378,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The state of the test that was started. Poll `getEnvironmentTrial` for its results. */
+            /** @description The state of the trial run that was started. Poll `getEnvironmentTrial` for its results. */
             200: {
                 headers: {
                     [name: string]: unknown;
