@@ -171,7 +171,8 @@ export const POLICIES_CONFIGMAP = 'agent-workloads-policies';
 /**
  * The values of `ANNOTATIONS.secretSource`, which tell the backend how to fill a Secret that it applies.
  * `generate` creates random values, and `config:<name>` copies `agentWorkloads.provisioning.secrets.<name>` from
- * app-config. A key that already has a value is never changed.
+ * app-config. Existing values are kept, unless the Secret's source changes and the request sets `replaceEdits`, as
+ * the edit form does. Then all of them are replaced.
  * @public
  */
 export const SECRET_SOURCES = {

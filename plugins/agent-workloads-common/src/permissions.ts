@@ -116,7 +116,8 @@ export const agentWorkloadPipelineApplyPermission = createPermission({
 
 /**
  * Allows changing how an existing pipeline's runs are approved: its minimum approval requirements, the steps at which
- * it waits for approval, its Rego policy and its auto-approval rules. Also allows deleting the pipeline.
+ * it waits for approval, its Rego policy and its auto-approval rules. Also allows raising or removing its budget, and
+ * deleting the pipeline.
  * @public
  */
 export const agentWorkloadPipelineGovernPermission = createPermission({
@@ -126,8 +127,8 @@ export const agentWorkloadPipelineGovernPermission = createPermission({
 });
 
 /**
- * Allows starting and releasing an emergency stop, which terminates runs and blocks new ones, in a namespace. A stop
- * of all environments requires this permission without conditions.
+ * Allows starting and releasing an emergency stop, which terminates runs and blocks new ones, in a namespace, and
+ * revoking the approvals that it holds. A stop of all environments requires this permission without conditions.
  * @public
  */
 export const agentWorkloadEmergencyStopPermission = createPermission({

@@ -68,7 +68,8 @@ export type WorkloadCondition = NonNullable<
 export type WorkloadGate = NonNullable<AgentWorkloadStatus['gates']>[number];
 /**
  * The requirements for approving a run at one of its approval gates: whether the policy or people decide, who can
- * approve, how many must, and what happens at the deadline. They are fixed when the run starts.
+ * approve, how many must, and what happens at the deadline. They are fixed when the run starts or, if it was started
+ * outside Backstage, when the gate opens.
  * @public
  */
 export type GateTerms = WorkloadGate['terms'];

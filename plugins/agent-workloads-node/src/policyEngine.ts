@@ -24,8 +24,8 @@ export interface PolicyEngine extends PolicyEvaluator {
 export type OpenPolicyEngine = (options: { timeoutMs: number }) => PolicyEngine;
 
 /**
- * Lets a backend module register its own engine, instead of OPA, to decide whether agents' proposed actions are
- * allowed, denied or need human review.
+ * Lets a backend module register its own engine for the platform's policy, which decides whether agents' proposed
+ * actions are allowed, denied or need human review. Pipelines' own Rego policies still apply.
  * @public
  */
 export interface PolicyEnginesExtensionPoint {
@@ -34,7 +34,7 @@ export interface PolicyEnginesExtensionPoint {
 }
 
 /**
- * The extension point with which a backend module registers its own engine, instead of OPA, to evaluate agents'
+ * The extension point with which a backend module registers its own engine for the platform's policy on agents'
  * proposed actions. Select the engine with `agentWorkloads.policy.engine` in app-config.
  * @public
  */

@@ -83,7 +83,8 @@ export type PullRequest = Schemas['PullRequest'];
 export type TargetPullRequest = Schemas['TargetPullRequest'];
 /**
  * An emergency stop, which terminates runs and blocks launches and approvals until somebody releases it. It covers
- * all environments, one environment or one pipeline.
+ * all environments, one environment or one pipeline. Runs that only wait at a gate keep waiting, and runs that were
+ * started outside Backstage aren't terminated.
  * @public
  */
 export type EmergencyStop = Schemas['EmergencyStop'];
@@ -179,7 +180,7 @@ export type ProposedAction = Schemas['ProposedAction'];
 export type StepResult = Schemas['StepResult'];
 /**
  * A Sigstore bundle, signed by the backend, with which auditors can verify what an agent proposed at an approval
- * gate, who decided, and what was executed.
+ * gate, who decided, and what was approved. It includes the results that steps reported, without verifying them.
  * @public
  */
 export type SignedRecord = Schemas['SignedRecord'];
@@ -410,7 +411,7 @@ export type ListSchedulesQuery = NonNullable<
 /** The Backstage signals channel on which the backend announces that a workload has changed. @public */
 export const SIGNAL_CHANNEL = 'agent-workloads';
 /**
- * The signal that a workload has changed. Every signed-in user receives it, so it contains only the UID: a name
+ * The signal that a workload has changed. Any signed-in user may receive it, so it contains only the UID: a name
  * would reveal the workload to users who may not read it.
  * @public
  */

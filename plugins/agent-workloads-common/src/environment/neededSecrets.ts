@@ -73,8 +73,9 @@ export const createCommand = (namespace: string, what: string): string =>
   `kubectl -n ${namespace} create ${what} --dry-run=client -o yaml | kubectl apply -f -`;
 
 /**
- * Builds a shell command that creates a Secret, or adds keys to an existing one, with `…` as a placeholder for
- * each value. Returns undefined if a name or key is invalid, to prevent shell injection.
+ * Builds a shell command that creates a Secret, with `…` as a placeholder for each value. Set `exists` to add keys to
+ * an existing Secret, or the command can remove its other keys. Returns undefined if a name or key is invalid, to
+ * prevent shell injection.
  * @public
  */
 export function secretCommand(

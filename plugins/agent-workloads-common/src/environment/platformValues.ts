@@ -4,7 +4,8 @@ import { CIDR, flag, list, object, objects, text, url } from './valueSchemas';
 
 /**
  * Settings that administrators make in app-config for every pipeline environment and pipeline of a cluster, such as
- * labels, node selectors and image pull Secrets. Teams can't override them.
+ * labels, node selectors and image pull Secrets. Teams can't override them in the forms, but the backend doesn't
+ * enforce them on a WorkflowTemplate that a team writes itself.
  * @public
  */
 export interface PlatformValues {
