@@ -41,7 +41,7 @@ export const createApplyAction = (
   createTemplateAction({
     id: 'kubernetes:apply',
     description:
-      'Applies Kubernetes manifests with server-side apply, and waits until the objects are ready. Nothing is applied unless a dry run of all objects succeeds.',
+      'Applies Kubernetes manifests with server-side apply, and waits until the objects are ready. Nothing is applied unless a dry run succeeds. For a new namespace, the Namespace and its RoleBindings are applied before the other objects can be checked, and stay if that fails.',
     supportsDryRun: true,
     examples,
     schema: {

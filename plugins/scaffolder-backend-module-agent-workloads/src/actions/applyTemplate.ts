@@ -112,7 +112,7 @@ export const createApplyTemplateAction = (
                 severity: z
                   .string()
                   .describe(
-                    'The severity of the problem: `error` or `warning`.',
+                    'The severity of the problem. It is always `warning`, because errors fail the step.',
                   ),
                 path: z
                   .string()
@@ -129,7 +129,7 @@ export const createApplyTemplateAction = (
               }),
             )
             .describe(
-              'The errors and warnings from checking the WorkflowTemplate for unsafe or unsupported settings.',
+              'The lint warnings. Errors fail the step, and nothing is applied.',
             ),
         url: z =>
           z

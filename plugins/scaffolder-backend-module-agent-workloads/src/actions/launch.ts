@@ -146,31 +146,31 @@ export const createLaunchAction = (backend: BackendOptions) =>
                 .min(1)
                 .max(10)
                 .describe(
-                  "How many different users must approve. A higher minimum in app-config or on the pipeline takes precedence. Default: the pipeline's setting, or 1.",
+                  "How many different users must approve. Unless `mode` is `Manual`, the policy can still auto-approve without them. A higher minimum in app-config or on the pipeline takes precedence. Default: the pipeline's setting, or 1.",
                 )
                 .optional(),
               mustInclude: z
                 .array(z.string())
                 .describe(
-                  'The entity refs of groups, such as `group:default/security`. At least one member of each must approve.',
+                  'The entity refs of groups, such as `group:default/security`. At least one member of each must approve. Unless `mode` is `Manual`, the policy can still auto-approve without them.',
                 )
                 .optional(),
               allowSelfApproval: z
                 .boolean()
                 .describe(
-                  "Whether the user who launches the workload may also approve it. Takes effect only if `agentWorkloads.approvalFloor.allowSelfApproval` is true in app-config. Otherwise, the workload runs without self-approval. Default: the pipeline's setting, or `false`.",
+                  "Whether the user who launches the workload may also approve it. Takes effect only if `agentWorkloads.approvalFloor.allowSelfApproval` is true in app-config, and the pipeline doesn't forbid it. Otherwise, the workload runs without self-approval. Default: `false`.",
                 )
                 .optional(),
               onTimeout: z
                 .enum(['Reject', 'Hold', 'Escalate'])
                 .describe(
-                  "What happens if nobody decides in time: `Reject` ends the run, `Hold` keeps waiting, and `Escalate` adds the approvers in `escalateTo` until a second deadline. Without anybody to escalate to, `Escalate` acts as `Reject`. Default: the pipeline's setting, or `Reject`.",
+                  "What happens if nobody decides in time: `Reject` ends the run, `Hold` keeps waiting up to `agentWorkloads.reconciler.longestHoldSeconds`, and `Escalate` adds the approvers in `escalateTo` until a second deadline. `Escalate` fails the step unless you or the pipeline's defaults set `escalateTo`. Default: the pipeline's setting, or `Reject`.",
                 )
                 .optional(),
               escalateTo: z
                 .array(z.string())
                 .describe(
-                  'The entity refs of the users and groups who can also approve after the timeout, if `onTimeout` is `Escalate`.',
+                  'The entity refs of the users and groups who can also approve after the timeout, if `onTimeout` is `Escalate`. If the approval floors list who can approve, other entries are ignored.',
                 )
                 .optional(),
               threshold: z
@@ -208,7 +208,9 @@ export const createLaunchAction = (backend: BackendOptions) =>
                 )
                 .optional(),
             })
-            .describe('Time limits for the run and its approvals.')
+            .describe(
+              'Time limits for the run and its approvals. Ignored in a connected namespace, where the template sets them.',
+            )
             .optional(),
       },
       output: {

@@ -37,7 +37,7 @@ export function registerDeleteEnvironment(services: CoreServices): void {
           remaining: z
             .array(z.string())
             .describe(
-              "The kinds and names of the environment's objects that still exist",
+              "The kinds and names of the environment's objects that still exist. The list can be incomplete",
             ),
           dataLoss: z
             .array(z.string())

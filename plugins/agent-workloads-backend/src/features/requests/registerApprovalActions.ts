@@ -86,7 +86,7 @@ function registerRequestApproval(services: CoreServices): void {
                       .boolean()
                       .nullish()
                       .describe(
-                        'True if this action does not depend on the others in the request. If Backstage runs it (it has "use") and the approval policy allows it, it starts before approvers decide on the rest',
+                        'True if this action does not depend on the others in the request. With mode PolicyThenManual, it starts before approvers decide on the rest if it has "use", the policy allows it, and app-config lets it run without an approver',
                       ),
                   })
                   .passthrough(),
@@ -133,7 +133,7 @@ function registerRequestApproval(services: CoreServices): void {
               z,
               z.array(z.string().max(253)).max(40),
             ).describe(
-              'The entity refs of the users and groups who may decide. Omit this to use the configured approvers',
+              'The entity refs of the users and groups who may decide. If app-config or the pipeline limits the approvers, other entries are ignored. Omit this to use the configured approvers',
             ),
             requiredApprovals: optional(
               z,
