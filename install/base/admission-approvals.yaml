@@ -1,5 +1,6 @@
 # The steps after an approval gate run the actions that are listed in a ConfigMap, so only the Backstage backend may
 # create that ConfigMap. Updates need no rule, because the backend makes it immutable.
+# This policy applies only in namespaces with the label agent-workloads.io/environment.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,6 +1,7 @@
 # A trial run is a Workflow that tests whether a namespace's NetworkPolicies are enforced. So that the namespace's
 # editors can't fake its result, this policy reserves its WorkflowTemplate, Workflows and pods for the Backstage
 # backend, for whoever manages the Namespace itself, and for controllers with cluster-wide permissions, such as Argo's.
+# It applies only in namespaces with the label agent-workloads.io/require-trial.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

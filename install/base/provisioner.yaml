@@ -1,8 +1,8 @@
 # The provisioner is the service account that creates and deletes environments on behalf of Backstage users
 # (agentWorkloads.clusters[].provisioner). It is separate from the controller's account, so that neither has both roles.
-# Cluster-wide, it can only manage Namespaces and bind this folder's roles in them. It gets its other permissions from each
-# environment's binding of `agent-workloads-provisioner-environment`. RBAC can't distinguish environments from other
-# namespaces, so the admission policy below does that.
+# Cluster-wide, it can manage Namespaces, bind this folder's roles in them, and list StorageClasses and PersistentVolumes.
+# It gets its other permissions from each environment's binding of `agent-workloads-provisioner-environment`. RBAC can't
+# distinguish environments from other namespaces, so the admission policy below does that.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -58,7 +58,7 @@ subjects:
     namespace: agent-workloads-system
 ---
 # The provisioner's permissions in an environment. It needs create and patch for server-side apply, and list and delete to
-# prune objects and to preview a deletion. It reads Secrets so that it never overwrites an existing value.
+# prune objects and to preview a deletion. It reads Secrets so that it can keep their existing values.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -8,13 +8,14 @@ spec:
   profile: { displayName: Ada Example, email: ada@example.com }
   memberOf: [approvers, platform]
 ---
-# Members can decide at gates, and launch workloads in every environment.
+# Members decide at gates that name no other approvers. They can launch workloads in every environment, and create pipelines.
 apiVersion: backstage.io/v1alpha1
 kind: Group
 metadata: { name: approvers, title: Approvers }
 spec: { type: team, children: [] }
 ---
-# Members can create and delete environments. An environment's owners can launch workloads in it.
+# Members can create and delete environments, change the gates and policies of pipelines, and use the emergency stop.
+# An environment's owners can launch workloads in it.
 apiVersion: backstage.io/v1alpha1
 kind: Group
 metadata: { name: platform, title: Platform }

@@ -31,8 +31,8 @@ metadata:
     # List only Secrets that can do no harm, such as those for this namespace's own services.
     agent-workloads.io/secrets-before-gate: ${{ values.secretsBeforeGate | dump }}
 {%- if values.restrictPipelines %}
-    # Only users with the Backstage permission agentworkload.pipeline.govern may add or change pipelines here, because a
-    # pipeline can read every Secret in the namespace.
+    # In Backstage, adding or changing a pipeline here requires the permission agentworkload.pipeline.govern or
+    # agentworkload.manifest.apply, because a pipeline can read every Secret in the namespace. kubectl isn't affected.
     agent-workloads.io/restrict-pipelines: 'true'
 {%- endif %}
 data:
@@ -74,7 +74,8 @@ data:
   postgres_dsn: ${{ values.postgresDsn | dump }}
 {%- endif %}
   bucket: ${{ values.bucket | dump }}
-  # Comma-separated host:port pairs that the steps may reach although their addresses are private.
+  # Comma-separated host:port pairs that the steps may reach although their addresses are private. The NetworkPolicy
+  # steps-to-internet must also allow them: see network.yaml.
   allowed_hosts: ${{ values.allowedHosts | dump }}
   s3_endpoint: ${{ values.s3Endpoint | dump }}
   s3_region: ${{ values.s3Region | dump }}

@@ -20,7 +20,7 @@ metadata:
 {%- endif %}
 {%- if values.egress.exposesProxy %}
     # A NetworkPolicy for one of the services also lets steps reach the HTTP proxy, and through it the internet. With
-    # this label, the approval policy assumes that every step has internet access.
+    # this label and require-trial, the approval policy assumes that every step has internet access.
     agent-workloads.io/exposes-proxy: 'true'
 {%- endif %}
 {%- for key, value in values.labels %}

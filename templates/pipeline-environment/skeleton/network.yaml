@@ -77,7 +77,8 @@ spec:
   podSelector: {}
   policyTypes: [Ingress, Egress]
 ---
-# Allows DNS queries to the resolvers in the template value dnsPeers.
+# Allows DNS queries to the resolvers in the template value dnsPeers, each on its port. With networkRules: legacy, it
+# always allows kube-dns instead.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -243,9 +244,9 @@ ${{- brought(values.egress.postgres) }}
 # Lets steps with the label reaches-internet connect to public addresses, such as package registries. If allowed_hosts
 # is set, they can also reach everything in the template values serviceNamespaces and serviceCidrs.
 {%- else %}
-# Lets steps with the label reaches-internet connect to public addresses. Private networks stay blocked, even if a
-# step's own address check fails. So a private host in allowed_hosts must also be covered by the template value
-# serviceNamespaces or serviceCidrs.
+# Lets steps with the label reaches-internet connect to public addresses. If allowed_hosts is set, this also opens
+# everything in the template values serviceNamespaces and serviceCidrs, which must cover those hosts. Other private
+# addresses stay blocked, even if a step's own address check fails.
 {%- endif %}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -270,8 +271,8 @@ ${{- companyProxy() }}
 {%- if values.browserlessUrl %}
 ---
 # The steps `screenshot` and `dom` (price extraction) control a remote browser, which fetches pages through a proxy in
-# the step's pod. That is the only traffic that can reach a step. If you use your own browser, it must be covered by the
-# template value serviceNamespaces or serviceCidrs.
+# the step's pod. No other step accepts connections. If you use your own browser, it must be covered by the template
+# value serviceNamespaces, serviceCidrs or browserlessCidrs. Everything that those cover can then reach these two steps.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -224,11 +224,11 @@ ${{- platformLabels() }}
     agent-workloads.io/user-parameters: component,command,check,stop_at_the_first_failing_line
     agent-workloads.io/parameter-types: '{"command":"text","check":"text","stop_at_the_first_failing_line":"boolean"}'
     agent-workloads.io/preselected: '{"stop_at_the_first_failing_line":"true"}'
-    # The time limit of a run, not counting the wait for approval. Two hours leave room for editing the code (up to 30
-    # minutes) and for retrying to open the pull request (up to an hour).
+    # The default time limit of a run that is launched in Backstage, not counting the wait for approval. Two hours leave
+    # room for editing the code (up to 30 minutes) and for retrying to open the pull request (up to an hour).
     agent-workloads.io/run-seconds: '7200'
-    # Every run needs a person's approval. No approvers are listed, because the catalog owner of the changed component
-    # approves.
+    # Every run that proposes a change needs a person's approval. No approvers are listed, because the catalog owner of
+    # the changed component approves.
     agent-workloads.io/approval-floor: '{"mode":"Manual","allowSelfApproval":false}'
 spec:
   entrypoint: main

@@ -1,4 +1,5 @@
-# An OPA server with the policy in policy.yaml. The backend uses it if agentWorkloads.policy.opa.url points to it.
+# An OPA server with the policy in policy.yaml. The backend uses it if agentWorkloads.policy.engine is opa, and
+# policy.opa.url points to it.
 # After you change the policy, restart it: kubectl rollout restart deployment/opa.
 apiVersion: v1
 kind: Service
@@ -137,7 +138,7 @@ spec:
     matchLabels:
       app.kubernetes.io/name: opa
 ---
-# Only the backend may connect, because anybody who reaches OPA can change its data, and so its verdicts.
+# Only pods in the backend's namespace may connect, because anybody who reaches OPA can change its data, and so its verdicts.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
