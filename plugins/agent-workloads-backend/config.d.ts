@@ -136,7 +136,7 @@ export interface Config {
        * Named sets of keys and values for the Secrets of environments, so that credentials stay out
        * of templates. When the backend applies a Secret with the annotation
        * `agent-workloads.io/secret-source: config:<name>`, it fills it from the set with that name.
-       * Default: none.
+       * Changing a value here doesn't update Secrets that already have that key. Default: none.
        * @deepVisibility secret
        */
       secrets?: { [name: string]: { [key: string]: string } };
@@ -289,9 +289,9 @@ export interface Config {
        */
       gateSeconds?: number;
       /**
-       * How many seconds Argo keeps a finished Workflow before deleting it. It overrides the
-       * `ttlStrategy` of every pipeline, except in connected namespaces. The attempt remains in
-       * Backstage's archive. Default: the pipeline's own setting.
+       * How many seconds Argo keeps a finished Workflow before deleting it. It overrides
+       * `ttlStrategy.secondsAfterCompletion` of every pipeline, except in connected namespaces. The
+       * attempt remains in Backstage's archive. Default: the pipeline's own setting.
        */
       ttlSecondsAfterCompletion?: number;
     };
@@ -337,10 +337,10 @@ export interface Config {
       maxOpenRequests?: number;
       /**
        * The name of a claim that a user's token must have to decide at gates, continue paused
-       * actions and save auto-approval rules. With a token that lacks it, these operations are
-       * refused. Your sign-in resolver must add it to browser sessions. Set it if MCP clients sign
-       * in with OAuth, so that they can't approve in their user's name. Default: no claim is
-       * required.
+       * actions, save policies, save or request auto-approval rules, release emergency stops and
+       * remove pipelines. With a token that lacks it, these operations are refused. Your sign-in
+       * resolver must add it to browser sessions. Set it if MCP clients sign in with OAuth, so that
+       * they can't approve in their user's name. Default: no claim is required.
        */
       requiredClaim?: string;
       /**
@@ -361,8 +361,9 @@ export interface Config {
          */
         secret: string;
         /**
-         * How much a webhook's body contains. `short` leaves out the proposal and the actions, for
-         * receivers with a small size limit. Default: `full`.
+         * How much a webhook's body contains. With `short`, its `data` has only `id`, `state`,
+         * `url`, `mayProceed`, `isEnded` and `metadata`, for receivers with a small size limit.
+         * Default: `full`.
          */
         payload?: 'full' | 'short';
       }>;
@@ -411,8 +412,9 @@ export interface Config {
        */
       requiredApprovals?: number;
       /**
-       * The entity refs of groups that must all agree. Whenever people decide at a gate, at least
-       * one member of each group must approve. Default: none.
+       * The entity refs of up to two groups that must all agree. Whenever people decide at a gate,
+       * at least one member of each group must approve. If a floor sets `approvers`, that member
+       * must be one of them. Default: none.
        */
       mustInclude?: string[];
       /**
@@ -425,8 +427,9 @@ export interface Config {
        * The least strict behavior that workloads can choose for a gate that is undecided at its
        * deadline. From least to most strict: `Hold` (keep waiting), `Escalate` (add approvers and
        * wait once more), and `Reject` (expire). A workload that asks for a less strict behavior
-       * runs with this one. `Escalate` acts as `Reject` if there is nobody to escalate to. Default:
-       * any behavior.
+       * runs with this one. `Escalate` acts as `Reject` if there is nobody to escalate to. It
+       * doesn't apply in connected namespaces, where only Argo limits the wait. Default: any
+       * behavior.
        */
       onTimeout?: 'Reject' | 'Escalate' | 'Hold';
       /**
@@ -586,9 +589,10 @@ export interface Config {
            */
           reasons: string[];
           /**
-           * The total amount of money that auto-approval rules can approve per pipeline and day,
-           * by currency, such as `EUR: 500`. People decide about an action that would exceed the
-           * total, or whose currency isn't listed.
+           * The total amount of money that auto-approval rules can approve per pipeline and
+           * calendar day in `policy.timeZone`, by currency, such as `EUR: 500`. People decide about
+           * an action that would exceed the total, or whose currency isn't listed. If unset, the
+           * rules approve no amounts.
            */
           amountPerDay?: { [currency: string]: number };
           /**
@@ -621,8 +625,9 @@ export interface Config {
       environmentEndpoint?: string;
       /**
        * Additional S3 stores, each for certain namespaces. The backend reads an environment's files
-       * from the first store that matches the environment's S3 URL and allows its namespace.
-       * Default: none.
+       * from the first store that has the scheme, host and port of the environment's S3 URL, and
+       * allows its namespace and cluster. Otherwise, it uses the environment's own S3 server, or
+       * `artifacts.s3`. Default: none.
        */
       stores?: Array<{
         /**

@@ -263,22 +263,26 @@ spec:
                       type: string
                       description: >-
                         What happens if a gate is still undecided after `spec.timeouts.suspendGate`. With `Reject`, the
-                        gate expires and the run fails. With `Hold`, it keeps waiting. With `Escalate`, the people in
-                        `escalateTo` can decide too, for the same time again, and then it expires. Default: `Reject`.
+                        gate expires and the run fails. With `Hold`, it keeps waiting until the run's time limit. With
+                        `Escalate`, the people in `escalateTo` can decide too, for the same time again, and then it
+                        expires. Default: `Reject`.
                       enum: [Reject, Hold, Escalate]
                       default: Reject
                     escalateTo:
                       type: array
                       description: >-
                         The entity refs of the users and groups who become additional approvers after a gate's first
-                        deadline, if `onTimeout` is `Escalate`. If neither this list nor an approval floor names
-                        anybody, the gate expires instead.
+                        deadline, if `onTimeout` is `Escalate`. If you set `Escalate` and leave this list empty, the
+                        workload doesn't start. If an approval floor names approvers or its own `escalateTo`, entries
+                        that aren't among them are ignored.
                       maxItems: 16
                       x-kubernetes-list-type: set
                       items: *ref
                 timeouts:
                   type: object
-                  description: The time limits for running steps and for waiting at gates.
+                  description: >-
+                    The time limits for running steps and for waiting at gates. They don't apply in connected
+                    namespaces.
                   default: {}
                   properties:
                     execution:
@@ -721,7 +725,7 @@ spec:
                         description: >-
                           The approval rules in effect at this gate. They are the strictest combination of the spec and
                           the approval floors in Backstage's config and on the pipeline, and are fixed when the attempt
-                          starts.
+                          starts. In runs started outside Backstage, they are fixed when the gate opens.
                         required: [mode, requiredApprovals, allowSelfApproval, onTimeout, threshold, opaPolicy]
                         properties:
                           mode:
@@ -815,7 +819,8 @@ spec:
                             type: string
                             description: >-
                               The revision of the plugin's default policy that first evaluated this gate. If a plugin
-                              upgrade changes that policy while the gate waits, the new one can't auto-approve it.
+                              upgrade changes that policy while the gate waits, the new one can't auto-approve it,
+                              except in `Policy` mode.
                             maxLength: 128
                           decisionId:
                             type: string
