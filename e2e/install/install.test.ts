@@ -1,6 +1,14 @@
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import {
+  cp,
+  mkdir,
+  mkdtemp,
+  readdir,
+  readFile,
+  rm,
+  writeFile,
+} from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -51,6 +59,17 @@ afterAll(async () => {
     await ended;
   }
   await rm(portal, { recursive: true, force: true });
+});
+
+it('each package fits in a request that Verdaccio accepts by default', async () => {
+  // npm sends the tarball as Base64, together with the manifest and the README.
+  const limit = 10 * 1024 ** 2 - 100_000;
+  const files = (await readdir(tarballs)).filter(name => name.endsWith('.tgz'));
+  expect(files).not.toEqual([]);
+  for (const file of files) {
+    const { length } = await readFile(join(tarballs, file), 'base64');
+    expect(length, file).toBeLessThan(limit);
+  }
 });
 
 it(

@@ -25,7 +25,6 @@ async function git({ folder, port, supervisor, command, env }) {
 
 const REGISTRY = (storage, port) => `storage: ${storage}
 listen: 127.0.0.1:${port}
-max_body_size: 20mb
 packages:
   '@agent-workloads/*': { access: $all, publish: $all }
 log: { type: stdout, format: pretty, level: warn }
