@@ -88,7 +88,11 @@ it.each<[number, string]>([
   const create = api.store.createWorkflow({
     metadata: { namespace: 'demo', name: 'x' },
   });
-  await expect(create).rejects.toMatchObject({ name });
+  await expect(create).rejects.toMatchObject({
+    name,
+    message: 'creating Workflow x: refused',
+    cause: { statusCode: code },
+  });
   await api.close();
 });
 

@@ -48,6 +48,13 @@ export function readStatus(text: string): KubeStatus {
   return { message: text.slice(0, 300) || undefined };
 }
 
+const ERROR_TYPES: Partial<Record<number, new (message: string) => Error>> = {
+  400: InputError,
+  404: NotFoundError,
+  409: ConflictError,
+  422: InputError,
+};
+
 /**
  * Translates to Backstage errors. 401 and 403 concern the backend's service account, so they must
  * not reach users as such.
@@ -63,24 +70,17 @@ export function translateError(
       `${server} did not answer while ${operation}`,
       error,
     );
-  const explanation = `${operation}: ${formatKubeApiError(error)}`;
-  switch (error.statusCode) {
-    case 404:
-      return new NotFoundError(explanation, error);
-    case 409:
-      return new ConflictError(explanation, error);
-    case 400:
-    case 422:
-      return new InputError(explanation, error);
-    case 401:
-    case 403:
-      return new ForwardedError(
-        `The backend's service account isn't allowed to do this (${explanation}). Ask a cluster administrator to grant it`,
-        error,
-      );
-    default:
-      return new ServiceUnavailableError(explanation, error);
-  }
+  if (hasStatus(error, 401, 403))
+    return new ForwardedError(
+      `The backend's service account isn't allowed to do this (${operation}). Ask a cluster administrator to grant it`,
+      error,
+    );
+  const ErrorType = ERROR_TYPES[error.statusCode] ?? ServiceUnavailableError;
+  // Given to the constructor, the cause would add the API server's message a second time.
+  return Object.assign(
+    new ErrorType(`${operation}: ${formatKubeApiError(error)}`),
+    { cause: error },
+  );
 }
 
 /** Whether a `test` of a patch failed. Schema errors are 422 too, but only they name a kind. */
