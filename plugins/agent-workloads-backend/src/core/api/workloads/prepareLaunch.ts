@@ -105,6 +105,15 @@ export async function prepareLaunch(
   };
 }
 
+/** The other fields say who approves, and can make a connected namespace's rules stricter. */
+const IGNORED_APPROVAL_FIELDS = [
+  'mode',
+  'onTimeout',
+  'escalateTo',
+  'threshold',
+  'opaPolicy',
+] as const;
+
 /** Clients that launch in environments too send these fields, so a connected namespace doesn't refuse them. */
 function describeIgnoredFields(
   request: LaunchRequest,
@@ -114,15 +123,16 @@ function describeIgnoredFields(
     ...(request.owner && request.owner.toLowerCase() !== owner
       ? ['owner']
       : []),
-    ...(['approval', 'timeouts'] as const).filter(
-      field => Object.keys(request[field] ?? {}).length > 0,
-    ),
+    ...IGNORED_APPROVAL_FIELDS.filter(
+      field => request.approval?.[field] !== undefined,
+    ).map(field => `approval.${field}`),
+    ...(Object.keys(request.timeouts ?? {}).length > 0 ? ['timeouts'] : []),
   ];
   if (ignored.length === 0) return [];
   return [
     `These fields have no effect: ${ignored.join(
       ', ',
-    )}. In a connected namespace, app-config sets the owner and the approval rules, and the template sets the time limits`,
+    )}. In a connected namespace, app-config sets the owner, people decide every gate, and the template sets the time limits`,
   ];
 }
 
