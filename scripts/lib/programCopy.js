@@ -73,8 +73,10 @@ function removeUnused(cache) {
       console.log(`You can delete ${join(cache, name)}: it is an old version.`);
     else if (
       !fs.readdirSync(users).some(user => aliveRecord(join(users, user)))
-    )
+    ) {
+      console.log(`Removing ${join(cache, name)}: it is another version.`);
       fs.rmSync(join(cache, name), { recursive: true, force: true });
+    }
   }
 }
 
