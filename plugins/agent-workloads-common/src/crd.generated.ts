@@ -107,16 +107,16 @@ mustInclude?: string[]
  */
 allowSelfApproval?: boolean
 /**
- * What happens if a gate is still undecided after `spec.timeouts.suspendGate`. With `Reject`, the gate expires and the run fails. With `Hold`, it keeps waiting. With `Escalate`, the people in `escalateTo` can decide too, for the same time again, and then it expires. Default: `Reject`.
+ * What happens if a gate is still undecided after `spec.timeouts.suspendGate`. With `Reject`, the gate expires and the run fails. With `Hold`, it keeps waiting until the run's time limit. With `Escalate`, the people in `escalateTo` can decide too, for the same time again, and then it expires. Default: `Reject`.
  */
 onTimeout?: ("Reject" | "Hold" | "Escalate")
 /**
- * The entity refs of the users and groups who become additional approvers after a gate's first deadline, if `onTimeout` is `Escalate`. If neither this list nor an approval floor names anybody, the gate expires instead.
+ * The entity refs of the users and groups who become additional approvers after a gate's first deadline, if `onTimeout` is `Escalate`. If you set `Escalate` and leave this list empty, the workload doesn't start. If an approval floor names approvers or its own `escalateTo`, entries that aren't among them are ignored.
  */
 escalateTo?: string[]
 }
 /**
- * The time limits for running steps and for waiting at gates.
+ * The time limits for running steps and for waiting at gates. They don't apply in connected namespaces.
  */
 timeouts?: {
 /**
@@ -435,7 +435,7 @@ pipelineDigest?: string
  */
 mac: string
 /**
- * The approval rules in effect at this gate. They are the strictest combination of the spec and the approval floors in Backstage's config and on the pipeline, and are fixed when the attempt starts.
+ * The approval rules in effect at this gate. They are the strictest combination of the spec and the approval floors in Backstage's config and on the pipeline, and are fixed when the attempt starts. In runs started outside Backstage, they are fixed when the gate opens.
  */
 terms: {
 /**
@@ -496,7 +496,7 @@ engine: string
  */
 revision?: string
 /**
- * The revision of the plugin's default policy that first evaluated this gate. If a plugin upgrade changes that policy while the gate waits, the new one can't auto-approve it.
+ * The revision of the plugin's default policy that first evaluated this gate. If a plugin upgrade changes that policy while the gate waits, the new one can't auto-approve it, except in `Policy` mode.
  */
 shipped?: string
 /**

@@ -367,7 +367,7 @@ export const spec = {
           "Policies"
         ],
         "summary": "Save a pipeline's policy",
-        "description": "Validates and saves the pipeline's policy. The new policy also applies to gates that are already waiting. Returns 400 if one of its tests fails. Requires `agentworkload.pipeline.govern`.",
+        "description": "Validates and saves the pipeline's policy. The new policy also applies to gates that are already waiting, except for its auto-approval rules. After any change to `text`, these rules apply only to gates that open later, and never to the caller's own runs. Returns 400 if one of its tests fails. Requires `agentworkload.pipeline.govern`.",
         "requestBody": {
           "required": true,
           "content": {
@@ -828,7 +828,7 @@ export const spec = {
                       "resume",
                       "keep"
                     ],
-                    "description": "What to do with the auto-approval rule. `renew` moves its expiry date to 90 days from now. `remove` deletes it with its tests. `resume` reactivates it after it was paused because approvers disagreed with it too often. `keep` leaves it as it is, and clears its `needsReview` flag."
+                    "description": "What to do with the auto-approval rule. `renew` moves its expiry date to 90 days from now. `remove` deletes it with its tests. `resume` reactivates it after it was paused because approvers disagreed with it too often. `keep` clears its `needsReview` flag without changing its text. After `renew`, `resume` or `keep`, the rule applies only to gates that open later, and never to runs that you requested."
                   }
                 }
               }
@@ -1367,7 +1367,7 @@ export const spec = {
           "Manifests"
         ],
         "summary": "Preview applying manifests",
-        "description": "Reports what applying the manifests would do, using a Kubernetes server-side dry run. Changes nothing. Requires permission to apply in every affected namespace.",
+        "description": "Reports what applying the manifests would do, using a Kubernetes server-side dry run. Objects in a namespace that doesn't exist yet get no dry run, and are reported as `created`. Changes nothing. Requires permission to apply in every affected namespace.",
         "requestBody": {
           "required": true,
           "content": {
@@ -1414,7 +1414,7 @@ export const spec = {
           "Manifests"
         ],
         "summary": "Apply manifests",
-        "description": "Checks all manifests with a dry run, then applies them with server-side apply, ordered by kind. Stops at the first failure without rolling back, and reports the outcome for each object. Safe to repeat.",
+        "description": "Checks all manifests with a dry run, then applies them with server-side apply, ordered by kind. For a new environment, the Namespace and its RoleBindings are applied before the rest can be checked. Stops at the first failure without rolling back, and reports the outcome for each object. Safe to repeat.",
         "requestBody": {
           "required": true,
           "content": {
@@ -1800,7 +1800,7 @@ export const spec = {
           "Environments"
         ],
         "summary": "Preview network rules",
-        "description": "Returns the network rules that a new or existing environment would get, and warns about what they would block or leave open. Changes nothing, and contacts none of the endpoints.",
+        "description": "Says whether a new or existing environment would get the `strict` or the `legacy` network rules, and warns about what they would block or leave open. Changes nothing, and contacts none of the endpoints.",
         "requestBody": {
           "required": true,
           "content": {
@@ -1824,7 +1824,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "The network rules that the environment would get, with warnings about them.",
+            "description": "The network settings that the environment would get, with warnings about them.",
             "content": {
               "application/json": {
                 "schema": {
@@ -2138,7 +2138,7 @@ export const spec = {
             "name": "archived",
             "in": "query",
             "allowReserved": true,
-            "description": "If true, lists finished runs from the archive, including deleted workloads, instead of the workloads in the clusters.",
+            "description": "If true, lists the latest finished run of each workload from the archive, including deleted workloads, instead of the workloads in the clusters.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -3267,7 +3267,7 @@ export const spec = {
             "name": "follow",
             "in": "query",
             "allowReserved": true,
-            "description": "If true, keeps streaming new lines until the step ends.",
+            "description": "If true, keeps streaming new lines until the step ends. The connection is closed after 10 minutes without output.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -4732,7 +4732,7 @@ export const spec = {
           "Batches"
         ],
         "summary": "Run selected targets",
-        "description": "Launches or reruns a batch's pipeline for the catalog entities in `targets`, with the caller as the requester. Skips entities whose run is in progress. An entity can't run again if its run was rejected, its pull request was merged or closed, or a newer copy of the batch has taken it over. Its `message` in the response then says why.",
+        "description": "Launches or reruns a batch's pipeline for the catalog entities in `targets`, with the caller as the requester. Skips entities whose run is in progress. An entity can't run again if its run was rejected, its pull request was merged or closed, or a newer copy of the batch has taken it over. Nor can one whose run succeeded, unless its pull request has conflicts, fails checks, is behind its base branch or differs from what was approved. Its `message` in the response then says why.",
         "requestBody": {
           "required": true,
           "content": {
@@ -4887,7 +4887,7 @@ export const spec = {
           "Emergency stops"
         ],
         "summary": "Create an emergency stop",
-        "description": "Stops the runs of one pipeline, one environment or all environments. Once the call returns, nothing starts in that scope until the stop is released. If the scope is already stopped, returns the existing stop.",
+        "description": "Terminates the runs of one pipeline, one environment or all environments. Runs that only wait at a gate keep waiting. Once the call returns, Backstage starts and approves nothing in that scope until the stop is released. Workflows started directly in Argo are neither blocked nor terminated. If the scope is already stopped, returns the existing stop.",
         "requestBody": {
           "required": true,
           "content": {
@@ -5559,7 +5559,7 @@ export const spec = {
           },
           "replaceEdits": {
             "type": "boolean",
-            "description": "If true, overwrites manual edits made with `kubectl`. Fields that another tool manages are still protected."
+            "description": "If true, overwrites manual edits made with `kubectl`. Also replaces all values of a Secret whose `agent-workloads.io/secret-source` annotation has changed. Fields that another tool manages are still protected."
           }
         }
       },
@@ -5746,7 +5746,7 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "The names of the pipelines that can be launched in the environment."
+            "description": "The names of the pipelines in the environment's namespace. Cluster-wide pipelines aren't included."
           },
           "mayLaunch": {
             "type": "boolean",
@@ -5969,7 +5969,7 @@ export const spec = {
             "items": {
               "$ref": "#/components/schemas/SetupLine"
             },
-            "description": "Checks of the environment's current NetworkPolicies, including whether the backend trusts them to keep steps off the internet. If it doesn't, the default policy doesn't auto-approve runs that use a model before the gate."
+            "description": "Checks of the environment's current NetworkPolicies, including whether they are proven to keep steps off the internet. If they aren't, and the environment has `requireTrial`, the default policy doesn't auto-approve the actions of runs that use a model before the gate. Without `requireTrial`, it is only a warning."
           },
           "mayStart": {
             "type": "boolean",
@@ -6121,7 +6121,7 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "The external tools that manage the environment or pipeline in the cluster, such as `argocd-controller`. If there are any, Backstage doesn't apply edits, so make them through that tool."
+            "description": "The external tools that manage the environment or pipeline in the cluster, such as `argocd-controller`. If there are any, make edits through that tool. The edit form doesn't apply edits to such a pipeline. For an environment, it refuses only changes to fields that the tool owns."
           },
           "notInForm": {
             "type": "array",
@@ -6424,7 +6424,7 @@ export const spec = {
           },
           "connected": {
             "type": "boolean",
-            "description": "True if the pipeline is a team's existing Argo template in a namespace listed in `agentWorkloads.connectedNamespaces`. Its owner and approvers are then set in app-config, and it has no policy, budget or timeouts."
+            "description": "True if the pipeline is a team's existing Argo template in a namespace listed in `agentWorkloads.connectedNamespaces`. Its owner and approvers are then set in app-config, and Backstage gives it no pipeline policy, budget or timeouts. The platform policy can still block approval, but never auto-approves."
           },
           "mayChange": {
             "type": "boolean",
@@ -6436,7 +6436,7 @@ export const spec = {
           },
           "managedBy": {
             "type": "string",
-            "description": "The field manager of the GitOps tool that applies the pipeline, such as `argocd-controller`. Backstage neither changes nor removes such a pipeline. Editing it in Backstage only produces a manifest for you to commit."
+            "description": "The field manager of the GitOps tool that applies the pipeline, such as `argocd-controller`. Backstage does not remove such a pipeline, and its edit form only produces a manifest for you to commit."
           },
           "partOfEnvironment": {
             "type": "boolean",
@@ -6536,7 +6536,7 @@ export const spec = {
           },
           "onTimeout": {
             "type": "string",
-            "description": "What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting. `Escalate`: those in `escalateTo` can decide too, until a second deadline.",
+            "description": "What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting until the time limit of the run, which allows 7 days at gates by default (`agentWorkloads.reconciler.longestHoldSeconds`). `Escalate`: those in `escalateTo` can decide too, until a second deadline.",
             "enum": [
               "Reject",
               "Hold",
@@ -7464,7 +7464,7 @@ export const spec = {
               },
               "sentBack": {
                 "type": "boolean",
-                "description": "True if an approver sent the proposal back for revision, instead of rejecting it for good."
+                "description": "True if an approver sent the proposal back for revision, instead of rejecting it for good. `state` is then `Rejected`. Except for a request, the next attempt starts automatically. Approvers can send a workload back up to five times in a row."
               },
               "selection": {
                 "$ref": "#/components/schemas/Selection"
@@ -7635,7 +7635,7 @@ export const spec = {
       },
       "GateContext": {
         "type": "object",
-        "description": "What approvers review at a gate that has no agent proposal, such as a plain Argo suspend step: the run's parameters, and the outputs and files of earlier steps. Changes to them are detected with the gate's `evidenceDigest`. Secrets are masked.",
+        "description": "What approvers review at a gate that has no agent proposal, such as a plain Argo suspend step: the run's parameters, and the outputs and files of earlier steps. Changes to them are detected with the gate's `evidenceDigest`. Secrets that the backend knows, and common token formats, are masked. Other secrets are not.",
         "required": [
           "inputs",
           "parameters",
@@ -7727,7 +7727,7 @@ export const spec = {
                 },
                 "argoUrl": {
                   "type": "string",
-                  "description": "A link to the file in Argo's UI, if the backend isn't allowed to read it."
+                  "description": "A link to the file's step in Argo's UI, if the backend isn't allowed to read the file."
                 }
               }
             }
@@ -8033,7 +8033,7 @@ export const spec = {
           },
           "independent": {
             "type": "boolean",
-            "description": "True if the action depends on no other action in the proposal. If it is a Backstage action (`use` is set) and the policy allows it, the backend runs it without waiting for approvers to decide on the others."
+            "description": "True if the action depends on no other action in the proposal. If it is a Backstage action (`use` is set) and the policy allows it, the backend can run it before approvers decide on the others. That requires the mode `PolicyThenManual`, and that `agentWorkloads.approvals.withoutPeople` lists the action."
           },
           "parameters": {
             "type": "object",
@@ -8071,7 +8071,7 @@ export const spec = {
               },
               "ignoresFeedback": {
                 "type": "boolean",
-                "description": "True if approvers' comments can't influence the evidence file, for example because a fixed command generates it. The UI then doesn't offer to send the proposal back to the agent for revision."
+                "description": "True if approvers' comments can't influence the evidence file, for example because a fixed command generates it. If this is true for every action, the UI doesn't offer to send the proposal back for revision."
               },
               "warnings": {
                 "type": "array",
@@ -9158,7 +9158,7 @@ export const spec = {
           },
           "rejected": {
             "type": "integer",
-            "description": "The number of gates that people rejected."
+            "description": "The number of gates that people rejected or sent back."
           },
           "expired": {
             "type": "integer",
@@ -9781,7 +9781,7 @@ export const spec = {
         "properties": {
           "amountPerDay": {
             "type": "array",
-            "description": "The maximum amount of money that may be auto-approved in one day, for each currency. It limits the sum of the actions' `amount` parameters, such as the value of refunds.",
+            "description": "The maximum amount of money that may be auto-approved in one day, for each currency. It limits the sum of the actions' `amount` parameters, such as the value of refunds, or of the costs that the policy assigns instead. If any currency is listed, amounts in other currencies aren't auto-approved.",
             "items": {
               "type": "object",
               "required": [
@@ -9911,7 +9911,7 @@ export const spec = {
                       },
                       "sums": {
                         "type": "array",
-                        "description": "The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency.",
+                        "description": "The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency. If the policy assigns a cost to an action, that cost counts instead.",
                         "items": {
                           "type": "object",
                           "required": [
@@ -9965,7 +9965,7 @@ export const spec = {
                   },
                   "sums": {
                     "type": "array",
-                    "description": "The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency.",
+                    "description": "The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency. If the policy assigns a cost to an action, that cost counts instead.",
                     "items": {
                       "type": "object",
                       "required": [
@@ -10043,7 +10043,7 @@ export const spec = {
               },
               "people": {
                 "type": "array",
-                "description": "The entity refs of the auto-approval rule's authors: the users who proposed, accepted or changed it. The rule never approves runs that they started.",
+                "description": "The entity refs of the auto-approval rule's authors: the users who proposed, accepted, renewed or changed it. Saving an edited policy counts as changing all its rules. The rule never approves runs that they started.",
                 "items": {
                   "type": "string"
                 }
@@ -10051,7 +10051,7 @@ export const spec = {
               "since": {
                 "type": "string",
                 "format": "date-time",
-                "description": "When the auto-approval rule was created or last changed. It applies only to gates that opened later."
+                "description": "When the auto-approval rule was created or last changed, which includes any edit of the policy's text. It applies only to gates that opened later."
               },
               "week": {
                 "type": "object",
@@ -10067,7 +10067,7 @@ export const spec = {
                   },
                   "sums": {
                     "type": "array",
-                    "description": "The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency.",
+                    "description": "The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency. If the policy assigns a cost to an action, that cost counts instead.",
                     "items": {
                       "type": "object",
                       "required": [
@@ -10153,7 +10153,7 @@ export const spec = {
         "properties": {
           "free": {
             "type": "array",
-            "description": "The names of the action parameters for which the auto-approval rule accepts any value, such as `customer`. Other parameters must match values that people have approved before.",
+            "description": "The names of the action parameters for which the auto-approval rule accepts any value, such as `customer`. Other parameters must match values that people have approved before. A number must be between the lowest and the highest approved one.",
             "maxItems": 100,
             "items": {
               "type": "string",
@@ -10341,7 +10341,7 @@ export const spec = {
                     },
                     "isFree": {
                       "type": "boolean",
-                      "description": "True if the drafted auto-approval rule accepts any value for this action parameter. False if the value must match one that people have approved."
+                      "description": "True if the drafted auto-approval rule accepts any value for this action parameter. False if the value must match one that people have approved, or for a number, be within their range."
                     }
                   }
                 }
@@ -10478,7 +10478,7 @@ export const spec = {
               },
               "fromList": {
                 "type": "integer",
-                "description": "How many of the past actions counted in `approved` were approved from a list of gates, and not on the gate's own page. Such approvals may have been less careful, so they are weaker evidence for the drafted auto-approval rule."
+                "description": "How many of the past actions counted in `approved` were not approved on the gate's own page, but for example from a list of gates or through the API. Such approvals may have been less careful, so they are weaker evidence for the drafted auto-approval rule."
               },
               "people": {
                 "type": "integer",
@@ -10840,7 +10840,7 @@ export const spec = {
                 "type": "integer",
                 "minimum": 30,
                 "maximum": 604800,
-                "description": "How many seconds each gate waits for a decision. Default: 1800, or in a batch the pipeline's `gateSeconds`."
+                "description": "How many seconds each gate waits for a decision. Default: 1800. In a batch, the default is the pipeline's `gateSeconds`, or else `agentWorkloads.defaults.gateSeconds`."
               }
             }
           }
@@ -11197,7 +11197,7 @@ export const spec = {
       },
       "EmergencyStop": {
         "type": "object",
-        "description": "An emergency stop, which terminates running work in one pipeline, one environment or everywhere, and blocks launches, approvals and actions there until it is released. Runs that only wait at a gate keep waiting.",
+        "description": "An emergency stop, which terminates running work in one pipeline, one environment or everywhere, and blocks launches, approvals and actions there until it is released. Runs that only wait at a gate keep waiting. Runs started directly in Argo keep running, but their gates cannot be approved.",
         "required": [
           "id",
           "scope",
@@ -11231,7 +11231,7 @@ export const spec = {
           },
           "state": {
             "type": "string",
-            "description": "`Draining`: the stop is active, but pods or runs in its scope may still be running. `Stopped`: it is active, and they have all ended. `Released`: it was lifted.",
+            "description": "`Draining`: the stop is active, but pods or runs in its scope may still be running. `Stopped`: it is active, and they have all ended, except runs that wait at a gate or were started directly in Argo. `Released`: it was lifted.",
             "enum": [
               "Draining",
               "Stopped",
@@ -11240,7 +11240,7 @@ export const spec = {
           },
           "remainingPods": {
             "type": "integer",
-            "description": "The number of pods in the stop's scope that haven't ended yet. Counts only workloads that the caller may read. Absent if unknown."
+            "description": "The number of pods in the stop's scope that haven't ended yet. Counts only workloads that the caller may read, and no runs started directly in Argo. Absent if unknown."
           },
           "notStopped": {
             "type": "array",
@@ -11781,7 +11781,7 @@ export const spec = {
             "properties": {
               "change": {
                 "type": "string",
-                "description": "Why the caller can't update the schedule. Absent if they can."
+                "description": "Why the caller can't update the schedule. Absent if they can, even if they may only pause it because they lack `agentworkload.create`."
               },
               "delete": {
                 "type": "string",
@@ -11920,14 +11920,14 @@ export const spec = {
           },
           "inputs": {
             "type": "array",
-            "description": "The input parameters that the step received.",
+            "description": "The input parameters that the step received. Values are truncated to 4,096 characters.",
             "items": {
               "$ref": "#/components/schemas/Parameter"
             }
           },
           "outputs": {
             "type": "array",
-            "description": "The output parameters that the step produced.",
+            "description": "The output parameters that the step produced. Values are truncated to 4,096 characters.",
             "items": {
               "$ref": "#/components/schemas/Parameter"
             }
@@ -12216,7 +12216,7 @@ export const spec = {
           },
           "argoUrl": {
             "type": "string",
-            "description": "A link to the file in Argo's UI, if the backend isn't allowed to read it."
+            "description": "A link to the file's step in Argo's UI, if the backend isn't allowed to read the file."
           }
         }
       }

@@ -146,7 +146,7 @@ paths:
       operationId: putPolicy
       tags: [Policies]
       summary: Save a pipeline's policy
-      description: Validates and saves the pipeline's policy. The new policy also applies to gates that are already waiting. Returns 400 if one of its tests fails. Requires `agentworkload.pipeline.govern`.
+      description: Validates and saves the pipeline's policy. The new policy also applies to gates that are already waiting, except for its auto-approval rules. After any change to `text`, these rules apply only to gates that open later, and never to the caller's own runs. Returns 400 if one of its tests fails. Requires `agentworkload.pipeline.govern`.
       requestBody:
         required: true
         content:
@@ -272,7 +272,7 @@ paths:
               required: [rule, change]
               properties:
                 rule: { type: string, maxLength: 48, description: The name of the auto-approval rule to change. }
-                change: { type: string, enum: [renew, remove, resume, keep], description: 'What to do with the auto-approval rule. `renew` moves its expiry date to 90 days from now. `remove` deletes it with its tests. `resume` reactivates it after it was paused because approvers disagreed with it too often. `keep` leaves it as it is, and clears its `needsReview` flag.' }
+                change: { type: string, enum: [renew, remove, resume, keep], description: 'What to do with the auto-approval rule. `renew` moves its expiry date to 90 days from now. `remove` deletes it with its tests. `resume` reactivates it after it was paused because approvers disagreed with it too often. `keep` clears its `needsReview` flag without changing its text. After `renew`, `resume` or `keep`, the rule applies only to gates that open later, and never to runs that you requested.' }
       responses: *rules
   /pipelines/{cluster}/{namespace}/{name}/rules/offer:
     parameters: [*cluster, *namespace, *pipelineName]
@@ -414,7 +414,7 @@ paths:
       operationId: planManifests
       tags: [Manifests]
       summary: Preview applying manifests
-      description: Reports what applying the manifests would do, using a Kubernetes server-side dry run. Changes nothing. Requires permission to apply in every affected namespace.
+      description: Reports what applying the manifests would do, using a Kubernetes server-side dry run. Objects in a namespace that doesn't exist yet get no dry run, and are reported as `created`. Changes nothing. Requires permission to apply in every affected namespace.
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ManifestRequest' } } } }
       responses:
         '200':
@@ -427,7 +427,7 @@ paths:
       operationId: applyManifests
       tags: [Manifests]
       summary: Apply manifests
-      description: Checks all manifests with a dry run, then applies them with server-side apply, ordered by kind. Stops at the first failure without rolling back, and reports the outcome for each object. Safe to repeat.
+      description: Checks all manifests with a dry run, then applies them with server-side apply, ordered by kind. For a new environment, the Namespace and its RoleBindings are applied before the rest can be checked. Stops at the first failure without rolling back, and reports the outcome for each object. Safe to repeat.
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ManifestRequest' } } } }
       responses:
         '200':
@@ -550,7 +550,7 @@ paths:
       operationId: previewEnvironmentNetwork
       tags: [Environments]
       summary: Preview network rules
-      description: Returns the network rules that a new or existing environment would get, and warns about what they would block or leave open. Changes nothing, and contacts none of the endpoints.
+      description: Says whether a new or existing environment would get the `strict` or the `legacy` network rules, and warns about what they would block or leave open. Changes nothing, and contacts none of the endpoints.
       requestBody:
         required: true
         content:
@@ -563,7 +563,7 @@ paths:
                 values: { type: object, additionalProperties: true, description: "The settings of the environment to preview, such as `allowedHosts` or `proxyUrl`, named as in the values of the `pipeline-environment` software template. Omitted settings default to the cluster's values in `agentWorkloads.provisioning.sharedServices`." }
       responses:
         '200':
-          description: "The network rules that the environment would get, with warnings about them."
+          description: "The network settings that the environment would get, with warnings about them."
           content: { application/json: { schema: { $ref: '#/components/schemas/NetworkPreview' } } }
         default: { $ref: '#/components/responses/Error' }
   /environments/{cluster}/{namespace}/trial:
@@ -614,7 +614,7 @@ paths:
         - { name: sort, in: query, allowReserved: true, description: The field to sort by. A leading `-` sorts in descending order., schema: { type: string, enum: [created, -created, name, -name, owner, -owner, pipeline, -pipeline, state, -state, deadline, -deadline], default: -created } }
         - { name: cursor, in: query, allowReserved: true, description: The `nextCursor` of the previous page. Omit it to get the first page., schema: { type: string, maxLength: 1024 } }
         - { name: limit, in: query, allowReserved: true, description: The maximum number of items on a page., schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
-        - { name: archived, in: query, allowReserved: true, description: 'If true, lists finished runs from the archive, including deleted workloads, instead of the workloads in the clusters.', schema: { type: boolean, default: false } }
+        - { name: archived, in: query, allowReserved: true, description: 'If true, lists the latest finished run of each workload from the archive, including deleted workloads, instead of the workloads in the clusters.', schema: { type: boolean, default: false } }
         - { name: groupBatches, in: query, allowReserved: true, description: 'If true, lists only one workload of each batch (a set of workloads that run one pipeline for many catalog entities), so that a UI can show the batch as one row. `batches` and `total` in the response still count all workloads.', schema: { type: boolean } }
       responses:
         '200':
@@ -888,7 +888,7 @@ paths:
       description: Streams a step's log from its pod, or from Argo's log archive. Known secrets and common token formats are masked, and very long lines are truncated. Lines that start with `[portal:` are notes added by the backend.
       parameters:
         - { name: container, in: query, allowReserved: true, description: The container of the step's pod whose log to read., schema: { type: string, maxLength: 63, default: main } }
-        - { name: follow, in: query, allowReserved: true, description: 'If true, keeps streaming new lines until the step ends.', schema: { type: boolean, default: false } }
+        - { name: follow, in: query, allowReserved: true, description: 'If true, keeps streaming new lines until the step ends. The connection is closed after 10 minutes without output.', schema: { type: boolean, default: false } }
         - { name: tail, in: query, allowReserved: true, description: 'Returns only this many lines from the end of the log, and at most 8 MiB of an archived log.', schema: { type: integer, minimum: 1, maximum: 100000 } }
         - { name: download, in: query, allowReserved: true, description: 'If true, tells the browser to save the response as a file instead of displaying it.', schema: { type: boolean, default: false } }
       responses:
@@ -1298,7 +1298,7 @@ paths:
       operationId: runBatchTargets
       tags: [Batches]
       summary: Run selected targets
-      description: "Launches or reruns a batch's pipeline for the catalog entities in `targets`, with the caller as the requester. Skips entities whose run is in progress. An entity can't run again if its run was rejected, its pull request was merged or closed, or a newer copy of the batch has taken it over. Its `message` in the response then says why."
+      description: "Launches or reruns a batch's pipeline for the catalog entities in `targets`, with the caller as the requester. Skips entities whose run is in progress. An entity can't run again if its run was rejected, its pull request was merged or closed, or a newer copy of the batch has taken it over. Nor can one whose run succeeded, unless its pull request has conflicts, fails checks, is behind its base branch or differs from what was approved. Its `message` in the response then says why."
       requestBody:
         required: true
         content:
@@ -1349,7 +1349,7 @@ paths:
       operationId: createEmergencyStop
       tags: [Emergency stops]
       summary: Create an emergency stop
-      description: Stops the runs of one pipeline, one environment or all environments. Once the call returns, nothing starts in that scope until the stop is released. If the scope is already stopped, returns the existing stop.
+      description: Terminates the runs of one pipeline, one environment or all environments. Runs that only wait at a gate keep waiting. Once the call returns, Backstage starts and approves nothing in that scope until the stop is released. Workflows started directly in Argo are neither blocked nor terminated. If the scope is already stopped, returns the existing stop.
       requestBody:
         required: true
         content:
@@ -1547,7 +1547,7 @@ components:
             labelSelector: { type: string, minLength: 1, maxLength: 512, description: A Kubernetes label selector for the objects that may be pruned. }
             data: { type: string, enum: [keep, delete], description: 'What happens to the data of a StatefulSet, such as a database, that is no longer in `manifests`. `keep` keeps the StatefulSet and objects with the same name, such as its Service. `delete` deletes it with its volumes. By default, it is deleted and its volumes are kept.' }
           description: "If set, also deletes objects that the caller applied earlier and that are no longer in `manifests`. It affects only objects in the same namespaces that match `labelSelector`. Users with `agentworkload.manifest.apply` also prune each other's objects."
-        replaceEdits: { type: boolean, description: 'If true, overwrites manual edits made with `kubectl`. Fields that another tool manages are still protected.' }
+        replaceEdits: { type: boolean, description: 'If true, overwrites manual edits made with `kubectl`. Also replaces all values of a Secret whose `agent-workloads.io/secret-source` annotation has changed. Fields that another tool manages are still protected.' }
     ManifestResult:
       type: object
       description: What applying manifests did, or would do in a dry run.
@@ -1604,7 +1604,7 @@ components:
         system: { type: string, description: The entity ref of the catalog system that the environment belongs to. }
         bucket: { type: string, description: The S3 bucket in which the environment's runs store their artifacts. }
         external: { type: boolean, description: "True if the environment's catalog entity is registered from a repository, instead of being generated from the cluster." }
-        pipelines: { type: array, items: { type: string }, description: The names of the pipelines that can be launched in the environment. }
+        pipelines: { type: array, items: { type: string }, description: The names of the pipelines in the environment's namespace. Cluster-wide pipelines aren't included. }
         mayLaunch: { type: boolean, description: Whether the caller may launch workloads in the environment. }
         mayChange: { type: boolean, description: Whether the caller may change and test the environment. Returned only by `GET /environments`. }
         mayAddPipeline: { type: boolean, description: Whether the caller may add a pipeline to the environment. Returned only by `GET /environments`. }
@@ -1670,7 +1670,7 @@ components:
         state: { type: string, enum: [NotRun, Running, Succeeded, Failed], description: "The state of the latest trial run, a Workflow that tests the environment's services and network isolation. Poll while it is `Running`." }
         startedAt: { type: string, format: date-time, description: "When the latest trial run started." }
         checks: { type: array, items: { $ref: '#/components/schemas/SetupLine' }, description: 'The result of each test in the trial run, such as whether a pod can reach S3. Empty until the trial run has ended.' }
-        network: { type: array, items: { $ref: '#/components/schemas/SetupLine' }, description: "Checks of the environment's current NetworkPolicies, including whether the backend trusts them to keep steps off the internet. If it doesn't, the default policy doesn't auto-approve runs that use a model before the gate." }
+        network: { type: array, items: { $ref: '#/components/schemas/SetupLine' }, description: "Checks of the environment's current NetworkPolicies, including whether they are proven to keep steps off the internet. If they aren't, and the environment has `requireTrial`, the default policy doesn't auto-approve the actions of runs that use a model before the gate. Without `requireTrial`, it is only a warning." }
         mayStart: { type: boolean, description: "Whether the caller may test the environment's services and network isolation with `startEnvironmentTrial`." }
     NetworkPreview:
       type: object
@@ -1716,7 +1716,7 @@ components:
         answers: { type: object, additionalProperties: true, description: "The current settings of the environment or pipeline, keyed by the field names of the software template in `template`. Use them to prefill that template's form." }
         values: { type: object, additionalProperties: true, description: "Settings of an existing environment that its edit form has no field for, such as `storageClass`. You don't need to send them back, because the software template that applies the edit reads and keeps them itself. Absent for pipelines." }
         basis: { type: string, description: 'A hash of the current settings of the environment or pipeline. Pass it as the parameter `basis` to the software template in `template`, which then refuses the edit if somebody has changed the settings in the meantime.' }
-        managers: { type: array, items: { type: string }, description: "The external tools that manage the environment or pipeline in the cluster, such as `argocd-controller`. If there are any, Backstage doesn't apply edits, so make them through that tool." }
+        managers: { type: array, items: { type: string }, description: "The external tools that manage the environment or pipeline in the cluster, such as `argocd-controller`. If there are any, make edits through that tool. The edit form doesn't apply edits to such a pipeline. For an environment, it refuses only changes to fields that the tool owns." }
         notInForm: { type: array, items: { type: string }, description: "Customizations of the environment or pipeline that its edit form can't represent, such as a step added with `kubectl`, as text for display. Show them as a warning, because submitting the form overwrites them." }
         missing: { type: array, items: { type: string }, description: "Kubernetes objects that the environment needs, but that were deleted from the cluster, such as `NetworkPolicy default-deny`. Submitting the environment's edit form recreates them." }
         locked: { type: boolean, description: 'True if the caller may not edit the pipeline, which requires being its author, belonging to its owner, or having `agentworkload.pipeline.govern`. Absent if a GitOps tool manages it.' }
@@ -1791,10 +1791,10 @@ components:
         dependencyOf: { type: array, items: { type: string }, description: The entity refs of the catalog components that depend on the pipeline. }
         targetParameter: { type: string, description: "The name of the pipeline parameter that takes the entity ref of the catalog component to work on, such as `component:default/shop`. That component's owner must approve the run. Absent if the pipeline doesn't work on a component." }
         launchable: { type: boolean, description: True if the pipeline is also offered as a software template in the catalog. }
-        connected: { type: boolean, description: "True if the pipeline is a team's existing Argo template in a namespace listed in `agentWorkloads.connectedNamespaces`. Its owner and approvers are then set in app-config, and it has no policy, budget or timeouts." }
+        connected: { type: boolean, description: "True if the pipeline is a team's existing Argo template in a namespace listed in `agentWorkloads.connectedNamespaces`. Its owner and approvers are then set in app-config, and Backstage gives it no pipeline policy, budget or timeouts. The platform policy can still block approval, but never auto-approves." }
         mayChange: { type: boolean, description: 'Whether the caller may change the pipeline, as its author, as a member of its owner, or with `agentworkload.pipeline.govern`. If `partOfEnvironment` is true, whether they may change the environment.' }
         mayRemove: { type: boolean, description: Whether the caller may remove the pipeline. }
-        managedBy: { type: string, description: 'The field manager of the GitOps tool that applies the pipeline, such as `argocd-controller`. Backstage neither changes nor removes such a pipeline. Editing it in Backstage only produces a manifest for you to commit.' }
+        managedBy: { type: string, description: 'The field manager of the GitOps tool that applies the pipeline, such as `argocd-controller`. Backstage does not remove such a pipeline, and its edit form only produces a manifest for you to commit.' }
         partOfEnvironment: { type: boolean, description: 'True if the pipeline was installed with its environment, and is changed and removed with it.' }
         forPrograms: { type: boolean, description: 'True if the pipeline is meant to be launched by API clients, and not by people in the UI.' }
         external: { type: boolean, description: "True if the pipeline's catalog entity is registered from a repository, instead of being generated from the cluster." }
@@ -1820,7 +1820,7 @@ components:
         requiredApprovals: { type: integer, minimum: 1, maximum: 10, description: "How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)." }
         mustInclude: { type: array, description: The entity refs of groups from each of which at least one member must approve., maxItems: 12, items: { type: string, maxLength: 253 } }
         allowSelfApproval: { type: boolean, description: Whether the requester may approve their own run. It takes effect only if app-config allows it and the pipeline doesn't forbid it. }
-        onTimeout: { type: string, description: 'What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting. `Escalate`: those in `escalateTo` can decide too, until a second deadline.', enum: [Reject, Hold, Escalate] }
+        onTimeout: { type: string, description: 'What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting until the time limit of the run, which allows 7 days at gates by default (`agentWorkloads.reconciler.longestHoldSeconds`). `Escalate`: those in `escalateTo` can decide too, until a second deadline.', enum: [Reject, Hold, Escalate] }
         escalateTo: { type: array, maxItems: 16, description: 'The entity refs of the users and groups who can also decide after the first deadline, if `onTimeout` is `Escalate`.', items: { type: string, maxLength: 253 } }
         threshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
         opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%." }
@@ -2091,7 +2091,7 @@ components:
             state: { type: string, enum: [Approved, Answered, Rejected, TimedOut], description: "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that nobody decided in time." }
             by: { type: array, items: { type: string }, description: 'Who decided: the entity refs of users, or `policy` for an automatic decision.' }
             comment: { type: string, description: "The explanation of the outcome: the approvers' comments joined by line breaks, the rejecting user's comment, or the policy's reason." }
-            sentBack: { type: boolean, description: 'True if an approver sent the proposal back for revision, instead of rejecting it for good.' }
+            sentBack: { type: boolean, description: 'True if an approver sent the proposal back for revision, instead of rejecting it for good. `state` is then `Rejected`. Except for a request, the next attempt starts automatically. Approvers can send a workload back up to five times in a row.' }
             selection: { $ref: '#/components/schemas/Selection' }
             actionVerdicts: { type: string, description: "The policy's verdicts for an approved gate, as one letter per action: `a` (allow), `r` (review) or `d` (deny). An action counts as denied if it was when any approval was given. Denied actions must not run. Absent if none was denied." }
         decisions: { type: array, description: The decisions that users have submitted at this gate., items: { $ref: '#/components/schemas/Decision' } }
@@ -2136,7 +2136,7 @@ components:
         when: { type: string, description: "The step's Argo `when` expression, as written in the template. Absent if it has none, or if the decision alone determines its result." }
     GateContext:
       type: object
-      description: "What approvers review at a gate that has no agent proposal, such as a plain Argo suspend step: the run's parameters, and the outputs and files of earlier steps. Changes to them are detected with the gate's `evidenceDigest`. Secrets are masked."
+      description: "What approvers review at a gate that has no agent proposal, such as a plain Argo suspend step: the run's parameters, and the outputs and files of earlier steps. Changes to them are detected with the gate's `evidenceDigest`. Secrets that the backend knows, and common token formats, are masked. Other secrets are not."
       required: [inputs, parameters, outputs, files, previousSteps]
       properties:
         suspend: { $ref: '#/components/schemas/SuspendDetails' }
@@ -2165,7 +2165,7 @@ components:
               file: { type: string, description: "The file's path within the Argo artifact, if the artifact is a directory or an archive." }
               text: { type: string, description: 'The content of the file that the earlier step stored, if it is a text file.' }
               problem: { type: string, description: Why the file's content is missing or truncated. }
-              argoUrl: { type: string, description: "A link to the file in Argo's UI, if the backend isn't allowed to read it." }
+              argoUrl: { type: string, description: "A link to the file's step in Argo's UI, if the backend isn't allowed to read the file." }
         previousSteps:
           type: array
           description: The steps right before the gate that have a log.
@@ -2250,7 +2250,7 @@ components:
         description: { type: string, description: Further details that approvers should know about the action. }
         kind: { type: string, description: 'The type of action as declared by the agent, such as `refund` or the name of a tool. Policies and auto-approval rules can match on it, so the step that executes the action must use it to choose what to run.' }
         use: { type: string, description: 'The ID of a Backstage action, such as `scaffolder:execute-template`. If set, the backend runs the action itself, with `parameters` as its input.' }
-        independent: { type: boolean, description: 'True if the action depends on no other action in the proposal. If it is a Backstage action (`use` is set) and the policy allows it, the backend runs it without waiting for approvers to decide on the others.' }
+        independent: { type: boolean, description: 'True if the action depends on no other action in the proposal. If it is a Backstage action (`use` is set) and the policy allows it, the backend can run it before approvers decide on the others. That requires the mode `PolicyThenManual`, and that `agentWorkloads.approvals.withoutPeople` lists the action.' }
         parameters: { type: object, additionalProperties: true, description: "The action's input, which is passed to whatever executes it." }
         schema: { type: object, additionalProperties: true, description: 'A JSON Schema for `parameters`. Approvers can edit the parameters that it describes with simple keywords, such as `type` and `enum`.' }
         evidence:
@@ -2262,7 +2262,7 @@ components:
             sha256: { type: string, description: 'The SHA-256 checksum that the file must have, in hexadecimal.' }
             command: { type: string, description: 'The command that generated the evidence file, such as a codemod. If the file is a diff, approvers see the command with it.' }
             prompt: { type: string, description: 'The prompt from which an agent generated the evidence file. If the file is a diff and `command` is absent, approvers see the prompt with it.' }
-            ignoresFeedback: { type: boolean, description: "True if approvers' comments can't influence the evidence file, for example because a fixed command generates it. The UI then doesn't offer to send the proposal back to the agent for revision." }
+            ignoresFeedback: { type: boolean, description: "True if approvers' comments can't influence the evidence file, for example because a fixed command generates it. If this is true for every action, the UI doesn't offer to send the proposal back for revision." }
             warnings: { type: array, description: "Warnings from the proposing step about what may go wrong once the action is approved. Approvers see them on the gate's page.", items: { type: string } }
             failedCheck:
               type: object
@@ -2566,7 +2566,7 @@ components:
         byPolicy: { type: integer, description: The number of gates that the policy approved or rejected automatically. }
         approved: { type: integer, description: The number of gates that people approved. }
         answered: { type: integer, description: The number of gates at which people supplied a suspend step's outputs. Absent if zero. }
-        rejected: { type: integer, description: The number of gates that people rejected. }
+        rejected: { type: integer, description: The number of gates that people rejected or sent back. }
         expired: { type: integer, description: The number of gates at which nobody decided before the deadline. }
         medianSeconds: { type: integer, description: 'The median time that people took to decide, in seconds. Absent if they decided no gate.' }
         p95Seconds: { type: integer, description: 'The 95th percentile of the time that people took to decide, in seconds. Absent if they decided no gate.' }
@@ -2768,7 +2768,7 @@ components:
       properties:
         amountPerDay:
           type: array
-          description: "The maximum amount of money that may be auto-approved in one day, for each currency. It limits the sum of the actions' `amount` parameters, such as the value of refunds."
+          description: "The maximum amount of money that may be auto-approved in one day, for each currency. It limits the sum of the actions' `amount` parameters, such as the value of refunds, or of the costs that the policy assigns instead. If any currency is listed, amounts in other currencies aren't auto-approved."
           items: &money
             type: object
             required: [value, currency]
@@ -2811,7 +2811,7 @@ components:
                   required: [actions, sums]
                   properties:
                     actions: { type: integer, description: The number of actions that were auto-approved. }
-                    sums: { type: array, description: 'The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency.', items: *money }
+                    sums: { type: array, description: 'The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency. If the policy assigns a cost to an action, that cost counts instead.', items: *money }
         teamRules: { type: array, description: The auto-approval rules in the pipeline's policy., items: { $ref: '#/components/schemas/TeamRule' } }
         autoApprovals:
           type: object
@@ -2832,8 +2832,8 @@ components:
             title: { type: string, description: 'What the auto-approval rule approves, as text for display, such as "Auto-approve refunds up to 100 EUR".' }
             until: { type: string, description: 'The last day on which the auto-approval rule applies, as `YYYY-MM-DD`. `changeRule` can renew a saved rule.' }
             state: { type: string, enum: [counts, ended, unknownAuthor, noFrame, paused], description: 'Whether the auto-approval rule is in effect. `counts`: it is active. `ended`: it has expired. `unknownAuthor`: the policy was changed outside Backstage, so the rule is inactive until somebody saves the policy in Backstage. `noFrame`: the platform policy allows no auto-approval rules. `paused`: approvers disagreed with it too often, and it is inactive until somebody resumes it.' }
-            people: { type: array, description: "The entity refs of the auto-approval rule's authors: the users who proposed, accepted or changed it. The rule never approves runs that they started.", items: { type: string } }
-            since: { type: string, format: date-time, description: When the auto-approval rule was created or last changed. It applies only to gates that opened later. }
+            people: { type: array, description: "The entity refs of the auto-approval rule's authors: the users who proposed, accepted, renewed or changed it. Saving an edited policy counts as changing all its rules. The rule never approves runs that they started.", items: { type: string } }
+            since: { type: string, format: date-time, description: "When the auto-approval rule was created or last changed, which includes any edit of the policy's text. It applies only to gates that opened later." }
             week: *passed
             examples: { type: array, description: "Examples of gates at which this auto-approval rule approved actions in the last seven days. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`.", items: { $ref: '#/components/schemas/GateLink' } }
             gates: { type: array, description: "The most recent of the manually approved gates on which this auto-approval rule was based. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`.", items: { $ref: '#/components/schemas/GateLink' } }
@@ -2853,7 +2853,7 @@ components:
       description: 'Options that control which actions a drafted auto-approval rule approves, and up to which limits. Send them as `choices` to `previewRule`, and again to `takeOffer` to save the rule. The backend chooses values for omitted fields.'
       additionalProperties: false
       properties:
-        free: { type: array, description: 'The names of the action parameters for which the auto-approval rule accepts any value, such as `customer`. Other parameters must match values that people have approved before.', maxItems: 100, items: { type: string, maxLength: 1024 } }
+        free: { type: array, description: 'The names of the action parameters for which the auto-approval rule accepts any value, such as `customer`. Other parameters must match values that people have approved before. A number must be between the lowest and the highest approved one.', maxItems: 100, items: { type: string, maxLength: 1024 } }
         combinations: { type: array, description: 'Selects the sets of parameter values that the auto-approval rule approves, such as refunds with `method: "card"`. Use IDs from `combinations` in the response of `previewRule`. The IDs change when `free` changes.', maxItems: 100, items: { type: string, maxLength: 80 } }
         suggested: { type: boolean, description: 'If true, the auto-approval rule covers the parameter values that people have routinely approved. Otherwise, it starts from the values of the action in `actionId`, and adds the routine ones only if it is the first rule for such actions with an amount of money. `combinations` overrides this selection.' }
         limit: { type: number, description: 'The highest amount of money that the auto-approval rule approves for a single action, in the currency of the example action, such as `100` for refunds up to 100 EUR.' }
@@ -2910,7 +2910,7 @@ components:
                 required: [name, isFree]
                 properties:
                   name: { type: string, description: The name of the parameter in the action's `parameters`. }
-                  isFree: { type: boolean, description: True if the drafted auto-approval rule accepts any value for this action parameter. False if the value must match one that people have approved. }
+                  isFree: { type: boolean, description: "True if the drafted auto-approval rule accepts any value for this action parameter. False if the value must match one that people have approved, or for a number, be within their range." }
             combinations:
               type: array
               description: 'Up to 100 sets of parameter values that people have approved together in one action, such as `method: "card"` with `reason: "late"`. The drafted auto-approval rule approves only those with `isSelected`. To select others, pass their IDs as `choices.combinations` to `previewRule`.'
@@ -2956,7 +2956,7 @@ components:
                       value: { type: string, description: 'The amount of money as a decimal string, such as `20.00`.' }
                       currency: { type: string, description: 'The currency code of the amount, such as `EUR`.' }
                   gate: { $ref: '#/components/schemas/GateLink' }
-            fromList: { type: integer, description: "How many of the past actions counted in `approved` were approved from a list of gates, and not on the gate's own page. Such approvals may have been less careful, so they are weaker evidence for the drafted auto-approval rule." }
+            fromList: { type: integer, description: "How many of the past actions counted in `approved` were not approved on the gate's own page, but for example from a list of gates or through the API. Such approvals may have been less careful, so they are weaker evidence for the drafted auto-approval rule." }
             people: { type: integer, description: The number of different users who approved the past actions that the drafted auto-approval rule matches. }
             days: { type: integer, description: "How many days of the pipeline's history the drafted auto-approval rule was tested against, including today. The test covers at most 90 days and 2,000 gates." }
             gates: { type: integer, description: 'The number of past gates that people decided, and that the drafted auto-approval rule was tested against. `spared` says how many of them it would have approved.' }
@@ -3046,7 +3046,7 @@ components:
           description: Time limits for the run and for its gates. Ignored in namespaces listed in `agentWorkloads.connectedNamespaces`.
           properties:
             execution: { type: integer, minimum: 30, maximum: 86400, description: "How many seconds the run may take, not counting time at gates. Default: the pipeline's `runSeconds`, or else 1800." }
-            suspendGate: { type: integer, minimum: 30, maximum: 604800, description: "How many seconds each gate waits for a decision. Default: 1800, or in a batch the pipeline's `gateSeconds`." }
+            suspendGate: { type: integer, minimum: 30, maximum: 604800, description: "How many seconds each gate waits for a decision. Default: 1800. In a batch, the default is the pipeline's `gateSeconds`, or else `agentWorkloads.defaults.gateSeconds`." }
     BatchRequest:
       type: object
       additionalProperties: false
@@ -3149,7 +3149,7 @@ components:
         reason: { type: string, minLength: 1, maxLength: 500, description: Why the emergency stop is needed. It is shown to affected users. }
     EmergencyStop:
       type: object
-      description: 'An emergency stop, which terminates running work in one pipeline, one environment or everywhere, and blocks launches, approvals and actions there until it is released. Runs that only wait at a gate keep waiting.'
+      description: 'An emergency stop, which terminates running work in one pipeline, one environment or everywhere, and blocks launches, approvals and actions there until it is released. Runs that only wait at a gate keep waiting. Runs started directly in Argo keep running, but their gates cannot be approved.'
       required: [id, scope, reason, by, at, state, notStopped, canRelease]
       properties:
         id: { type: string, description: 'The ID of the stop, for use in the routes under `/emergency-stops/{id}`.' }
@@ -3157,8 +3157,8 @@ components:
         reason: { type: string, description: Why the emergency stop is needed. It is shown to affected users. }
         by: { type: string, description: The entity ref of the user who created the stop. }
         at: { type: string, format: date-time, description: When the emergency stop was created. }
-        state: { type: string, description: '`Draining`: the stop is active, but pods or runs in its scope may still be running. `Stopped`: it is active, and they have all ended. `Released`: it was lifted.', enum: [Draining, Stopped, Released] }
-        remainingPods: { type: integer, description: The number of pods in the stop's scope that haven't ended yet. Counts only workloads that the caller may read. Absent if unknown. }
+        state: { type: string, description: '`Draining`: the stop is active, but pods or runs in its scope may still be running. `Stopped`: it is active, and they have all ended, except runs that wait at a gate or were started directly in Argo. `Released`: it was lifted.', enum: [Draining, Stopped, Released] }
+        remainingPods: { type: integer, description: "The number of pods in the stop's scope that haven't ended yet. Counts only workloads that the caller may read, and no runs started directly in Argo. Absent if unknown." }
         notStopped:
           type: array
           description: What the emergency stop could not halt, such as a scaffolder task or an unreachable cluster.
@@ -3331,7 +3331,7 @@ components:
           type: object
           description: The operations that the caller can't perform at the moment, each with the reason. Operations that aren't listed are available.
           properties:
-            change: { type: string, description: Why the caller can't update the schedule. Absent if they can. }
+            change: { type: string, description: "Why the caller can't update the schedule. Absent if they can, even if they may only pause it because they lack `agentworkload.create`." }
             delete: { type: string, description: Why the caller can't delete the schedule. Absent if they can. }
             run: { type: string, description: Why the caller can't run the schedule now. Absent if they can. }
     LaunchPreview:
@@ -3368,8 +3368,8 @@ components:
         startedAt: { type: string, format: date-time, description: When the step started. Absent until then. }
         finishedAt: { type: string, format: date-time, description: When the step ended. Absent until then. }
         children: { type: array, description: The IDs of the steps and gates that directly follow this one., items: { type: string } }
-        inputs: { type: array, description: The input parameters that the step received., items: { $ref: '#/components/schemas/Parameter' } }
-        outputs: { type: array, description: The output parameters that the step produced., items: { $ref: '#/components/schemas/Parameter' } }
+        inputs: { type: array, description: 'The input parameters that the step received. Values are truncated to 4,096 characters.', items: { $ref: '#/components/schemas/Parameter' } }
+        outputs: { type: array, description: 'The output parameters that the step produced. Values are truncated to 4,096 characters.', items: { $ref: '#/components/schemas/Parameter' } }
         blocked: { $ref: '#/components/schemas/Blocked' }
         suspend: { $ref: '#/components/schemas/SuspendDetails' }
         exitCode: { type: string, description: "The exit code of the step's main container, once it has ended." }
@@ -3449,4 +3449,4 @@ components:
         sha256: { type: string, description: "The file's SHA-256 checksum, if the step recorded one." }
         title: { type: string, description: 'A caption for the file, such as the URL of the page in a screenshot.' }
         problem: { type: string, description: Why the file can't be read through Backstage. }
-        argoUrl: { type: string, description: "A link to the file in Argo's UI, if the backend isn't allowed to read it." }
+        argoUrl: { type: string, description: "A link to the file's step in Argo's UI, if the backend isn't allowed to read the file." }

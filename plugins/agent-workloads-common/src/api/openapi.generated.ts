@@ -122,7 +122,7 @@ export interface paths {
         get: operations["getPolicy"];
         /**
          * Save a pipeline's policy
-         * @description Validates and saves the pipeline's policy. The new policy also applies to gates that are already waiting. Returns 400 if one of its tests fails. Requires `agentworkload.pipeline.govern`.
+         * @description Validates and saves the pipeline's policy. The new policy also applies to gates that are already waiting, except for its auto-approval rules. After any change to `text`, these rules apply only to gates that open later, and never to the caller's own runs. Returns 400 if one of its tests fails. Requires `agentworkload.pipeline.govern`.
          */
         put: operations["putPolicy"];
         post?: never;
@@ -453,7 +453,7 @@ export interface paths {
         put?: never;
         /**
          * Preview applying manifests
-         * @description Reports what applying the manifests would do, using a Kubernetes server-side dry run. Changes nothing. Requires permission to apply in every affected namespace.
+         * @description Reports what applying the manifests would do, using a Kubernetes server-side dry run. Objects in a namespace that doesn't exist yet get no dry run, and are reported as `created`. Changes nothing. Requires permission to apply in every affected namespace.
          */
         post: operations["planManifests"];
         delete?: never;
@@ -476,7 +476,7 @@ export interface paths {
         put?: never;
         /**
          * Apply manifests
-         * @description Checks all manifests with a dry run, then applies them with server-side apply, ordered by kind. Stops at the first failure without rolling back, and reports the outcome for each object. Safe to repeat.
+         * @description Checks all manifests with a dry run, then applies them with server-side apply, ordered by kind. For a new environment, the Namespace and its RoleBindings are applied before the rest can be checked. Stops at the first failure without rolling back, and reports the outcome for each object. Safe to repeat.
          */
         post: operations["applyManifests"];
         delete?: never;
@@ -621,7 +621,7 @@ export interface paths {
         put?: never;
         /**
          * Preview network rules
-         * @description Returns the network rules that a new or existing environment would get, and warns about what they would block or leave open. Changes nothing, and contacts none of the endpoints.
+         * @description Says whether a new or existing environment would get the `strict` or the `legacy` network rules, and warns about what they would block or leave open. Changes nothing, and contacts none of the endpoints.
          */
         post: operations["previewEnvironmentNetwork"];
         delete?: never;
@@ -1483,7 +1483,7 @@ export interface paths {
         put?: never;
         /**
          * Run selected targets
-         * @description Launches or reruns a batch's pipeline for the catalog entities in `targets`, with the caller as the requester. Skips entities whose run is in progress. An entity can't run again if its run was rejected, its pull request was merged or closed, or a newer copy of the batch has taken it over. Its `message` in the response then says why.
+         * @description Launches or reruns a batch's pipeline for the catalog entities in `targets`, with the caller as the requester. Skips entities whose run is in progress. An entity can't run again if its run was rejected, its pull request was merged or closed, or a newer copy of the batch has taken it over. Nor can one whose run succeeded, unless its pull request has conflicts, fails checks, is behind its base branch or differs from what was approved. Its `message` in the response then says why.
          */
         post: operations["runBatchTargets"];
         delete?: never;
@@ -1555,7 +1555,7 @@ export interface paths {
         put?: never;
         /**
          * Create an emergency stop
-         * @description Stops the runs of one pipeline, one environment or all environments. Once the call returns, nothing starts in that scope until the stop is released. If the scope is already stopped, returns the existing stop.
+         * @description Terminates the runs of one pipeline, one environment or all environments. Runs that only wait at a gate keep waiting. Once the call returns, Backstage starts and approves nothing in that scope until the stop is released. Workflows started directly in Argo are neither blocked nor terminated. If the scope is already stopped, returns the existing stop.
          */
         post: operations["createEmergencyStop"];
         delete?: never;
@@ -1808,7 +1808,7 @@ export interface components {
                  */
                 data?: "keep" | "delete";
             };
-            /** @description If true, overwrites manual edits made with `kubectl`. Fields that another tool manages are still protected. */
+            /** @description If true, overwrites manual edits made with `kubectl`. Also replaces all values of a Secret whose `agent-workloads.io/secret-source` annotation has changed. Fields that another tool manages are still protected. */
             replaceEdits?: boolean;
         };
         /** @description What applying manifests did, or would do in a dry run. */
@@ -1877,7 +1877,7 @@ export interface components {
             bucket?: string;
             /** @description True if the environment's catalog entity is registered from a repository, instead of being generated from the cluster. */
             external?: boolean;
-            /** @description The names of the pipelines that can be launched in the environment. */
+            /** @description The names of the pipelines in the environment's namespace. Cluster-wide pipelines aren't included. */
             pipelines: string[];
             /** @description Whether the caller may launch workloads in the environment. */
             mayLaunch: boolean;
@@ -1960,7 +1960,7 @@ export interface components {
             startedAt?: string;
             /** @description The result of each test in the trial run, such as whether a pod can reach S3. Empty until the trial run has ended. */
             checks: components["schemas"]["SetupLine"][];
-            /** @description Checks of the environment's current NetworkPolicies, including whether the backend trusts them to keep steps off the internet. If it doesn't, the default policy doesn't auto-approve runs that use a model before the gate. */
+            /** @description Checks of the environment's current NetworkPolicies, including whether they are proven to keep steps off the internet. If they aren't, and the environment has `requireTrial`, the default policy doesn't auto-approve the actions of runs that use a model before the gate. Without `requireTrial`, it is only a warning. */
             network: components["schemas"]["SetupLine"][];
             /** @description Whether the caller may test the environment's services and network isolation with `startEnvironmentTrial`. */
             mayStart: boolean;
@@ -2017,7 +2017,7 @@ export interface components {
             };
             /** @description A hash of the current settings of the environment or pipeline. Pass it as the parameter `basis` to the software template in `template`, which then refuses the edit if somebody has changed the settings in the meantime. */
             basis: string;
-            /** @description The external tools that manage the environment or pipeline in the cluster, such as `argocd-controller`. If there are any, Backstage doesn't apply edits, so make them through that tool. */
+            /** @description The external tools that manage the environment or pipeline in the cluster, such as `argocd-controller`. If there are any, make edits through that tool. The edit form doesn't apply edits to such a pipeline. For an environment, it refuses only changes to fields that the tool owns. */
             managers: string[];
             /** @description Customizations of the environment or pipeline that its edit form can't represent, such as a step added with `kubectl`, as text for display. Show them as a warning, because submitting the form overwrites them. */
             notInForm: string[];
@@ -2134,13 +2134,13 @@ export interface components {
             targetParameter?: string;
             /** @description True if the pipeline is also offered as a software template in the catalog. */
             launchable?: boolean;
-            /** @description True if the pipeline is a team's existing Argo template in a namespace listed in `agentWorkloads.connectedNamespaces`. Its owner and approvers are then set in app-config, and it has no policy, budget or timeouts. */
+            /** @description True if the pipeline is a team's existing Argo template in a namespace listed in `agentWorkloads.connectedNamespaces`. Its owner and approvers are then set in app-config, and Backstage gives it no pipeline policy, budget or timeouts. The platform policy can still block approval, but never auto-approves. */
             connected?: boolean;
             /** @description Whether the caller may change the pipeline, as its author, as a member of its owner, or with `agentworkload.pipeline.govern`. If `partOfEnvironment` is true, whether they may change the environment. */
             mayChange?: boolean;
             /** @description Whether the caller may remove the pipeline. */
             mayRemove?: boolean;
-            /** @description The field manager of the GitOps tool that applies the pipeline, such as `argocd-controller`. Backstage neither changes nor removes such a pipeline. Editing it in Backstage only produces a manifest for you to commit. */
+            /** @description The field manager of the GitOps tool that applies the pipeline, such as `argocd-controller`. Backstage does not remove such a pipeline, and its edit form only produces a manifest for you to commit. */
             managedBy?: string;
             /** @description True if the pipeline was installed with its environment, and is changed and removed with it. */
             partOfEnvironment?: boolean;
@@ -2182,7 +2182,7 @@ export interface components {
             /** @description Whether the requester may approve their own run. It takes effect only if app-config allows it and the pipeline doesn't forbid it. */
             allowSelfApproval?: boolean;
             /**
-             * @description What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting. `Escalate`: those in `escalateTo` can decide too, until a second deadline.
+             * @description What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting until the time limit of the run, which allows 7 days at gates by default (`agentWorkloads.reconciler.longestHoldSeconds`). `Escalate`: those in `escalateTo` can decide too, until a second deadline.
              * @enum {string}
              */
             onTimeout?: "Reject" | "Hold" | "Escalate";
@@ -2574,7 +2574,7 @@ export interface components {
                 by: string[];
                 /** @description The explanation of the outcome: the approvers' comments joined by line breaks, the rejecting user's comment, or the policy's reason. */
                 comment?: string;
-                /** @description True if an approver sent the proposal back for revision, instead of rejecting it for good. */
+                /** @description True if an approver sent the proposal back for revision, instead of rejecting it for good. `state` is then `Rejected`. Except for a request, the next attempt starts automatically. Approvers can send a workload back up to five times in a row. */
                 sentBack?: boolean;
                 selection?: components["schemas"]["Selection"];
                 /** @description The policy's verdicts for an approved gate, as one letter per action: `a` (allow), `r` (review) or `d` (deny). An action counts as denied if it was when any approval was given. Denied actions must not run. Absent if none was denied. */
@@ -2639,7 +2639,7 @@ export interface components {
             /** @description The step's Argo `when` expression, as written in the template. Absent if it has none, or if the decision alone determines its result. */
             when?: string;
         };
-        /** @description What approvers review at a gate that has no agent proposal, such as a plain Argo suspend step: the run's parameters, and the outputs and files of earlier steps. Changes to them are detected with the gate's `evidenceDigest`. Secrets are masked. */
+        /** @description What approvers review at a gate that has no agent proposal, such as a plain Argo suspend step: the run's parameters, and the outputs and files of earlier steps. Changes to them are detected with the gate's `evidenceDigest`. Secrets that the backend knows, and common token formats, are masked. Other secrets are not. */
         GateContext: {
             suspend?: components["schemas"]["SuspendDetails"];
             /** @description The input parameters of the gate. */
@@ -2669,7 +2669,7 @@ export interface components {
                 text?: string;
                 /** @description Why the file's content is missing or truncated. */
                 problem?: string;
-                /** @description A link to the file in Argo's UI, if the backend isn't allowed to read it. */
+                /** @description A link to the file's step in Argo's UI, if the backend isn't allowed to read the file. */
                 argoUrl?: string;
             }[];
             /** @description The steps right before the gate that have a log. */
@@ -2786,7 +2786,7 @@ export interface components {
             kind?: string;
             /** @description The ID of a Backstage action, such as `scaffolder:execute-template`. If set, the backend runs the action itself, with `parameters` as its input. */
             use?: string;
-            /** @description True if the action depends on no other action in the proposal. If it is a Backstage action (`use` is set) and the policy allows it, the backend runs it without waiting for approvers to decide on the others. */
+            /** @description True if the action depends on no other action in the proposal. If it is a Backstage action (`use` is set) and the policy allows it, the backend can run it before approvers decide on the others. That requires the mode `PolicyThenManual`, and that `agentWorkloads.approvals.withoutPeople` lists the action. */
             independent?: boolean;
             /** @description The action's input, which is passed to whatever executes it. */
             parameters?: {
@@ -2806,7 +2806,7 @@ export interface components {
                 command?: string;
                 /** @description The prompt from which an agent generated the evidence file. If the file is a diff and `command` is absent, approvers see the prompt with it. */
                 prompt?: string;
-                /** @description True if approvers' comments can't influence the evidence file, for example because a fixed command generates it. The UI then doesn't offer to send the proposal back to the agent for revision. */
+                /** @description True if approvers' comments can't influence the evidence file, for example because a fixed command generates it. If this is true for every action, the UI doesn't offer to send the proposal back for revision. */
                 ignoresFeedback?: boolean;
                 /** @description Warnings from the proposing step about what may go wrong once the action is approved. Approvers see them on the gate's page. */
                 warnings?: string[];
@@ -3217,7 +3217,7 @@ export interface components {
             approved: number;
             /** @description The number of gates at which people supplied a suspend step's outputs. Absent if zero. */
             answered?: number;
-            /** @description The number of gates that people rejected. */
+            /** @description The number of gates that people rejected or sent back. */
             rejected: number;
             /** @description The number of gates at which nobody decided before the deadline. */
             expired: number;
@@ -3447,7 +3447,7 @@ export interface components {
         };
         /** @description Limits on the number of actions, and their total amount of money, that may be auto-approved in one pipeline in one day. An action that would exceed a limit needs approval by people. The counts reset at midnight in `agentWorkloads.policy.timeZone`. */
         DailyLimits: {
-            /** @description The maximum amount of money that may be auto-approved in one day, for each currency. It limits the sum of the actions' `amount` parameters, such as the value of refunds. */
+            /** @description The maximum amount of money that may be auto-approved in one day, for each currency. It limits the sum of the actions' `amount` parameters, such as the value of refunds, or of the costs that the policy assigns instead. If any currency is listed, amounts in other currencies aren't auto-approved. */
             amountPerDay: {
                 /** @description The amount of money as a decimal string, such as `20.00`. */
                 value: string;
@@ -3494,7 +3494,7 @@ export interface components {
                 today: {
                     /** @description The number of actions that were auto-approved. */
                     actions: number;
-                    /** @description The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency. */
+                    /** @description The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency. If the policy assigns a cost to an action, that cost counts instead. */
                     sums: {
                         /** @description The amount of money as a decimal string, such as `20.00`. */
                         value: string;
@@ -3511,7 +3511,7 @@ export interface components {
                 today: {
                     /** @description The number of actions that were auto-approved. */
                     actions: number;
-                    /** @description The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency. */
+                    /** @description The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency. If the policy assigns a cost to an action, that cost counts instead. */
                     sums: {
                         /** @description The amount of money as a decimal string, such as `20.00`. */
                         value: string;
@@ -3538,18 +3538,18 @@ export interface components {
              * @enum {string}
              */
             state: "counts" | "ended" | "unknownAuthor" | "noFrame" | "paused";
-            /** @description The entity refs of the auto-approval rule's authors: the users who proposed, accepted or changed it. The rule never approves runs that they started. */
+            /** @description The entity refs of the auto-approval rule's authors: the users who proposed, accepted, renewed or changed it. Saving an edited policy counts as changing all its rules. The rule never approves runs that they started. */
             people: string[];
             /**
              * Format: date-time
-             * @description When the auto-approval rule was created or last changed. It applies only to gates that opened later.
+             * @description When the auto-approval rule was created or last changed, which includes any edit of the policy's text. It applies only to gates that opened later.
              */
             since?: string;
             /** @description The number and total amounts of auto-approved actions. `today` covers the current day, and `week` the last seven days. */
             week: {
                 /** @description The number of actions that were auto-approved. */
                 actions: number;
-                /** @description The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency. */
+                /** @description The sum of the `amount` parameters of the auto-approved actions, such as the value of refunds, for each currency. If the policy assigns a cost to an action, that cost counts instead. */
                 sums: {
                     /** @description The amount of money as a decimal string, such as `20.00`. */
                     value: string;
@@ -3579,7 +3579,7 @@ export interface components {
         };
         /** @description Options that control which actions a drafted auto-approval rule approves, and up to which limits. Send them as `choices` to `previewRule`, and again to `takeOffer` to save the rule. The backend chooses values for omitted fields. */
         RuleChoices: {
-            /** @description The names of the action parameters for which the auto-approval rule accepts any value, such as `customer`. Other parameters must match values that people have approved before. */
+            /** @description The names of the action parameters for which the auto-approval rule accepts any value, such as `customer`. Other parameters must match values that people have approved before. A number must be between the lowest and the highest approved one. */
             free?: string[];
             /** @description Selects the sets of parameter values that the auto-approval rule approves, such as refunds with `method: "card"`. Use IDs from `combinations` in the response of `previewRule`. The IDs change when `free` changes. */
             combinations?: string[];
@@ -3641,7 +3641,7 @@ export interface components {
             parameters: {
                 /** @description The name of the parameter in the action's `parameters`. */
                 name: string;
-                /** @description True if the drafted auto-approval rule accepts any value for this action parameter. False if the value must match one that people have approved. */
+                /** @description True if the drafted auto-approval rule accepts any value for this action parameter. False if the value must match one that people have approved, or for a number, be within their range. */
                 isFree: boolean;
             }[];
             /** @description Up to 100 sets of parameter values that people have approved together in one action, such as `method: "card"` with `reason: "late"`. The drafted auto-approval rule approves only those with `isSelected`. To select others, pass their IDs as `choices.combinations` to `previewRule`. */
@@ -3693,7 +3693,7 @@ export interface components {
                 };
                 gate: components["schemas"]["GateLink"];
             }[];
-            /** @description How many of the past actions counted in `approved` were approved from a list of gates, and not on the gate's own page. Such approvals may have been less careful, so they are weaker evidence for the drafted auto-approval rule. */
+            /** @description How many of the past actions counted in `approved` were not approved on the gate's own page, but for example from a list of gates or through the API. Such approvals may have been less careful, so they are weaker evidence for the drafted auto-approval rule. */
             fromList: number;
             /** @description The number of different users who approved the past actions that the drafted auto-approval rule matches. */
             people: number;
@@ -3834,7 +3834,7 @@ export interface components {
             timeouts?: {
                 /** @description How many seconds the run may take, not counting time at gates. Default: the pipeline's `runSeconds`, or else 1800. */
                 execution?: number;
-                /** @description How many seconds each gate waits for a decision. Default: 1800, or in a batch the pipeline's `gateSeconds`. */
+                /** @description How many seconds each gate waits for a decision. Default: 1800. In a batch, the default is the pipeline's `gateSeconds`, or else `agentWorkloads.defaults.gateSeconds`. */
                 suspendGate?: number;
             };
         };
@@ -3980,7 +3980,7 @@ export interface components {
             /** @description Why the emergency stop is needed. It is shown to affected users. */
             reason: string;
         };
-        /** @description An emergency stop, which terminates running work in one pipeline, one environment or everywhere, and blocks launches, approvals and actions there until it is released. Runs that only wait at a gate keep waiting. */
+        /** @description An emergency stop, which terminates running work in one pipeline, one environment or everywhere, and blocks launches, approvals and actions there until it is released. Runs that only wait at a gate keep waiting. Runs started directly in Argo keep running, but their gates cannot be approved. */
         EmergencyStop: {
             /** @description The ID of the stop, for use in the routes under `/emergency-stops/{id}`. */
             id: string;
@@ -3995,11 +3995,11 @@ export interface components {
              */
             at: string;
             /**
-             * @description `Draining`: the stop is active, but pods or runs in its scope may still be running. `Stopped`: it is active, and they have all ended. `Released`: it was lifted.
+             * @description `Draining`: the stop is active, but pods or runs in its scope may still be running. `Stopped`: it is active, and they have all ended, except runs that wait at a gate or were started directly in Argo. `Released`: it was lifted.
              * @enum {string}
              */
             state: "Draining" | "Stopped" | "Released";
-            /** @description The number of pods in the stop's scope that haven't ended yet. Counts only workloads that the caller may read. Absent if unknown. */
+            /** @description The number of pods in the stop's scope that haven't ended yet. Counts only workloads that the caller may read, and no runs started directly in Argo. Absent if unknown. */
             remainingPods?: number;
             /** @description What the emergency stop could not halt, such as a scaffolder task or an unreachable cluster. */
             notStopped: {
@@ -4211,7 +4211,7 @@ export interface components {
             problem?: string;
             /** @description The operations that the caller can't perform at the moment, each with the reason. Operations that aren't listed are available. */
             refusals: {
-                /** @description Why the caller can't update the schedule. Absent if they can. */
+                /** @description Why the caller can't update the schedule. Absent if they can, even if they may only pause it because they lack `agentworkload.create`. */
                 change?: string;
                 /** @description Why the caller can't delete the schedule. Absent if they can. */
                 delete?: string;
@@ -4269,9 +4269,9 @@ export interface components {
             finishedAt?: string;
             /** @description The IDs of the steps and gates that directly follow this one. */
             children: string[];
-            /** @description The input parameters that the step received. */
+            /** @description The input parameters that the step received. Values are truncated to 4,096 characters. */
             inputs?: components["schemas"]["Parameter"][];
-            /** @description The output parameters that the step produced. */
+            /** @description The output parameters that the step produced. Values are truncated to 4,096 characters. */
             outputs?: components["schemas"]["Parameter"][];
             blocked?: components["schemas"]["Blocked"];
             suspend?: components["schemas"]["SuspendDetails"];
@@ -4401,7 +4401,7 @@ export interface components {
             title?: string;
             /** @description Why the file can't be read through Backstage. */
             problem?: string;
-            /** @description A link to the file in Argo's UI, if the backend isn't allowed to read it. */
+            /** @description A link to the file's step in Argo's UI, if the backend isn't allowed to read the file. */
             argoUrl?: string;
         };
     };
@@ -4824,7 +4824,7 @@ export interface operations {
                     /** @description The name of the auto-approval rule to change. */
                     rule: string;
                     /**
-                     * @description What to do with the auto-approval rule. `renew` moves its expiry date to 90 days from now. `remove` deletes it with its tests. `resume` reactivates it after it was paused because approvers disagreed with it too often. `keep` leaves it as it is, and clears its `needsReview` flag.
+                     * @description What to do with the auto-approval rule. `renew` moves its expiry date to 90 days from now. `remove` deletes it with its tests. `resume` reactivates it after it was paused because approvers disagreed with it too often. `keep` clears its `needsReview` flag without changing its text. After `renew`, `resume` or `keep`, the rule applies only to gates that open later, and never to runs that you requested.
                      * @enum {string}
                      */
                     change: "renew" | "remove" | "resume" | "keep";
@@ -5326,7 +5326,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The network rules that the environment would get, with warnings about them. */
+            /** @description The network settings that the environment would get, with warnings about them. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5431,7 +5431,7 @@ export interface operations {
                 cursor?: string;
                 /** @description The maximum number of items on a page. */
                 limit?: number;
-                /** @description If true, lists finished runs from the archive, including deleted workloads, instead of the workloads in the clusters. */
+                /** @description If true, lists the latest finished run of each workload from the archive, including deleted workloads, instead of the workloads in the clusters. */
                 archived?: boolean;
                 /** @description If true, lists only one workload of each batch (a set of workloads that run one pipeline for many catalog entities), so that a UI can show the batch as one row. `batches` and `total` in the response still count all workloads. */
                 groupBatches?: boolean;
@@ -5944,7 +5944,7 @@ export interface operations {
                 uid?: string;
                 /** @description The container of the step's pod whose log to read. */
                 container?: string;
-                /** @description If true, keeps streaming new lines until the step ends. */
+                /** @description If true, keeps streaming new lines until the step ends. The connection is closed after 10 minutes without output. */
                 follow?: boolean;
                 /** @description Returns only this many lines from the end of the log, and at most 8 MiB of an archived log. */
                 tail?: number;

@@ -70,7 +70,7 @@ export const fieldMessages = {
     notInForm:
       'The form can’t show these parts and would overwrite them: {{parts}}',
     managed:
-      'This is managed by {{managers}}, so Backstage won’t change it. Choose “Open a pull request”, or copy the new manifest from the result.',
+      'This is managed by {{managers}}, so Backstage won’t overwrite its settings. Choose “Open a pull request”, or copy the new manifest from the result.',
     notYours:
       'You can’t change this. Ask its author, a member of its owner or your platform team.',
     lockedField:

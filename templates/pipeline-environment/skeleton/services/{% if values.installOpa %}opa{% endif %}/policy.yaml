@@ -154,7 +154,7 @@ data:
     	certainty(action) < destructive_threshold
     }
 
-    # Only the strict policy checks each action separately.
+    # Only the strict policy compares each action's confidence with the gate's threshold.
     # METADATA
     # title: At strict gates, require approval for each action whose confidence is below the threshold
     objection(action) := {
@@ -195,7 +195,7 @@ data:
     	measures_completeness
     } else := concat("", ["A confidence of at least ", text(number)])
 
-    # The lower of the action's own confidence and that of the evidence; 0 when one of them is unknown.
+    # The lower of the action's confidence, if any, and the proposal's. 0 if the action's is invalid or the proposal's is unknown.
     certainty(action) := min([confidence, action.confidence]) if is_share(action.confidence)
 
     certainty(action) := confidence if not "confidence" in object.keys(action)
