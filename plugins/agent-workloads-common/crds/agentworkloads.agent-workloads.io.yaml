@@ -32,8 +32,9 @@ spec:
         openAPIV3Schema:
           type: object
           description: >-
-            An AgentWorkload is a task for a pipeline, usually one with an AI agent. The controller runs each attempt as
-            an Argo Workflow, which waits at approval gates until a policy or people decide.
+            An AgentWorkload is a task for a pipeline, usually one with an AI agent. The controller runs each attempt
+            as an Argo Workflow, which waits at approval gates until a policy or people decide. In a connected
+            namespace, a workload can also record a run that was started outside Backstage.
           required: [spec]
           x-kubernetes-validations:
             - rule: "self.metadata.name.matches('^[a-z0-9]([-a-z0-9]{0,50}[a-z0-9])?$')"
@@ -59,7 +60,9 @@ spec:
               type: object
               description: >-
                 The pipeline to run, its inputs, and the rules for approving what it proposes. While the phase is
-                `Running` or `Suspended`, only `shutdown` and `attempt` can be changed.
+                `Running` or `Suspended`, only `shutdown` and `attempt` can be changed. Changes to other fields apply
+                to the next attempt that starts. For a run started outside Backstage, the controller writes the spec,
+                so don't edit it.
               required: [objective, orchestration]
               properties:
                 objective: &objective
@@ -67,7 +70,7 @@ spec:
                   description: >-
                     What the agent should do, in plain text. The UI shows it as the workload's title. The pipeline
                     receives it as a JSON-encoded string in the parameter `objective`, so Argo expressions in it aren't
-                    evaluated.
+                    evaluated. In connected namespaces, it isn't passed to the pipeline.
                   minLength: 1
                   maxLength: 32768
                   # No control characters except tab, newline and carriage return.
@@ -75,17 +78,19 @@ spec:
                 owner:
                   type: string
                   description: >-
-                    The entity ref of the user or group that owns the workload, such as `group:default/market-research`.
-                    Permission policies can grant access by owner. If unset, the workload has no owner.
+                    The entity ref of the user or group that owns the workload, such as
+                    `group:default/market-research`. Permission policies can grant access by owner. If unset, the
+                    workload has no owner. In a connected namespace, it must be the owner that Backstage's config names
+                    for the namespace.
                   minLength: 3
                   maxLength: 191
                   pattern: '^[a-zA-Z][a-zA-Z0-9]*:[a-zA-Z0-9][-a-zA-Z0-9_.]*/[a-zA-Z0-9][-a-zA-Z0-9_.]*$'
                 jobId:
                   type: string
                   description: >-
-                    An identifier that all attempts share. It is part of the S3 keys of their artifacts, and the
-                    pipeline receives it as the parameter `job_id`. It can only be set at creation. Default: the
-                    workload's name.
+                    An identifier that all attempts share. Except in connected namespaces, it is part of the S3 keys of
+                    their artifacts, and the pipeline receives it as the parameter `job_id`. It can only be set at
+                    creation. Default: the workload's name.
                   minLength: 1
                   maxLength: 63
                   pattern: '^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$'
@@ -94,7 +99,7 @@ spec:
                   description: >-
                     The HTTP or HTTPS URLs of the websites that the agent should work on. The pipeline receives them as
                     a JSON array in the parameter `target_urls`. The workload doesn't start if you set them and the
-                    pipeline has no such parameter.
+                    pipeline has no such parameter. Not allowed in connected namespaces.
                   minItems: 1
                   maxItems: 50
                   items:
@@ -112,7 +117,7 @@ spec:
                   type: string
                   description: >-
                     The S3 bucket for the workload's artifacts. The workload doesn't start if this differs from the
-                    bucket of its environment. Default: the environment's bucket.
+                    bucket of its environment. Not allowed in connected namespaces. Default: the environment's bucket.
                   minLength: 3
                   maxLength: 63
                   pattern: '^[a-z0-9][-a-z0-9.]*[a-z0-9]$'
@@ -120,7 +125,8 @@ spec:
                   type: string
                   description: >-
                     The folder in the S3 bucket under which the workload's artifacts are stored, such as
-                    `reports/weekly`. It can only be set if the pipeline has the parameter `prefix`. Default: `runs`.
+                    `reports/weekly`. It can only be set if the pipeline has the parameter `prefix`. Not allowed in
+                    connected namespaces. Default: `runs`.
                   minLength: 1
                   maxLength: 200
                   pattern: '^[a-zA-Z0-9_][-a-zA-Z0-9_]*(\.[-a-zA-Z0-9_]+)*(/[a-zA-Z0-9_][-a-zA-Z0-9_]*(\.[-a-zA-Z0-9_]+)*)*$'
@@ -138,13 +144,16 @@ spec:
                     workflowTemplateRef:
                       type: object
                       description: >-
-                        The pipeline to run, as a reference to an Argo WorkflowTemplate or ClusterWorkflowTemplate.
+                        The pipeline to run, as a reference to an Argo WorkflowTemplate or ClusterWorkflowTemplate. For
+                        a run started outside Backstage, it only groups runs, and the template may not exist.
                       required: [name]
                       properties:
                         name:
                           type: string
                           description: >-
                             The name of the template to run. A WorkflowTemplate must be in the workload's namespace.
+                            For a run started outside Backstage without a template, the controller derives a name from
+                            the Workflow.
                           minLength: 1
                           maxLength: 253
                           pattern: '^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$'
@@ -152,37 +161,43 @@ spec:
                           type: string
                           description: >-
                             The kind of the template to run. `ClusterWorkflowTemplate` requires
-                            `agentWorkloads.clusterTemplates` in Backstage's config. Default: `WorkflowTemplate`.
+                            `agentWorkloads.clusterTemplates` in Backstage's config. It can't be launched in connected
+                            namespaces. Default: `WorkflowTemplate`.
                           enum: [WorkflowTemplate, ClusterWorkflowTemplate]
                           default: WorkflowTemplate
                     workflowRef:
                       type: object
                       description: >-
-                        An existing Argo Workflow that was started outside Backstage. The workload then only records the
-                        gates of that Workflow, and starts nothing. The controller sets this field, so don't set it
-                        yourself.
+                        An existing Argo Workflow that was started outside Backstage. The workload then only records
+                        the gates of that Workflow, and starts nothing. Only the controller sets this field. A workload
+                        in which you set it fails.
                       required: [name, uid]
                       properties:
                         name:
                           type: string
-                          description: The name of the existing Workflow, in the workload's namespace.
+                          description: >-
+                            The name of the Workflow that was started outside Backstage, in the workload's namespace.
+                            Only the controller sets it.
                           maxLength: 253
                         uid:
                           type: string
                           description: >-
-                            The UID of the existing Workflow, which distinguishes it from a later one with the same
-                            name.
+                            The UID of the Workflow that was started outside Backstage, which distinguishes it from a
+                            later one with the same name. Only the controller sets it.
                           maxLength: 64
                         creator:
                           type: string
-                          description: Who created the Workflow, according to Argo's labels. The value isn't verified.
+                          description: >-
+                            Who started the Workflow outside Backstage, according to Argo's labels. The value isn't
+                            verified. Only the controller sets it.
                           maxLength: 63
                     parameters: &parameters
                       type: object
                       description: >-
                         The values of the pipeline's parameters, by name. Only the parameters that the pipeline offers
-                        to users can be set, not those that its environment provides, such as the image. Omitted ones
-                        keep their defaults. All values together can have at most 48 KiB.
+                        to users can be set, not those that its environment provides, such as the image. In a connected
+                        namespace, Backstage's config must list them. Omitted ones keep their defaults. All values
+                        together can have at most 48 KiB.
                       maxProperties: 64
                       x-kubernetes-validations:
                         - rule: "self.map(name, size(bytes(self[name]))).sum() <= 49152"
@@ -191,11 +206,11 @@ spec:
                 autoApproveThreshold:
                   type: string
                   description: >-
-                    The lowest confidence that the agent must report for the policy to approve without asking people. It
-                    is a string with two decimals, from `0.00` to `1.00`. Backstage's config or the pipeline can enforce
-                    a higher one. With the default policy, destructive actions need `0.99`, and empty proposals need no
-                    confidence. A team's auto-approval rules can approve below it, if the platform allows that. Default:
-                    `0.95`.
+                    The lowest confidence that the agent must report for the policy to approve without asking people.
+                    It is a string with two decimals, from `0.00` to `1.00`. Backstage's config or the pipeline can
+                    enforce a higher one. With the default policy, destructive actions need `0.99`, and empty proposals
+                    need no confidence. A team's auto-approval rules can approve below it, if the platform allows that.
+                    Nothing is auto-approved in connected namespaces. Default: `0.95`.
                   pattern: '^(0\.[0-9]{2}|1\.00)$'
                   maxLength: 4
                   default: "0.95"
@@ -205,32 +220,34 @@ spec:
                     How cautious the default policy is about auto-approving. `strict` checks the confidence of each
                     action, treats an action as destructive unless it says otherwise, and asks people if more than 20%
                     of crawled pages failed. `permissive` skips the first two checks, and raises the last limit to 50%.
-                    Default: `strict`.
+                    Nothing is auto-approved in connected namespaces. Default: `strict`.
                   enum: [strict, permissive]
                   default: strict
                 approval:
                   type: object
                   description: >-
                     Who decides at the workload's gates, and how many must agree. The approval floors (minimum
-                    requirements) in Backstage's config and on the pipeline override any value that is less strict.
+                    requirements) in Backstage's config and on the pipeline override any value that is less strict. In
+                    a connected namespace, its settings in Backstage's config replace the pipeline's floor.
                   default: {}
                   properties:
                     mode:
                       type: string
                       description: >-
                         Who decides at a gate. `Policy` leaves it to the policy alone. `PolicyThenManual` asks the
-                        approvers when the policy requires a review. `Manual` always asks them. A pipeline with a target
-                        parameter always uses `Manual`, but its empty proposals can be auto-approved. What the policy
-                        denies never runs, in any mode. Default: `PolicyThenManual`.
+                        approvers when the policy requires a review. `Manual` always asks them. A pipeline with a
+                        target parameter always uses `Manual`, but its empty proposals can be auto-approved. What the
+                        policy denies never runs, in any mode. Connected namespaces always use `Manual`. Default:
+                        `PolicyThenManual`.
                       enum: [Policy, PolicyThenManual, Manual]
                       default: PolicyThenManual
                     approvers:
                       type: array
                       description: >-
                         The entity refs of the users and groups who can approve or reject, such as
-                        `group:default/approvers`. If the approval floor in Backstage's config or on the pipeline names
-                        approvers, this list can only select some of them. Default: the floor's approvers, or else
-                        `agentWorkloads.defaults.approvers` in Backstage's config.
+                        `group:default/approvers`. If the approval floor in Backstage's config or on the pipeline, or a
+                        connected namespace, names approvers, this list can only select some of them. Default: the
+                        floor's approvers, or else `agentWorkloads.defaults.approvers` in Backstage's config.
                       maxItems: 16
                       x-kubernetes-list-type: set
                       items: &ref { type: string, minLength: 3, maxLength: 191, pattern: '^(user|group):[a-zA-Z0-9][-a-zA-Z0-9_.]*/[a-zA-Z0-9][-a-zA-Z0-9_.]*$' }
@@ -265,7 +282,7 @@ spec:
                         What happens if a gate is still undecided after `spec.timeouts.suspendGate`. With `Reject`, the
                         gate expires and the run fails. With `Hold`, it keeps waiting until the run's time limit. With
                         `Escalate`, the people in `escalateTo` can decide too, for the same time again, and then it
-                        expires. Default: `Reject`.
+                        expires. Connected namespaces always use `Hold`. Default: `Reject`.
                       enum: [Reject, Hold, Escalate]
                       default: Reject
                     escalateTo:
@@ -274,7 +291,7 @@ spec:
                         The entity refs of the users and groups who become additional approvers after a gate's first
                         deadline, if `onTimeout` is `Escalate`. If you set `Escalate` and leave this list empty, the
                         workload doesn't start. If an approval floor names approvers or its own `escalateTo`, entries
-                        that aren't among them are ignored.
+                        that aren't among them are ignored. Gates in connected namespaces never escalate.
                       maxItems: 16
                       x-kubernetes-list-type: set
                       items: *ref
@@ -289,7 +306,7 @@ spec:
                       type: integer
                       description: >-
                         How long an attempt may run before the controller stops it, in seconds. Time spent waiting at
-                        gates doesn't count. Default: `1800` (30 minutes).
+                        gates doesn't count. Ignored in connected namespaces. Default: `1800` (30 minutes).
                       minimum: 30
                       maximum: 86400
                       default: 1800
@@ -297,7 +314,7 @@ spec:
                       type: integer
                       description: >-
                         How long each gate waits for a decision before `spec.approval.onTimeout` applies, in seconds.
-                        Default: `1800` (30 minutes).
+                        Ignored in connected namespaces. Default: `1800` (30 minutes).
                       minimum: 30
                       maximum: 604800
                       default: 1800
@@ -306,7 +323,7 @@ spec:
                   description: >-
                     The CPU and memory for the pipeline's steps. The values are passed as the parameters `cpu_request`,
                     `memory_request`, `cpu_limit` and `memory_limit`, and the workload doesn't start if the pipeline
-                    lacks one that you set. Default: the pipeline's own values.
+                    lacks one that you set. Not allowed in connected namespaces. Default: the pipeline's own values.
                   properties:
                     requests:
                       type: object
@@ -331,15 +348,18 @@ spec:
                 attempt:
                   type: integer
                   description: >-
-                    The number of the attempt to run. Set it higher than `status.attempt` to run the workload again,
-                    once the current attempt has ended. It can't be lowered. Default: `1`.
+                    The number of the attempt to run. Set it higher than `status.attempt` to run the workload again. If
+                    an attempt is running or waiting at a gate, it continues, and the new one starts only after it
+                    ends. The number can't be lowered. Ignored for runs started outside Backstage: use `argo retry`.
+                    Default: `1`.
                   minimum: 1
                   maximum: 1000
                 shutdown:
                   type: string
                   description: >-
-                    Set this field to end the current attempt early. `Stop` still runs the Workflow's exit handlers, and
-                    `Terminate` skips them. No new attempt starts until you remove it.
+                    Set this field to end the current attempt early. `Stop` still runs the Workflow's exit handlers,
+                    and `Terminate` skips them. No new attempt starts until you remove it. Ignored for runs started
+                    outside Backstage.
                   enum: [Stop, Terminate]
             status:
               type: object
@@ -376,7 +396,7 @@ spec:
                   type: integer
                   description: >-
                     The number of the attempt that this status describes. It starts at 1, and increases whenever the
-                    workload is run again.
+                    workload is run again. For a run started outside Backstage, each `argo retry` increases it.
                   minimum: 1
                   maximum: 1001
                 argoPhase:
@@ -564,7 +584,7 @@ spec:
                       type: string
                       description: >-
                         The name of the Workflow. The controller builds it from the workload's name and the attempt's
-                        number, such as `refunds-2`.
+                        number, such as `refunds-2`. A run started outside Backstage keeps its own name.
                       maxLength: 253
                     namespace:
                       type: string
@@ -588,14 +608,16 @@ spec:
                   type: object
                   description: >-
                     Where the steps stored their files. It maps a step's name to the `s3://` URL of its folder, for up
-                    to 32 steps.
+                    to 32 steps. Absent in connected namespaces.
                   maxProperties: 32
                   additionalProperties: { type: string, maxLength: 512 }
                 gates:
                   type: array
                   description: >-
                     The gates that the current attempt has reached, both open and closed. A gate is a suspend step at
-                    which the run waits for approval.
+                    which the run waits for approval. In connected namespaces, the list drops the oldest closed gates
+                    above 8 gates or 12 decisions, and further gates are listed only when there is room. The REST API
+                    also returns the dropped ones.
                   maxItems: 8
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [workflowUid, nodeId]
@@ -629,10 +651,11 @@ spec:
                       state:
                         type: string
                         description: >-
-                          Whether the gate is still `Waiting`, or how it ended. `Approved` and `Rejected`: the policy or
-                          people decided. `Answered`: people supplied the values that the step asked for. `TimedOut`:
-                          nobody decided in time. `Bypassed`: the step was ended outside Backstage. `Cancelled`: the run
-                          ended first.
+                          Whether the gate is still `Waiting`, or how it ended. `Approved` and `Rejected`: the policy
+                          or people decided. `Answered`: people supplied the values that the step asked for.
+                          `TimedOut`: nobody decided in time. `Bypassed`: the step was ended outside Backstage, or its
+                          `duration` passed. `Cancelled`: the run ended first or, in a connected namespace, the step
+                          failed without a decision.
                         enum: [Waiting, Approved, Answered, Rejected, TimedOut, Bypassed, Cancelled]
                       reason:
                         type: string
@@ -647,7 +670,8 @@ spec:
                         type: string
                         description: >-
                           The gate's original deadline, at which `terms.onTimeout` applies. If `escalation` or
-                          `extension` is set, its deadline replaces this one.
+                          `extension` is set, its deadline replaces this one. In connected namespaces, it is when Argo
+                          ends the wait, or `9999-12-31T00:00:00Z` if there is no limit.
                         format: date-time
                       resolvedAt:
                         type: string
@@ -658,7 +682,8 @@ spec:
                         description: >-
                           The SHA-256 digest of the evidence when the gate opened. The evidence is what approvers
                           review: the proposal, and the outputs and files of earlier steps. To submit a decision, use
-                          the digest from the REST API, which can differ.
+                          the REST API's digest, which differs if an action that the policy had allowed now needs
+                          approval.
                         maxLength: 80
                         pattern: '^sha256:[0-9a-f]{64}$'
                       proposalDigest:
@@ -724,8 +749,9 @@ spec:
                         type: object
                         description: >-
                           The approval rules in effect at this gate. They are the strictest combination of the spec and
-                          the approval floors in Backstage's config and on the pipeline, and are fixed when the attempt
-                          starts. In runs started outside Backstage, they are fixed when the gate opens.
+                          the approval floors in Backstage's config and on the pipeline or connected namespace, and are
+                          fixed when the attempt starts. In runs started outside Backstage, they are fixed when the
+                          gate opens.
                         required: [mode, requiredApprovals, allowSelfApproval, onTimeout, threshold, opaPolicy]
                         properties:
                           mode:
@@ -739,7 +765,8 @@ spec:
                             description: >-
                               The entity refs of the users and groups who can decide at this gate. They include the
                               groups in `mustInclude`, each of which must have a member approve. If `approvalFloor` in
-                              app-config or the pipeline's annotation lists the approvers, those groups aren't added.
+                              app-config, the pipeline's annotation or a connected namespace lists the approvers, those
+                              groups aren't added.
                             maxItems: 24
                             x-kubernetes-list-type: atomic
                             items: { type: string, maxLength: 191 }
@@ -763,8 +790,9 @@ spec:
                           onTimeout:
                             type: string
                             description: >-
-                              What happens if the gate is undecided at its deadline: it expires (`Reject`), waits
-                              until the time limit of the run (`Hold`), or gets more approvers and a second deadline (`Escalate`).
+                              What happens if the gate is undecided at its deadline: it expires (`Reject`), waits until
+                              the time limit of the run (`Hold`), or gets more approvers and a second deadline
+                              (`Escalate`). Always `Hold` in connected namespaces.
                             enum: [Reject, Hold, Escalate]
                           escalateTo:
                             type: array
@@ -777,21 +805,24 @@ spec:
                           threshold:
                             type: string
                             description: >-
-                              The lowest confidence that the agent must report for the policy to auto-approve this gate,
-                              from `0.00` to `1.00`. See `spec.autoApproveThreshold` for the exceptions.
+                              The lowest confidence that the agent must report for the policy to auto-approve this
+                              gate, from `0.00` to `1.00`. See `spec.autoApproveThreshold` for the exceptions. Nothing
+                              is auto-approved in connected namespaces.
                             maxLength: 4
                           opaPolicy:
                             type: string
                             description: >-
                               How cautious the default policy is about auto-approving this gate. `strict` checks the
-                              confidence of each action, and treats an action as destructive unless it says otherwise, so
-                              people decide more often. `permissive` skips those checks.
+                              confidence of each action, and treats an action as destructive unless it says otherwise,
+                              so people decide more often. `permissive` skips those checks. Nothing is auto-approved in
+                              connected namespaces.
                             enum: [strict, permissive]
                           requester:
                             type: string
                             description: >-
                               The entity ref of the user who launched the attempt, which is used to prevent
-                              self-approval. Absent if unknown, for example for a workload created with kubectl.
+                              self-approval. Absent if unknown, for example for a workload created with kubectl or a
+                              run started outside Backstage.
                             maxLength: 191
                       policy:
                         type: object
@@ -830,7 +861,9 @@ spec:
                             maxLength: 128
                           evaluatedAt:
                             type: string
-                            description: When the policy first returned this result. An evaluation with the same result does not update it.
+                            description: >-
+                              When the policy first returned this result. An evaluation with the same result does not
+                              update it.
                             format: date-time
                           inputDigest:
                             type: string
@@ -894,7 +927,7 @@ spec:
                         type: object
                         description: >-
                           Set if the gate's deadline was postponed because an emergency stop kept approvers from
-                          approving.
+                          approving. Never set in connected namespaces.
                         required: [deadline, mac]
                         properties:
                           deadline:
@@ -990,8 +1023,8 @@ spec:
                       decisions:
                         type: array
                         description: >-
-                          The log of what people did at this gate, such as approving, rejecting or assigning it. Entries
-                          can't be changed or removed. All gates of an attempt together can have at most 32.
+                          The log of what people did at this gate, such as approving, rejecting or assigning it.
+                          Entries can't be changed or removed. All gates in the status together can have at most 32.
                         maxItems: 32
                         x-kubernetes-list-type: map
                         x-kubernetes-list-map-keys: [id]
@@ -1016,9 +1049,10 @@ spec:
                             decision:
                               type: string
                               description: >-
-                                What the user did. `approve` and `reject` are votes. `sendBack` asks the agent to revise
-                                its proposal. `withdraw` takes back the user's own approval. `claim` assigns the gate to
-                                an approver, and `release` removes that assignment.
+                                What the user did. `approve` and `reject` are votes. `sendBack` asks the agent to
+                                revise its proposal, except in connected namespaces. `withdraw` takes back the user's
+                                own approval. `claim` assigns the gate to an approver, and `release` removes that
+                                assignment.
                               enum: [approve, reject, sendBack, withdraw, claim, release]
                             groups:
                               type: array

@@ -52,7 +52,7 @@ spec:
                   type: string
                   description: >-
                     When to launch a workload, as a cron expression with five fields or a macro such as `@daily`. For
-                    example, `0 6 * * 1-5` is 06:00 on weekdays.
+                    example, `0 6 * * 1-5` is 06:00 on weekdays. A change applies only to times after it.
                   minLength: 1
                   maxLength: 100
                 timeZone:
@@ -102,14 +102,17 @@ spec:
                   default: 3
                 workloadTemplate:
                   type: object
-                  description: The template for the AgentWorkloads that this schedule creates in its namespace.
+                  description: >-
+                    The template for the AgentWorkloads that this schedule creates in its namespace. Changes apply from
+                    the next launch, not to existing workloads.
                   required: [spec]
                   properties:
                     spec:
                       type: object
                       description: >-
                         The spec of each AgentWorkload that is created. See `kubectl explain agentworkload.spec`. The
-                        API server validates it at each launch, not when you apply the schedule.
+                        API server validates it at each launch, not when you apply the schedule. Changes apply from the
+                        next launch. In a connected namespace, `owner` is replaced with the namespace's owner.
                       x-kubernetes-preserve-unknown-fields: true
             status:
               type: object
