@@ -109,7 +109,7 @@ agentWorkloads:
     allowSelfApproval: false
   defaults:
     approvers: [group:default/approvers]
-  # Where approval requests are created by default: docs/how-to/ask-for-approval.md.
+  # The default cluster and namespace for approval requests: docs/how-to/ask-for-approval.md.
   approvals:
     cluster: cluster
     # The default namespace for approval requests. If the variable is unset, each request must name its namespace.

@@ -434,9 +434,9 @@ export interface Config {
       onTimeout?: 'Reject' | 'Escalate' | 'Hold';
       /**
        * The entity refs of the users and groups who become additional approvers when a gate
-       * escalates after its first deadline. If this list or `approvers` is set, a workload's own
-       * entries are ignored unless they are in one of the two. If none is left, this list is used.
-       * Default: none.
+       * escalates after its first deadline. If this list or `approvers` is set, entries of a
+       * workload's `spec.approval.escalateTo` are ignored unless they are in one of the two. If none
+       * is left, this list is used. Default: none.
        */
       escalateTo?: string[];
       /**
@@ -675,8 +675,9 @@ export interface Config {
         forcePathStyle?: boolean;
       }>;
       /**
-       * The default S3 store. The backend reads an environment's files from it, unless the
-       * environment uses one of `stores` or has its own store installed.
+       * The endpoint and credentials of the default S3 store. Each environment names its own bucket.
+       * The backend reads an environment's files from this store, unless an entry of `stores`
+       * matches or the environment runs an S3 server in its namespace.
        */
       s3?: {
         /**

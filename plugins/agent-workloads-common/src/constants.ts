@@ -26,7 +26,7 @@ export const SCHEDULE_KIND = 'AgentWorkloadSchedule';
 /** The `apiVersion` of Argo Workflows resources, such as Workflow and WorkflowTemplate. @public */
 export const ARGO_API_VERSION = 'argoproj.io/v1alpha1';
 
-/** The keys of the Kubernetes annotations that the plugin reads or writes. @public */
+/** The keys of the plugin's Kubernetes annotations, except for some that only the backend uses. @public */
 export const ANNOTATIONS = {
   /**
    * On a workload, sealed JSON `{version, by, at, mac}`: who launched it through Backstage. On a schedule,

@@ -1,32 +1,32 @@
 // Generated from crds/ by `npm run generate`. Do not edit.
 /* eslint-disable */
 /**
- * The pipeline to run, its inputs, and the rules for approving what it proposes. While the phase is `Running` or `Suspended`, only `shutdown` and `attempt` can be changed.
+ * The pipeline to run, its inputs, and the rules for approving what it proposes. While the phase is `Running` or `Suspended`, only `shutdown` and `attempt` can be changed. Changes to other fields apply to the next attempt that starts. For a run started outside Backstage, the controller writes the spec, so don't edit it.
  * @public
  */
 export interface AgentWorkloadSpec {
 /**
- * What the agent should do, in plain text. The UI shows it as the workload's title. The pipeline receives it as a JSON-encoded string in the parameter `objective`, so Argo expressions in it aren't evaluated.
+ * What the agent should do, in plain text. The UI shows it as the workload's title. The pipeline receives it as a JSON-encoded string in the parameter `objective`, so Argo expressions in it aren't evaluated. In connected namespaces, it isn't passed to the pipeline.
  */
 objective: string
 /**
- * The entity ref of the user or group that owns the workload, such as `group:default/market-research`. Permission policies can grant access by owner. If unset, the workload has no owner.
+ * The entity ref of the user or group that owns the workload, such as `group:default/market-research`. Permission policies can grant access by owner. If unset, the workload has no owner. In a connected namespace, it must be the owner that Backstage's config names for the namespace.
  */
 owner?: string
 /**
- * An identifier that all attempts share. It is part of the S3 keys of their artifacts, and the pipeline receives it as the parameter `job_id`. It can only be set at creation. Default: the workload's name.
+ * An identifier that all attempts share. Except in connected namespaces, it is part of the S3 keys of their artifacts, and the pipeline receives it as the parameter `job_id`. It can only be set at creation. Default: the workload's name.
  */
 jobId?: string
 /**
- * The HTTP or HTTPS URLs of the websites that the agent should work on. The pipeline receives them as a JSON array in the parameter `target_urls`. The workload doesn't start if you set them and the pipeline has no such parameter.
+ * The HTTP or HTTPS URLs of the websites that the agent should work on. The pipeline receives them as a JSON array in the parameter `target_urls`. The workload doesn't start if you set them and the pipeline has no such parameter. Not allowed in connected namespaces.
  */
 targetUrls?: string[]
 /**
- * The S3 bucket for the workload's artifacts. The workload doesn't start if this differs from the bucket of its environment. Default: the environment's bucket.
+ * The S3 bucket for the workload's artifacts. The workload doesn't start if this differs from the bucket of its environment. Not allowed in connected namespaces. Default: the environment's bucket.
  */
 targetBucket?: string
 /**
- * The folder in the S3 bucket under which the workload's artifacts are stored, such as `reports/weekly`. It can only be set if the pipeline has the parameter `prefix`. Default: `runs`.
+ * The folder in the S3 bucket under which the workload's artifacts are stored, such as `reports/weekly`. It can only be set if the pipeline has the parameter `prefix`. Not allowed in connected namespaces. Default: `runs`.
  */
 targetPrefix?: string
 /**
@@ -38,60 +38,60 @@ orchestration: {
  */
 type?: "argo"
 /**
- * The pipeline to run, as a reference to an Argo WorkflowTemplate or ClusterWorkflowTemplate.
+ * The pipeline to run, as a reference to an Argo WorkflowTemplate or ClusterWorkflowTemplate. For a run started outside Backstage, it only groups runs, and the template may not exist.
  */
 workflowTemplateRef: {
 /**
- * The name of the template to run. A WorkflowTemplate must be in the workload's namespace.
+ * The name of the template to run. A WorkflowTemplate must be in the workload's namespace. For a run started outside Backstage without a template, the controller derives a name from the Workflow.
  */
 name: string
 /**
- * The kind of the template to run. `ClusterWorkflowTemplate` requires `agentWorkloads.clusterTemplates` in Backstage's config. Default: `WorkflowTemplate`.
+ * The kind of the template to run. `ClusterWorkflowTemplate` requires `agentWorkloads.clusterTemplates` in Backstage's config. It can't be launched in connected namespaces. Default: `WorkflowTemplate`.
  */
 kind?: ("WorkflowTemplate" | "ClusterWorkflowTemplate")
 }
 /**
- * An existing Argo Workflow that was started outside Backstage. The workload then only records the gates of that Workflow, and starts nothing. The controller sets this field, so don't set it yourself.
+ * An existing Argo Workflow that was started outside Backstage. The workload then only records the gates of that Workflow, and starts nothing. Only the controller sets this field. A workload in which you set it fails.
  */
 workflowRef?: {
 /**
- * The name of the existing Workflow, in the workload's namespace.
+ * The name of the Workflow that was started outside Backstage, in the workload's namespace. Only the controller sets it.
  */
 name: string
 /**
- * The UID of the existing Workflow, which distinguishes it from a later one with the same name.
+ * The UID of the Workflow that was started outside Backstage, which distinguishes it from a later one with the same name. Only the controller sets it.
  */
 uid: string
 /**
- * Who created the Workflow, according to Argo's labels. The value isn't verified.
+ * Who started the Workflow outside Backstage, according to Argo's labels. The value isn't verified. Only the controller sets it.
  */
 creator?: string
 }
 /**
- * The values of the pipeline's parameters, by name. Only the parameters that the pipeline offers to users can be set, not those that its environment provides, such as the image. Omitted ones keep their defaults. All values together can have at most 48 KiB.
+ * The values of the pipeline's parameters, by name. Only the parameters that the pipeline offers to users can be set, not those that its environment provides, such as the image. In a connected namespace, Backstage's config must list them. Omitted ones keep their defaults. All values together can have at most 48 KiB.
  */
 parameters?: {
 [k: string]: string
 }
 }
 /**
- * The lowest confidence that the agent must report for the policy to approve without asking people. It is a string with two decimals, from `0.00` to `1.00`. Backstage's config or the pipeline can enforce a higher one. With the default policy, destructive actions need `0.99`, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. Default: `0.95`.
+ * The lowest confidence that the agent must report for the policy to approve without asking people. It is a string with two decimals, from `0.00` to `1.00`. Backstage's config or the pipeline can enforce a higher one. With the default policy, destructive actions need `0.99`, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. Nothing is auto-approved in connected namespaces. Default: `0.95`.
  */
 autoApproveThreshold?: string
 /**
- * How cautious the default policy is about auto-approving. `strict` checks the confidence of each action, treats an action as destructive unless it says otherwise, and asks people if more than 20% of crawled pages failed. `permissive` skips the first two checks, and raises the last limit to 50%. Default: `strict`.
+ * How cautious the default policy is about auto-approving. `strict` checks the confidence of each action, treats an action as destructive unless it says otherwise, and asks people if more than 20% of crawled pages failed. `permissive` skips the first two checks, and raises the last limit to 50%. Nothing is auto-approved in connected namespaces. Default: `strict`.
  */
 opaPolicy?: ("strict" | "permissive")
 /**
- * Who decides at the workload's gates, and how many must agree. The approval floors (minimum requirements) in Backstage's config and on the pipeline override any value that is less strict.
+ * Who decides at the workload's gates, and how many must agree. The approval floors (minimum requirements) in Backstage's config and on the pipeline override any value that is less strict. In a connected namespace, its settings in Backstage's config replace the pipeline's floor.
  */
 approval?: {
 /**
- * Who decides at a gate. `Policy` leaves it to the policy alone. `PolicyThenManual` asks the approvers when the policy requires a review. `Manual` always asks them. A pipeline with a target parameter always uses `Manual`, but its empty proposals can be auto-approved. What the policy denies never runs, in any mode. Default: `PolicyThenManual`.
+ * Who decides at a gate. `Policy` leaves it to the policy alone. `PolicyThenManual` asks the approvers when the policy requires a review. `Manual` always asks them. A pipeline with a target parameter always uses `Manual`, but its empty proposals can be auto-approved. What the policy denies never runs, in any mode. Connected namespaces always use `Manual`. Default: `PolicyThenManual`.
  */
 mode?: ("Policy" | "PolicyThenManual" | "Manual")
 /**
- * The entity refs of the users and groups who can approve or reject, such as `group:default/approvers`. If the approval floor in Backstage's config or on the pipeline names approvers, this list can only select some of them. Default: the floor's approvers, or else `agentWorkloads.defaults.approvers` in Backstage's config.
+ * The entity refs of the users and groups who can approve or reject, such as `group:default/approvers`. If the approval floor in Backstage's config or on the pipeline, or a connected namespace, names approvers, this list can only select some of them. Default: the floor's approvers, or else `agentWorkloads.defaults.approvers` in Backstage's config.
  */
 approvers?: string[]
 /**
@@ -107,11 +107,11 @@ mustInclude?: string[]
  */
 allowSelfApproval?: boolean
 /**
- * What happens if a gate is still undecided after `spec.timeouts.suspendGate`. With `Reject`, the gate expires and the run fails. With `Hold`, it keeps waiting until the run's time limit. With `Escalate`, the people in `escalateTo` can decide too, for the same time again, and then it expires. Default: `Reject`.
+ * What happens if a gate is still undecided after `spec.timeouts.suspendGate`. With `Reject`, the gate expires and the run fails. With `Hold`, it keeps waiting until the run's time limit. With `Escalate`, the people in `escalateTo` can decide too, for the same time again, and then it expires. Connected namespaces always use `Hold`. Default: `Reject`.
  */
 onTimeout?: ("Reject" | "Hold" | "Escalate")
 /**
- * The entity refs of the users and groups who become additional approvers after a gate's first deadline, if `onTimeout` is `Escalate`. If you set `Escalate` and leave this list empty, the workload doesn't start. If an approval floor names approvers or its own `escalateTo`, entries that aren't among them are ignored.
+ * The entity refs of the users and groups who become additional approvers after a gate's first deadline, if `onTimeout` is `Escalate`. If you set `Escalate` and leave this list empty, the workload doesn't start. If an approval floor names approvers or its own `escalateTo`, entries that aren't among them are ignored. Gates in connected namespaces never escalate.
  */
 escalateTo?: string[]
 }
@@ -120,16 +120,16 @@ escalateTo?: string[]
  */
 timeouts?: {
 /**
- * How long an attempt may run before the controller stops it, in seconds. Time spent waiting at gates doesn't count. Default: `1800` (30 minutes).
+ * How long an attempt may run before the controller stops it, in seconds. Time spent waiting at gates doesn't count. Ignored in connected namespaces. Default: `1800` (30 minutes).
  */
 execution?: number
 /**
- * How long each gate waits for a decision before `spec.approval.onTimeout` applies, in seconds. Default: `1800` (30 minutes).
+ * How long each gate waits for a decision before `spec.approval.onTimeout` applies, in seconds. Ignored in connected namespaces. Default: `1800` (30 minutes).
  */
 suspendGate?: number
 }
 /**
- * The CPU and memory for the pipeline's steps. The values are passed as the parameters `cpu_request`, `memory_request`, `cpu_limit` and `memory_limit`, and the workload doesn't start if the pipeline lacks one that you set. Default: the pipeline's own values.
+ * The CPU and memory for the pipeline's steps. The values are passed as the parameters `cpu_request`, `memory_request`, `cpu_limit` and `memory_limit`, and the workload doesn't start if the pipeline lacks one that you set. Not allowed in connected namespaces. Default: the pipeline's own values.
  */
 resources?: {
 /**
@@ -160,11 +160,11 @@ memory?: string
 }
 }
 /**
- * The number of the attempt to run. Set it higher than `status.attempt` to run the workload again, once the current attempt has ended. It can't be lowered. Default: `1`.
+ * The number of the attempt to run. Set it higher than `status.attempt` to run the workload again. If an attempt is running or waiting at a gate, it continues, and the new one starts only after it ends. The number can't be lowered. Ignored for runs started outside Backstage: use `argo retry`. Default: `1`.
  */
 attempt?: number
 /**
- * Set this field to end the current attempt early. `Stop` still runs the Workflow's exit handlers, and `Terminate` skips them. No new attempt starts until you remove it.
+ * Set this field to end the current attempt early. `Stop` still runs the Workflow's exit handlers, and `Terminate` skips them. No new attempt starts until you remove it. Ignored for runs started outside Backstage.
  */
 shutdown?: ("Stop" | "Terminate")
 }
@@ -191,7 +191,7 @@ state?: string
  */
 message?: string
 /**
- * The number of the attempt that this status describes. It starts at 1, and increases whenever the workload is run again.
+ * The number of the attempt that this status describes. It starts at 1, and increases whenever the workload is run again. For a run started outside Backstage, each `argo retry` increases it.
  */
 attempt?: number
 /**
@@ -264,7 +264,7 @@ round?: number
  */
 changes?: {
 /**
- * What the agent should do, in plain text. The UI shows it as the workload's title. The pipeline receives it as a JSON-encoded string in the parameter `objective`, so Argo expressions in it aren't evaluated.
+ * What the agent should do, in plain text. The UI shows it as the workload's title. The pipeline receives it as a JSON-encoded string in the parameter `objective`, so Argo expressions in it aren't evaluated. In connected namespaces, it isn't passed to the pipeline.
  */
 objective?: string
 /**
@@ -272,7 +272,7 @@ objective?: string
  */
 targetUrls?: string[]
 /**
- * The values of the pipeline's parameters, by name. Only the parameters that the pipeline offers to users can be set, not those that its environment provides, such as the image. Omitted ones keep their defaults. All values together can have at most 48 KiB.
+ * The values of the pipeline's parameters, by name. Only the parameters that the pipeline offers to users can be set, not those that its environment provides, such as the image. In a connected namespace, Backstage's config must list them. Omitted ones keep their defaults. All values together can have at most 48 KiB.
  */
 parameters?: {
 [k: string]: string
@@ -325,7 +325,7 @@ mac: string
  */
 argoWorkflow?: {
 /**
- * The name of the Workflow. The controller builds it from the workload's name and the attempt's number, such as `refunds-2`.
+ * The name of the Workflow. The controller builds it from the workload's name and the attempt's number, such as `refunds-2`. A run started outside Backstage keeps its own name.
  */
 name: string
 /**
@@ -348,13 +348,13 @@ nodes?: {
 [k: string]: number
 }
 /**
- * Where the steps stored their files. It maps a step's name to the `s3://` URL of its folder, for up to 32 steps.
+ * Where the steps stored their files. It maps a step's name to the `s3://` URL of its folder, for up to 32 steps. Absent in connected namespaces.
  */
 workflowArtifacts?: {
 [k: string]: string
 }
 /**
- * The gates that the current attempt has reached, both open and closed. A gate is a suspend step at which the run waits for approval.
+ * The gates that the current attempt has reached, both open and closed. A gate is a suspend step at which the run waits for approval. In connected namespaces, the list drops the oldest closed gates above 8 gates or 12 decisions, and further gates are listed only when there is room. The REST API also returns the dropped ones.
  */
 gates?: {
 /**
@@ -374,7 +374,7 @@ workflowUid: string
  */
 attempt: number
 /**
- * Whether the gate is still `Waiting`, or how it ended. `Approved` and `Rejected`: the policy or people decided. `Answered`: people supplied the values that the step asked for. `TimedOut`: nobody decided in time. `Bypassed`: the step was ended outside Backstage. `Cancelled`: the run ended first.
+ * Whether the gate is still `Waiting`, or how it ended. `Approved` and `Rejected`: the policy or people decided. `Answered`: people supplied the values that the step asked for. `TimedOut`: nobody decided in time. `Bypassed`: the step was ended outside Backstage, or its `duration` passed. `Cancelled`: the run ended first or, in a connected namespace, the step failed without a decision.
  */
 state: ("Waiting" | "Approved" | "Answered" | "Rejected" | "TimedOut" | "Bypassed" | "Cancelled")
 /**
@@ -386,7 +386,7 @@ reason?: string
  */
 openedAt: string
 /**
- * The gate's original deadline, at which `terms.onTimeout` applies. If `escalation` or `extension` is set, its deadline replaces this one.
+ * The gate's original deadline, at which `terms.onTimeout` applies. If `escalation` or `extension` is set, its deadline replaces this one. In connected namespaces, it is when Argo ends the wait, or `9999-12-31T00:00:00Z` if there is no limit.
  */
 deadline: string
 /**
@@ -394,7 +394,7 @@ deadline: string
  */
 resolvedAt?: string
 /**
- * The SHA-256 digest of the evidence when the gate opened. The evidence is what approvers review: the proposal, and the outputs and files of earlier steps. To submit a decision, use the digest from the REST API, which can differ.
+ * The SHA-256 digest of the evidence when the gate opened. The evidence is what approvers review: the proposal, and the outputs and files of earlier steps. To submit a decision, use the REST API's digest, which differs if an action that the policy had allowed now needs approval.
  */
 evidenceDigest: string
 /**
@@ -435,7 +435,7 @@ pipelineDigest?: string
  */
 mac: string
 /**
- * The approval rules in effect at this gate. They are the strictest combination of the spec and the approval floors in Backstage's config and on the pipeline, and are fixed when the attempt starts. In runs started outside Backstage, they are fixed when the gate opens.
+ * The approval rules in effect at this gate. They are the strictest combination of the spec and the approval floors in Backstage's config and on the pipeline or connected namespace, and are fixed when the attempt starts. In runs started outside Backstage, they are fixed when the gate opens.
  */
 terms: {
 /**
@@ -443,7 +443,7 @@ terms: {
  */
 mode: ("Policy" | "PolicyThenManual" | "Manual")
 /**
- * The entity refs of the users and groups who can decide at this gate. They include the groups in `mustInclude`, each of which must have a member approve. If `approvalFloor` in app-config or the pipeline's annotation lists the approvers, those groups aren't added.
+ * The entity refs of the users and groups who can decide at this gate. They include the groups in `mustInclude`, each of which must have a member approve. If `approvalFloor` in app-config, the pipeline's annotation or a connected namespace lists the approvers, those groups aren't added.
  */
 approvers?: string[]
 /**
@@ -459,7 +459,7 @@ mustInclude?: string[]
  */
 allowSelfApproval: boolean
 /**
- * What happens if the gate is undecided at its deadline: it expires (`Reject`), waits until the time limit of the run (`Hold`), or gets more approvers and a second deadline (`Escalate`).
+ * What happens if the gate is undecided at its deadline: it expires (`Reject`), waits until the time limit of the run (`Hold`), or gets more approvers and a second deadline (`Escalate`). Always `Hold` in connected namespaces.
  */
 onTimeout: ("Reject" | "Hold" | "Escalate")
 /**
@@ -467,15 +467,15 @@ onTimeout: ("Reject" | "Hold" | "Escalate")
  */
 escalateTo?: string[]
 /**
- * The lowest confidence that the agent must report for the policy to auto-approve this gate, from `0.00` to `1.00`. See `spec.autoApproveThreshold` for the exceptions.
+ * The lowest confidence that the agent must report for the policy to auto-approve this gate, from `0.00` to `1.00`. See `spec.autoApproveThreshold` for the exceptions. Nothing is auto-approved in connected namespaces.
  */
 threshold: string
 /**
- * How cautious the default policy is about auto-approving this gate. `strict` checks the confidence of each action, and treats an action as destructive unless it says otherwise, so people decide more often. `permissive` skips those checks.
+ * How cautious the default policy is about auto-approving this gate. `strict` checks the confidence of each action, and treats an action as destructive unless it says otherwise, so people decide more often. `permissive` skips those checks. Nothing is auto-approved in connected namespaces.
  */
 opaPolicy: ("strict" | "permissive")
 /**
- * The entity ref of the user who launched the attempt, which is used to prevent self-approval. Absent if unknown, for example for a workload created with kubectl.
+ * The entity ref of the user who launched the attempt, which is used to prevent self-approval. Absent if unknown, for example for a workload created with kubectl or a run started outside Backstage.
  */
 requester?: string
 }
@@ -546,7 +546,7 @@ wouldPass?: string
 }[]
 }
 /**
- * Set if the gate's deadline was postponed because an emergency stop kept approvers from approving.
+ * Set if the gate's deadline was postponed because an emergency stop kept approvers from approving. Never set in connected namespaces.
  */
 extension?: {
 /**
@@ -613,7 +613,7 @@ at: string
 mac: string
 }
 /**
- * The log of what people did at this gate, such as approving, rejecting or assigning it. Entries can't be changed or removed. All gates of an attempt together can have at most 32.
+ * The log of what people did at this gate, such as approving, rejecting or assigning it. Entries can't be changed or removed. All gates in the status together can have at most 32.
  */
 decisions?: {
 /**
@@ -625,7 +625,7 @@ id: string
  */
 by: string
 /**
- * What the user did. `approve` and `reject` are votes. `sendBack` asks the agent to revise its proposal. `withdraw` takes back the user's own approval. `claim` assigns the gate to an approver, and `release` removes that assignment.
+ * What the user did. `approve` and `reject` are votes. `sendBack` asks the agent to revise its proposal, except in connected namespaces. `withdraw` takes back the user's own approval. `claim` assigns the gate to an approver, and `release` removes that assignment.
  */
 decision: ("approve" | "reject" | "sendBack" | "withdraw" | "claim" | "release")
 /**
@@ -676,7 +676,7 @@ mac: string
  */
 export interface AgentWorkloadScheduleSpec {
 /**
- * When to launch a workload, as a cron expression with five fields or a macro such as `@daily`. For example, `0 6 * * 1-5` is 06:00 on weekdays.
+ * When to launch a workload, as a cron expression with five fields or a macro such as `@daily`. For example, `0 6 * * 1-5` is 06:00 on weekdays. A change applies only to times after it.
  */
 schedule: string
 /**
@@ -704,11 +704,11 @@ successfulWorkloadsHistoryLimit?: number
  */
 failedWorkloadsHistoryLimit?: number
 /**
- * The template for the AgentWorkloads that this schedule creates in its namespace.
+ * The template for the AgentWorkloads that this schedule creates in its namespace. Changes apply from the next launch, not to existing workloads.
  */
 workloadTemplate: {
 /**
- * The spec of each AgentWorkload that is created. See `kubectl explain agentworkload.spec`. The API server validates it at each launch, not when you apply the schedule.
+ * The spec of each AgentWorkload that is created. See `kubectl explain agentworkload.spec`. The API server validates it at each launch, not when you apply the schedule. Changes apply from the next launch. In a connected namespace, `owner` is replaced with the namespace's owner.
  */
 spec: {
 [k: string]: unknown

@@ -321,7 +321,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -433,7 +434,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -511,7 +513,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -590,7 +593,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -647,7 +651,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -779,7 +784,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -868,7 +874,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -966,7 +973,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1059,7 +1067,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1116,7 +1125,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1665,7 +1675,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1747,7 +1758,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1787,7 +1799,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1855,7 +1868,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2339,7 +2353,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2448,7 +2463,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2518,7 +2534,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2592,7 +2609,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2670,7 +2688,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2760,7 +2779,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2892,7 +2912,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2980,7 +3001,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3105,7 +3127,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3196,7 +3219,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3328,7 +3352,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3433,7 +3458,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3523,7 +3549,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3633,7 +3660,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3703,7 +3731,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4002,7 +4031,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4262,7 +4292,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4282,7 +4313,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "The UID of the schedule. Only deleting a schedule uses it, and other operations ignore it.",
+          "description": "The UID of the schedule. Deleting a schedule requires it, so that a newer schedule with the same name is never deleted. Other operations ignore it.",
           "schema": {
             "type": "string",
             "maxLength": 64
@@ -4391,7 +4422,8 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
+          "or listed in `agentWorkloads.connectedNamespaces`.": null,
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4411,7 +4443,7 @@ export const spec = {
           "name": "uid",
           "in": "query",
           "allowReserved": true,
-          "description": "The UID of the schedule. Only deleting a schedule uses it, and other operations ignore it.",
+          "description": "The UID of the schedule. Deleting a schedule requires it, so that a newer schedule with the same name is never deleted. Other operations ignore it.",
           "schema": {
             "type": "string",
             "maxLength": 64

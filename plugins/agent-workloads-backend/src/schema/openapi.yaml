@@ -130,7 +130,7 @@ paths:
   /pipelines/{cluster}/{namespace}/{name}/policy:
     parameters:
       - &cluster { name: cluster, in: path, required: true, description: 'The name of the cluster, as configured in app-config.', schema: { type: string, maxLength: 63 } }
-      - &namespace { name: namespace, in: path, required: true, description: The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`., schema: { type: string, maxLength: 63 } }
+      - &namespace { name: namespace, in: path, required: true, description: The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs), or listed in `agentWorkloads.connectedNamespaces`., schema: { type: string, maxLength: 63 } }
       - &pipelineName { name: name, in: path, required: true, description: The Kubernetes resource name of the pipeline., schema: { type: string, maxLength: 240 } }
     get:
       operationId: getPolicy
@@ -1153,7 +1153,7 @@ paths:
       - *cluster
       - *namespace
       - &scheduleName { name: name, in: path, required: true, description: The Kubernetes resource name of the schedule., schema: { type: string, maxLength: 253 } }
-      - &scheduleUid { name: uid, in: query, allowReserved: true, description: 'The UID of the schedule. Only deleting a schedule uses it, and other operations ignore it.', schema: { type: string, maxLength: 64 } }
+      - &scheduleUid { name: uid, in: query, allowReserved: true, description: 'The UID of the schedule. Deleting a schedule requires it, so that a newer schedule with the same name is never deleted. Other operations ignore it.', schema: { type: string, maxLength: 64 } }
     get:
       operationId: getSchedule
       tags: [Schedules]

@@ -108,7 +108,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -139,7 +139,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -166,7 +166,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -193,7 +193,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -220,7 +220,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -251,7 +251,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -278,7 +278,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -305,7 +305,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -332,7 +332,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -359,7 +359,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -558,7 +558,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
             };
             cookie?: never;
@@ -587,7 +587,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
             };
             cookie?: never;
@@ -612,7 +612,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
             };
             cookie?: never;
@@ -637,7 +637,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
             };
             cookie?: never;
@@ -713,7 +713,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -747,7 +747,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -777,7 +777,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -807,7 +807,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -839,7 +839,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -871,7 +871,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -907,7 +907,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -941,7 +941,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -995,7 +995,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1027,7 +1027,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1061,7 +1061,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1095,7 +1095,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1127,7 +1127,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1159,7 +1159,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1191,7 +1191,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1270,7 +1270,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1317,14 +1317,14 @@ export interface paths {
     "/schedules/{cluster}/{namespace}/{name}": {
         parameters: {
             query?: {
-                /** @description The UID of the schedule. Only deleting a schedule uses it, and other operations ignore it. */
+                /** @description The UID of the schedule. Deleting a schedule requires it, so that a newer schedule with the same name is never deleted. Other operations ignore it. */
                 uid?: string;
             };
             header?: never;
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the schedule. */
                 name: string;
@@ -1355,14 +1355,14 @@ export interface paths {
     "/schedules/{cluster}/{namespace}/{name}/runs": {
         parameters: {
             query?: {
-                /** @description The UID of the schedule. Only deleting a schedule uses it, and other operations ignore it. */
+                /** @description The UID of the schedule. Deleting a schedule requires it, so that a newer schedule with the same name is never deleted. Other operations ignore it. */
                 uid?: string;
             };
             header?: never;
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the schedule. */
                 name: string;
@@ -4576,7 +4576,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4604,7 +4604,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4641,7 +4641,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4681,7 +4681,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4709,7 +4709,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4737,7 +4737,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4765,7 +4765,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4811,7 +4811,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4856,7 +4856,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4890,7 +4890,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4930,7 +4930,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4958,7 +4958,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -5237,7 +5237,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
             };
             cookie?: never;
@@ -5266,7 +5266,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
             };
             cookie?: never;
@@ -5292,7 +5292,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
             };
             cookie?: never;
@@ -5310,7 +5310,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
             };
             cookie?: never;
@@ -5345,7 +5345,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
             };
             cookie?: never;
@@ -5371,7 +5371,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
             };
             cookie?: never;
@@ -5584,7 +5584,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5615,7 +5615,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5638,7 +5638,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5665,7 +5665,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5698,7 +5698,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5731,7 +5731,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5771,7 +5771,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5817,7 +5817,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5852,7 +5852,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5911,7 +5911,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5955,7 +5955,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5990,7 +5990,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -6044,7 +6044,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -6083,7 +6083,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -6132,7 +6132,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -6157,7 +6157,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -6373,7 +6373,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -6522,14 +6522,14 @@ export interface operations {
     getSchedule: {
         parameters: {
             query?: {
-                /** @description The UID of the schedule. Only deleting a schedule uses it, and other operations ignore it. */
+                /** @description The UID of the schedule. Deleting a schedule requires it, so that a newer schedule with the same name is never deleted. Other operations ignore it. */
                 uid?: string;
             };
             header?: never;
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the schedule. */
                 name: string;
@@ -6560,7 +6560,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the schedule. */
                 name: string;
@@ -6576,14 +6576,14 @@ export interface operations {
     changeSchedule: {
         parameters: {
             query?: {
-                /** @description The UID of the schedule. Only deleting a schedule uses it, and other operations ignore it. */
+                /** @description The UID of the schedule. Deleting a schedule requires it, so that a newer schedule with the same name is never deleted. Other operations ignore it. */
                 uid?: string;
             };
             header?: never;
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the schedule. */
                 name: string;
@@ -6611,7 +6611,7 @@ export interface operations {
     runSchedule: {
         parameters: {
             query?: {
-                /** @description The UID of the schedule. Only deleting a schedule uses it, and other operations ignore it. */
+                /** @description The UID of the schedule. Deleting a schedule requires it, so that a newer schedule with the same name is never deleted. Other operations ignore it. */
                 uid?: string;
             };
             header?: {
@@ -6621,7 +6621,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is either an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
                 namespace: string;
                 /** @description The Kubernetes resource name of the schedule. */
                 name: string;

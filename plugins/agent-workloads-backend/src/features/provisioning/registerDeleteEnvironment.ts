@@ -37,7 +37,7 @@ export function registerDeleteEnvironment(services: CoreServices): void {
           remaining: z
             .array(z.string())
             .describe(
-              "The kinds and names of the environment's objects that still exist. The list can be incomplete",
+              "The kinds and names of the environment's objects that are still to be deleted. Long lists are cut, so use state to tell whether the deletion is done",
             ),
           dataLoss: z
             .array(z.string())

@@ -86,7 +86,7 @@ function registerRequestApproval(services: CoreServices): void {
                       .boolean()
                       .nullish()
                       .describe(
-                        'True if this action does not depend on the others in the request. With mode PolicyThenManual, it starts before approvers decide on the rest if it has "use", the policy allows it, and app-config lets it run without an approver',
+                        'True if this action does not depend on the others in the request. With mode PolicyThenManual, it starts before approvers decide on the rest if it has "use", the policy allows it, and agentWorkloads.approvals.withoutPeople in app-config lists it',
                       ),
                   })
                   .passthrough(),
@@ -313,7 +313,7 @@ function createApprovalSchema(z: typeof zod) {
     isEnded: z
       .boolean()
       .describe(
-        'True once the approval request has finished, so you can stop polling. False while it is undecided or on hold (isHeld), and while Backstage runs its approved actions',
+        'True once the approval request has finished, so you can stop polling. False while it is undecided or on hold (isHeld), and while Backstage runs its approved actions. An emergency stop can still hold or revoke an approval afterwards',
       ),
     isHeld: z
       .boolean()
