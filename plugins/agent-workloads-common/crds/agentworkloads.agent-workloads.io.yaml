@@ -59,10 +59,11 @@ spec:
             spec:
               type: object
               description: >-
-                The pipeline to run, its inputs, and the rules for approving what it proposes. While the phase is
-                `Running` or `Suspended`, only `shutdown` and `attempt` can be changed. Changes to other fields apply
-                to the next attempt that starts. For a run started outside Backstage, the controller writes the spec,
-                so don't edit it.
+                The pipeline to run, its inputs, and the rules for approving what it proposes. In a launch from
+                Backstage, the pipeline's own defaults come before the defaults given here. While the phase is `Running`
+                or `Suspended`, only `shutdown` and `attempt` can be changed. Changes to other fields apply to the next
+                attempt that starts. For a run started outside Backstage, the controller writes the spec, so don't edit
+                it.
               required: [objective, orchestration]
               properties:
                 objective: &objective
@@ -247,7 +248,9 @@ spec:
                         The entity refs of the users and groups who can approve or reject, such as
                         `group:default/approvers`. If the approval floor in Backstage's config or on the pipeline, or a
                         connected namespace, names approvers, this list can only select some of them. Default: the
-                        floor's approvers, or else `agentWorkloads.defaults.approvers` in Backstage's config.
+                        floor's approvers, or else `agentWorkloads.defaults.approvers` in Backstage's config. If the
+                        pipeline has a target parameter, the target's owner must approve, and `defaults.approvers` isn't
+                        used.
                       maxItems: 16
                       x-kubernetes-list-type: set
                       items: &ref { type: string, minLength: 3, maxLength: 191, pattern: '^(user|group):[a-zA-Z0-9][-a-zA-Z0-9_.]*/[a-zA-Z0-9][-a-zA-Z0-9_.]*$' }
@@ -403,7 +406,8 @@ spec:
                   type: string
                   description: >-
                     The phase of the attempt's Argo Workflow. It is `Suspended` while the Workflow waits at a gate,
-                    although Argo itself reports `Running` then.
+                    although Argo itself reports `Running` then. It is `Error` if the Workflow was deleted during the
+                    run.
                   enum: [Pending, Running, Suspended, Succeeded, Failed, Error]
                 progress:
                   type: string
@@ -423,8 +427,9 @@ spec:
                 conditions:
                   type: array
                   description: >-
-                    The standard Kubernetes conditions of the current attempt. For example,
-                    `kubectl wait --for=condition=Succeeded` waits until it has completed.
+                    The standard Kubernetes conditions of the current attempt. For example, `kubectl wait
+                    --for=condition=Succeeded` waits until it has completed. If the run fails, that command waits until
+                    its timeout.
                   maxItems: 8
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [type]
@@ -437,9 +442,10 @@ spec:
                         description: >-
                           What the condition reports. `Accepted`: the spec and pipeline are valid. `WorkflowCreated`:
                           the Argo Workflow was created. `Approved`: all gates so far were approved. `Succeeded`: the
-                          run completed. `GateTampered`: approval records or the run were changed outside Backstage.
-                          `EvidenceChanged`: what approvers review changed while a gate was open. `ResultDiffers`:
-                          actions failed, ran twice or ran without approval.
+                          run completed, even if some actions failed. `GateTampered`: approval records or the run were
+                          changed outside Backstage. `EvidenceChanged`: what approvers review changed while a gate was
+                          open. `ResultDiffers`: actions failed, ran twice, ran without approval or have an unknown
+                          outcome.
                         enum: [Accepted, WorkflowCreated, Approved, Succeeded, GateTampered, EvidenceChanged, ResultDiffers]
                       status:
                         type: string
@@ -645,7 +651,8 @@ spec:
                         maxLength: 64
                       attempt:
                         type: integer
-                        description: The number of the attempt that the gate belongs to.
+                        description: >-
+                          The number of the current attempt. Gates of earlier attempts aren't listed.
                         minimum: 1
                         maximum: 1001
                       state:
@@ -731,7 +738,7 @@ spec:
                         type: boolean
                         description: >-
                           True if the proposal, the results of earlier steps or the pipeline's steps changed after the
-                          gate opened. The gate can then only be rejected.
+                          gate opened. The gate can't be approved unless the change is undone.
                       pipelineDigest:
                         type: string
                         description: >-
@@ -742,8 +749,8 @@ spec:
                       mac:
                         type: string
                         description: >-
-                          The backend's seal (an HMAC) on the gate's terms, times and digests. It lets the controller
-                          detect and ignore a forged or altered record.
+                          The backend's seal (an HMAC) on the gate's terms, opening time, original deadline and digests.
+                          If one of them is altered, the gate can't be approved.
                         maxLength: 64
                       terms:
                         type: object
@@ -758,15 +765,17 @@ spec:
                             type: string
                             description: >-
                               Who decides at this gate: the policy alone (`Policy`), the approvers if the policy
-                              requires a review (`PolicyThenManual`), or always the approvers (`Manual`).
+                              requires a review (`PolicyThenManual`), or always the approvers (`Manual`). In `Manual`
+                              mode, the policy still decides on an empty proposal if the pipeline has a target
+                              parameter.
                             enum: [Policy, PolicyThenManual, Manual]
                           approvers:
                             type: array
                             description: >-
                               The entity refs of the users and groups who can decide at this gate. They include the
                               groups in `mustInclude`, each of which must have a member approve. If `approvalFloor` in
-                              app-config, the pipeline's annotation or a connected namespace lists the approvers, those
-                              groups aren't added.
+                              app-config, the pipeline's approval floor or a connected namespace lists the approvers,
+                              those groups aren't added, so the members who approve must be among those approvers.
                             maxItems: 24
                             x-kubernetes-list-type: atomic
                             items: { type: string, maxLength: 191 }
@@ -833,7 +842,9 @@ spec:
                             type: string
                             description: >-
                               The policy's answer for the proposal as a whole: it can be auto-approved (`allow`), needs
-                              approval by people (`review`), or must not run (`deny`).
+                              approval by people (`review`), or must not run (`deny`). It includes auto-approval rules
+                              and the backend's own checks, and is also `review` if the policy couldn't be evaluated. In
+                              `Manual` mode, `allow` doesn't replace the approvers.
                             enum: [allow, deny, review]
                           engine:
                             type: string
@@ -856,8 +867,8 @@ spec:
                           decisionId:
                             type: string
                             description: >-
-                              The ID under which you can find this evaluation in the OPA server's decision log. Absent
-                              if the engine returned none.
+                              The ID under which you can find the evaluation at `evaluatedAt` in the OPA server's
+                              decision log. Absent if the engine returned none.
                             maxLength: 128
                           evaluatedAt:
                             type: string
@@ -867,7 +878,8 @@ spec:
                             format: date-time
                           inputDigest:
                             type: string
-                            description: The SHA-256 digest of the input document that the policy evaluated.
+                            description: >-
+                              The SHA-256 digest of the input document that the policy evaluated at `evaluatedAt`.
                             maxLength: 80
                           deniedEdit:
                             type: string
@@ -966,15 +978,17 @@ spec:
                       resolution:
                         type: object
                         description: >-
-                          The gate's outcome, which the controller records before it resumes or stops the run. Once it
-                          is set, the gate accepts no more decisions.
+                          The gate's outcome, which the controller records before it resumes or stops the run. While it
+                          is set, the gate accepts no decisions. An approval is removed if the evidence changes or the
+                          run is stopped before it takes effect.
                         required: [state, by, at, mac]
                         properties:
                           state:
                             type: string
                             description: >-
-                              Whether the gate was `Approved`, was `Rejected` (which includes Send back), or expired
-                              without a decision (`TimedOut`).
+                              Whether the gate was `Approved` (which includes any answer to a step that asks for values,
+                              even a no), was `Rejected` (which includes Send back), or expired without a decision
+                              (`TimedOut`).
                             enum: [Approved, Rejected, TimedOut]
                           by:
                             type: array
@@ -1049,10 +1063,10 @@ spec:
                             decision:
                               type: string
                               description: >-
-                                What the user did. `approve` and `reject` are votes. `sendBack` asks the agent to
-                                revise its proposal, except in connected namespaces. `withdraw` takes back the user's
-                                own approval. `claim` assigns the gate to an approver, and `release` removes that
-                                assignment.
+                                What the user did. `approve` counts toward the required approvals, and a single `reject`
+                                ends the gate. `sendBack` ends it too, and asks the agent to revise its proposal, except
+                                in connected namespaces. `withdraw` takes back the user's own approval. `claim` assigns
+                                the gate to an approver, and `release` removes that assignment.
                               enum: [approve, reject, sendBack, withdraw, claim, release]
                             groups:
                               type: array
@@ -1077,10 +1091,10 @@ spec:
                             actionVerdicts:
                               type: string
                               description: >-
-                                The policy's verdicts that the user saw when deciding. Except in `Manual` mode, an
-                                approval stops counting if an action shown as allowed later needs a review. It has one
-                                letter per action, in the proposal's order: `a` for allow, `r` for review, and `d` for
-                                deny.
+                                The policy's verdicts that the user saw when deciding. In `Manual` mode, it is absent
+                                unless an action was denied. Except in `Manual` mode, an approval stops counting if an
+                                action shown as allowed later needs a review. It has one letter per action, in the
+                                proposal's order: `a` for allow, `r` for review, and `d` for deny.
                               maxLength: 1000
                               pattern: '^[ard]*$'
                             evidenceDigest:

@@ -45,7 +45,10 @@ spec:
             metadata: { type: object }
             spec:
               type: object
-              description: Which workload to launch, when to launch it, and how many finished ones to keep.
+              description: >-
+                Which workload to launch, when to launch it, and how many finished ones to keep. After any change from
+                outside Backstage, even a pause, the requester of later scheduled runs is unknown, so by default their
+                gates need two approvers.
               required: [schedule, workloadTemplate]
               properties:
                 schedule:
@@ -65,9 +68,10 @@ spec:
                 concurrencyPolicy:
                   type: string
                   description: >-
-                    What happens if a launch is due while an earlier workload of this schedule is still running or
-                    waiting at a gate. `Allow` launches anyway, `Forbid` skips this launch, and `Replace` stops the
-                    earlier workload first. Default: `Allow`.
+                    What happens if a launch is due while an earlier workload of this schedule hasn't ended, even if it
+                    only waits at a gate or can't start. `Allow` launches anyway, `Forbid` skips this launch, and
+                    `Replace` launches after it has stopped the earlier workload, or deleted it if it hadn't started.
+                    Default: `Allow`.
                   enum: [Allow, Forbid, Replace]
                   default: Allow
                 startingDeadlineSeconds:
@@ -95,8 +99,9 @@ spec:
                 failedWorkloadsHistoryLimit:
                   type: integer
                   description: >-
-                    How many failed workloads of this schedule to keep in the cluster. Older ones are deleted, but
-                    remain in Backstage's archive. Default: `3`.
+                    How many failed workloads of this schedule (phase `Failed`, which includes rejected, expired and
+                    stopped runs) to keep in the cluster. Older ones are deleted, but remain in Backstage's archive.
+                    Default: `3`.
                   minimum: 0
                   maximum: 100
                   default: 3
@@ -111,8 +116,9 @@ spec:
                       type: object
                       description: >-
                         The spec of each AgentWorkload that is created. See `kubectl explain agentworkload.spec`. The
-                        API server validates it at each launch, not when you apply the schedule. Changes apply from the
-                        next launch. In a connected namespace, `owner` is replaced with the namespace's owner.
+                        API server validates it at each launch, not when you apply the schedule. The pipeline's approval
+                        defaults are filled in only when you save the workload's settings in Backstage. Changes apply
+                        from the next launch. In a connected namespace, `owner` is replaced with the namespace's owner.
                       x-kubernetes-preserve-unknown-fields: true
             status:
               type: object
@@ -131,7 +137,7 @@ spec:
                       type: string
                       description: >-
                         The cron expression and time zone that the controller last saw, or `suspended` while the
-                        schedule is paused.
+                        schedule is paused. When it changes, earlier scheduled times aren't caught up.
                       maxLength: 200
                     since:
                       type: string
@@ -148,8 +154,8 @@ spec:
                 conditions:
                   type: array
                   description: >-
-                    The standard Kubernetes conditions of the schedule. They say whether the latest launch succeeded,
-                    and if not, why.
+                    The standard Kubernetes conditions of the schedule. They say whether the latest scheduled time
+                    launched a workload, and if not, why. Run now doesn't change them.
                   maxItems: 8
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [type]
