@@ -1,5 +1,6 @@
 # What the backend may do in a connected namespace, which has a team's own Argo workflows. It can't read ConfigMaps or
-# Secrets, change templates, or delete Workflows. install/connected-namespace.yaml binds this role in one namespace.
+# Secrets, change templates, or delete Workflows. But it can create Workflows, which can mount the namespace's Secrets.
+# install/connected-namespace.yaml binds this role in one namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -106,8 +106,8 @@ rules:
     resources: [workflows]
     verbs: [list]
 ---
-# Restricts the provisioner to environments, whatever roles it has. ../identities replaces the account names. Overlays patch
-# these lists by position, so keep `portal` as the first variable, and add new entries at the end.
+# Restricts the provisioner's writes to environments, whatever roles it has. ../identities replaces the account names.
+# Overlays patch these lists by position, so keep `portal` as the first variable, and add new entries at the end.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -26,7 +26,8 @@ backend:
       mcp-actions: *limit
       # Also rate-limits the auth plugin, because anybody can register an OAuth client there without credentials.
       auth: *limit
-  # MCP clients get the actions of these plugins, and agents can propose them.
+  # Agents can propose the actions of these plugins. MCP clients can call them without approval at Backstage's default
+  # server, /api/mcp-actions/v1, if the permission policy allows it.
   actions:
     pluginSources: [agent-workloads, catalog, scaffolder]
   database:

@@ -1,5 +1,6 @@
 # Backstage's users and groups. If you have many, import them from your directory instead:
 # https://backstage.io/docs/integrations/
+# The groups get the permissions below from the example permission policy in this repository's image.
 apiVersion: backstage.io/v1alpha1
 kind: User
 metadata: { name: ada }

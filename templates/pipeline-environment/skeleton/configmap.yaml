@@ -36,7 +36,7 @@ metadata:
     agent-workloads.io/restrict-pipelines: 'true'
 {%- endif %}
 data:
-  # The image of the steps (packages/agent-steps). Pin it by digest if you can.
+  # The image of packages/agent-steps, for pipelines that read this key, such as visual-analysis. Pin it by digest if you can.
   agent_image: ${{ values.agentImage | dump }}
 {%- if values.pipeline == "change-component" %}
   # The image of the steps that clone, compute the diff and open the pull request (packages/change-steps).
@@ -74,8 +74,9 @@ data:
   postgres_dsn: ${{ values.postgresDsn | dump }}
 {%- endif %}
   bucket: ${{ values.bucket | dump }}
-  # Comma-separated host:port pairs that the steps may reach although their addresses are private. The NetworkPolicy
-  # steps-to-internet must also allow them: see network.yaml.
+  # Comma-separated host:port pairs that the steps may reach although their addresses are private. Only the steps of
+  # visual-analysis check this list. Others reach all that the NetworkPolicy steps-to-internet allows, which must cover
+  # these hosts: see network.yaml.
   allowed_hosts: ${{ values.allowedHosts | dump }}
   s3_endpoint: ${{ values.s3Endpoint | dump }}
   s3_region: ${{ values.s3Region | dump }}

@@ -194,7 +194,8 @@ ${{- brought(values.egress.s3) }}
 {%- endif %}
 {%- if values.pipeline == "change-component" %}
 ---
-# Allows traffic to a Git server with a private address. steps-to-internet covers public ones.
+# Lets the steps that use Git reach everything in the template values serviceNamespaces and serviceCidrs, which must cover
+# a Git server with a private address. steps-to-internet covers public ones.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -246,7 +247,7 @@ ${{- brought(values.egress.postgres) }}
 {%- else %}
 # Lets steps with the label reaches-internet connect to public addresses. If allowed_hosts is set, this also opens
 # everything in the template values serviceNamespaces and serviceCidrs, which must cover those hosts. Other private
-# addresses stay blocked, even if a step's own address check fails.
+# addresses stay blocked, even if a step's own address check fails. An HTTP proxy must block them itself.
 {%- endif %}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

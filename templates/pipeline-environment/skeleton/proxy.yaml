@@ -1,4 +1,5 @@
-# The proxy variables for all steps. If the proxy needs credentials, a Secret with the same name overrides the URLs.
+# The proxy variables, for steps that list this ConfigMap in envFrom, as the included pipelines do. If the proxy needs
+# credentials, a Secret with the same name overrides the URLs.
 apiVersion: v1
 kind: ConfigMap
 metadata:

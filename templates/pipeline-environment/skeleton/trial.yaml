@@ -38,7 +38,7 @@
 {%- endmacro %}
 {%- set hasGit = values.pipeline == "change-component" and values.testIsolation -%}
 # The trial run, which "Test this environment" in Backstage starts. It checks that steps can reach the environment's
-# services and, with a listener pod of its own, that the NetworkPolicies are enforced. Its image is written out instead
+# services and, if it has the step `listener`, that the NetworkPolicies are enforced. Its image is written out instead
 # of read from a ConfigMap, so that the namespace's editors can't swap it to fake the result.
 apiVersion: argoproj.io/v1alpha1
 kind: WorkflowTemplate

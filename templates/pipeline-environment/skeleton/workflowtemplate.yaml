@@ -957,7 +957,7 @@ ${{- patch() }}
             mountPath: /tmp
           - name: ca
             mountPath: /etc/agent-workloads-ca
-    # Extracts prices from the stored pages. If a page has none, the browser renders it first.
+    # Extracts prices from the stored pages. The browser renders those whose scripts or styles may add or change a price.
     - name: dom
       annotations: { agent-workloads.io/title: Extract prices }
       metadata:
