@@ -191,7 +191,8 @@ export interface Config {
       approvers: string[];
       /**
        * How many different people must approve at each gate in this namespace, from 1 to 10. A
-       * higher number in `agentWorkloads.approvalFloor` takes precedence. Default: `1`.
+       * higher number in `agentWorkloads.approvalFloor` takes precedence. Runs started outside
+       * Backstage need at least two, unless you change `unknownRequester`. Default: `1`.
        */
       requiredApprovals?: number;
       /**
@@ -273,9 +274,10 @@ export interface Config {
     /** The default approvers and time limits for workloads. */
     defaults?: {
       /**
-       * The entity refs of the users and groups who decide at a gate if neither the workload nor an
-       * approval floor names any approvers. Default: nobody, so such a launch is refused, unless
-       * its pipeline has no gate or its mode is `Policy`.
+       * The entity refs of the users and groups who decide at a gate if the workload, its
+       * pipeline's defaults and the approval floors name no approvers. Not used if the pipeline
+       * works on a catalog entity: its owner approves. Default: nobody, so such a launch is
+       * refused, unless its pipeline has no gate or its mode is `Policy`.
        */
       approvers?: string[];
       /**
@@ -327,7 +329,8 @@ export interface Config {
       /**
        * The entity refs of the users and groups who are asked to approve a new auto-approval rule,
        * when the person who wants it isn't allowed to add it. They need the permission
-       * `agentworkload.pipeline.govern`. Default: the same approvers as for other requests.
+       * `agentworkload.pipeline.govern`. Approval floors apply. Default: the approvers of the
+       * pipeline in `approvals.pipeline`, or else `defaults.approvers`.
        */
       governors?: string[];
       /**
@@ -337,10 +340,11 @@ export interface Config {
       maxOpenRequests?: number;
       /**
        * The name of a claim that a user's token must have to decide at gates, continue paused
-       * actions, save policies, save or request auto-approval rules, release emergency stops and
-       * remove pipelines. With a token that lacks it, these operations are refused. Your sign-in
-       * resolver must add it to browser sessions. Set it if MCP clients sign in with OAuth, so that
-       * they can't approve in their user's name. Default: no claim is required.
+       * actions, save policies, save or request auto-approval rules, raise budgets, release
+       * emergency stops and remove pipelines. With a token that lacks it, these operations are
+       * refused. Your sign-in resolver must add it to browser sessions. Set it if MCP clients sign
+       * in with OAuth, so that they can't approve in their user's name. Default: no claim is
+       * required.
        */
       requiredClaim?: string;
       /**
@@ -381,7 +385,8 @@ export interface Config {
         actions?: string[];
         /**
          * The entity refs of the software templates that `scaffolder:execute-template` can run
-         * after an auto-approval, such as `template:default/database`. Default: none.
+         * after an auto-approval, such as `template:default/database`. That action must also be in
+         * `actions`. Default: none.
          */
         templates?: string[];
       };
@@ -400,9 +405,9 @@ export interface Config {
        */
       mode?: 'Policy' | 'PolicyThenManual' | 'Manual';
       /**
-       * The entity refs of the only users and groups who can be approvers. Pipelines and workloads
-       * can select some of them, and a list that names none of them is replaced by this one.
-       * Default: no restriction.
+       * The entity refs of the only users and groups who can be approvers, apart from `escalateTo`.
+       * Pipelines and workloads can select some of them, and a list that names none of them is
+       * replaced by this one. Default: no restriction.
        */
       approvers?: string[];
       /**
@@ -414,7 +419,8 @@ export interface Config {
       /**
        * The entity refs of up to two groups that must all agree. Whenever people decide at a gate,
        * at least one member of each group must approve. If a floor sets `approvers`, that member
-       * must be one of them. Default: none.
+       * must be one of them. Otherwise, the groups are added to every workload's approvers.
+       * Default: none.
        */
       mustInclude?: string[];
       /**
@@ -454,8 +460,8 @@ export interface Config {
     /**
      * How to treat a workload if the backend doesn't know who launched it, as with kubectl, and so
      * can't prevent self-approval. `allow` treats it like any other, `twoApprovers` requires at
-     * least two approvals whenever people decide, and `refuse` doesn't run it. Default:
-     * `twoApprovers`.
+     * least two approvals whenever people decide and applies no auto-approval rules, and `refuse`
+     * doesn't run it. Default: `twoApprovers`.
      */
     unknownRequester?: 'allow' | 'twoApprovers' | 'refuse';
     /**

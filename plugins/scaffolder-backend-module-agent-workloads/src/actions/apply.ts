@@ -101,7 +101,7 @@ export const createApplyAction = (
                 .optional(),
             })
             .describe(
-              "Deletes objects that the same user applied earlier in the same namespaces, and that match `labelSelector` but are no longer in the manifests. Users with the permission `agentworkload.manifest.apply` can also prune each other's objects. By default, nothing is deleted.",
+              "Deletes objects that the same user applied earlier in the same namespaces, and that match `labelSelector` but are no longer in the manifests. All users with the permission `agentworkload.manifest.apply` count as one, so they also delete each other's objects. By default, nothing is deleted.",
             )
             .optional(),
         basis: z =>

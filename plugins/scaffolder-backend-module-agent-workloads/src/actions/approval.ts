@@ -53,7 +53,7 @@ export const createApprovalAction = (
           z
             .array(z.string())
             .describe(
-              'The entity refs of the users and groups who can approve. If the approval floors (minimum requirements) in app-config or on the pipeline list approvers, other entries are ignored, and if none is left, the listed approvers decide. Default: the approvers of the pipeline that handles the request.',
+              "The entity refs of the users and groups who can approve. If the approval floors (minimum requirements) in app-config or on the pipeline list approvers, other entries are ignored, and if none is left, the listed approvers decide. Default: the pipeline's default approvers, or else those of the floors, or else `agentWorkloads.defaults.approvers`.",
             )
             .optional(),
         requiredApprovals: z =>
@@ -63,14 +63,14 @@ export const createApprovalAction = (
             .min(1)
             .max(10)
             .describe(
-              "How many different users must approve. A higher minimum in app-config or on the pipeline that handles the request takes precedence. Default: that pipeline's setting, or 1.",
+              "How many different users must approve, unless the policy auto-approves. A higher minimum in app-config or on the pipeline that handles the request takes precedence. Default: that pipeline's setting, or 1.",
             )
             .optional(),
         mustInclude: z =>
           z
             .array(z.string())
             .describe(
-              'The entity refs of groups, such as `group:default/security`. At least one member of each must approve.',
+              'The entity refs of groups, such as `group:default/security`. At least one member of each must approve, unless the policy auto-approves. The groups are added to `approvers`, unless an approval floor lists approvers.',
             )
             .optional(),
         mode: z =>

@@ -115,7 +115,7 @@ export const createLaunchAction = (backend: BackendOptions) =>
           z
             .string()
             .describe(
-              "The minimum confidence that the agent must report for its proposed actions to be approved without a person, as a string from `0.00` to `1.00`. A higher minimum in app-config or on the pipeline takes precedence. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. Rules that a team adds to the pipeline's policy can approve below it, if the platform allows that. Default: the pipeline's setting, or `0.95`.",
+              "The minimum confidence that the agent must report for its proposed actions to be approved without a person, as a string from `0.00` to `1.00`. A higher minimum in app-config or on the pipeline takes precedence. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. Rules that a team adds to the pipeline's policy can approve below it, if the platform allows that. Default: the pipeline's setting, or `0.95`.",
             )
             .optional(),
         opaPolicy: z =>
@@ -131,13 +131,13 @@ export const createLaunchAction = (backend: BackendOptions) =>
               mode: z
                 .enum(['Policy', 'PolicyThenManual', 'Manual'])
                 .describe(
-                  "Who decides on what the agent proposes: only the policy (`Policy`), approvers if the policy requires a review (`PolicyThenManual`), or always approvers (`Manual`). Default: the pipeline's setting, or `PolicyThenManual`.",
+                  "Who decides on what the agent proposes: only the policy (`Policy`), approvers if the policy requires a review (`PolicyThenManual`), or always approvers (`Manual`). It is always `Manual` in a connected namespace, and if the pipeline works on a catalog entity, whose owner must then approve. Default: the pipeline's setting, or `PolicyThenManual`.",
                 )
                 .optional(),
               approvers: z
                 .array(z.string())
                 .describe(
-                  "The entity refs of the users and groups who can approve. If the approval floors (minimum requirements) in app-config or on the pipeline list approvers, other entries are ignored, and if none is left, the listed approvers decide. Default: the pipeline's approvers.",
+                  "The entity refs of the users and groups who can approve. If the approval floors (minimum requirements) in app-config or on the pipeline list approvers, other entries are ignored, and if none is left, the listed approvers decide. Default: the pipeline's default approvers, or else those of the floors, or else `agentWorkloads.defaults.approvers`.",
                 )
                 .optional(),
               requiredApprovals: z
@@ -152,7 +152,7 @@ export const createLaunchAction = (backend: BackendOptions) =>
               mustInclude: z
                 .array(z.string())
                 .describe(
-                  'The entity refs of groups, such as `group:default/security`. At least one member of each must approve. Unless `mode` is `Manual`, the policy can still auto-approve without them.',
+                  'The entity refs of groups, such as `group:default/security`. At least one member of each must approve, unless the policy auto-approves. The groups are added to `approvers`, unless an approval floor lists approvers.',
                 )
                 .optional(),
               allowSelfApproval: z

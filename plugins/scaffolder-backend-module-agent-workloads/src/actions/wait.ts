@@ -56,7 +56,7 @@ export const createWaitAction = (
           z
             .array(z.enum(PHASES))
             .describe(
-              'The workload phases that fail the step if the wait ends in one of them: any of `Suspended` (waiting for approval), `Completed` and `Failed`. Default: `Failed`, unless you list it in `until`.',
+              'The workload phases that fail the step if the wait ends in one of them: any of `Suspended` (waiting for approval), `Completed` and `Failed` (also if the approval was rejected or expired). Default: `Failed`, unless you list it in `until`.',
             )
             .optional(),
         timeout: z =>

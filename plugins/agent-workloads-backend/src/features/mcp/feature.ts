@@ -147,7 +147,7 @@ function registerGetWorkload(services: CoreServices): void {
           shown: z
             .string()
             .describe(
-              'The status that Backstage displays for the workload. It is the state, such as Running, or a more specific one, such as Blocked (cannot start) or Expired (nobody approved in time)',
+              'The status that Backstage displays for the workload. It is the state, such as Running, or a more specific one, such as Blocked (the run or one of its steps cannot start) or Expired (nobody approved in time)',
             ),
           objective: z
             .string()

@@ -7,7 +7,7 @@ export function registerDeleteEnvironment(services: CoreServices): void {
     name: 'delete-environment',
     title: 'Delete a pipeline environment',
     description:
-      'Removes an environment with everything in its namespace, after its workloads are archived. That includes all files of an S3 server or database installed in it. Call it again until the state is Removed. Call it with dryRun first, and show the returned dataLoss to the user.',
+      'Removes an environment with everything in its namespace, after its workloads are stopped and archived. That includes all files of an S3 server or database installed in it. Call it again until the state is Removed. Call it with dryRun first, and show the returned dataLoss to the user.',
     attributes: { readOnly: false, destructive: true, idempotent: true },
     schema: {
       input: z =>
@@ -42,7 +42,9 @@ export function registerDeleteEnvironment(services: CoreServices): void {
           dataLoss: z
             .array(z.string())
             .optional()
-            .describe('Which stored data is deleted, and which is kept'),
+            .describe(
+              'Sentences that say which stored data is deleted and which is kept. Use dryRun to get them first',
+            ),
         }),
     },
     async action({ input, credentials }) {

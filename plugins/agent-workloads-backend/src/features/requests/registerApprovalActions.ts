@@ -138,12 +138,14 @@ function registerRequestApproval(services: CoreServices): void {
             requiredApprovals: optional(
               z,
               z.number().int().min(1).max(10),
-            ).describe('How many different people must approve'),
+            ).describe(
+              'How many different people must approve, unless the policy auto-approves. A higher minimum in app-config or on the pipeline takes precedence',
+            ),
             mustInclude: optional(
               z,
               z.array(z.string().max(253)).max(12),
             ).describe(
-              'The entity refs of groups, such as group:default/security. At least one member of each must approve',
+              'The entity refs of groups, such as group:default/security. At least one member of each must approve, unless the policy auto-approves. The groups are added to approvers, unless app-config or the pipeline limits the approvers',
             ),
             mode: optional(z, z.enum(['Manual', 'PolicyThenManual'])).describe(
               'Who decides on the request. With Manual, the default, people always do. With PolicyThenManual, the approval policy can approve it automatically, and people are asked if it requires a review',
@@ -295,7 +297,7 @@ function createApprovalSchema(z: typeof zod) {
     state: z
       .string()
       .describe(
-        'The state of the approval request: Pending (being evaluated), Waiting (for approvers), Approved, Rejected, SentBack (an approver wants changes), Expired or Failed. Check mayProceed before you act',
+        'The state of the approval request: Pending (being evaluated), Waiting (for approvers), Approved, Rejected, SentBack (an approver wants changes), Expired or Failed (also if it was withdrawn). Check mayProceed before you act',
       ),
     message: z
       .string()
@@ -326,7 +328,7 @@ function createApprovalSchema(z: typeof zod) {
       .array(z.string())
       .optional()
       .describe(
-        'Why the policy denied the request or some of its actions, or did not auto-approve it',
+        'Why the policy denied the request or some of its actions. While the state is Waiting, also why it was not auto-approved',
       ),
     by: z
       .array(z.string())
