@@ -203,8 +203,8 @@ export const PLATFORM_PARAMETERS = [
 ] as const;
 
 /**
- * The names of the pipeline parameters that the backend fills in for each run, such as `objective` and `target_urls`
- * from the workload's spec. Any pipeline may declare them.
+ * The names of the pipeline parameters that the backend fills in for each run in an environment, if the pipeline
+ * declares them. The values of `objective`, `revision_feedback` and `target_urls` are JSON.
  * @public
  */
 export const BUILT_IN_USER_PARAMETERS = [

@@ -97,8 +97,9 @@ export const agentWorkloadEnvironmentDeletePermission = createPermission({
 });
 
 /**
- * Allows applying Kubernetes manifests in a namespace, or creating that namespace. The backend applies them with the
- * service account that it uses to set up pipeline environments, not with the user's credentials.
+ * Allows applying an environment's Kubernetes manifests in a namespace, or creating that namespace. The backend applies
+ * them with the provisioner's service account, not with the user's credentials. A request with only pipelines needs
+ * `agentworkload.pipeline.apply` instead.
  * @public
  */
 export const agentWorkloadManifestApplyPermission = createPermission({
@@ -107,7 +108,11 @@ export const agentWorkloadManifestApplyPermission = createPermission({
   resourceType: RESOURCE_TYPE_AGENT_WORKLOAD_NAMESPACE,
 });
 
-/** Allows applying WorkflowTemplates in a namespace. @public */
+/**
+ * Allows creating WorkflowTemplates in a namespace, and changing those that the user wrote or owns. Changing others, or
+ * a pipeline's gates or approval settings, also requires `agentworkload.pipeline.govern`.
+ * @public
+ */
 export const agentWorkloadPipelineApplyPermission = createPermission({
   name: 'agentworkload.pipeline.apply',
   attributes: { action: 'update' },
@@ -115,9 +120,9 @@ export const agentWorkloadPipelineApplyPermission = createPermission({
 });
 
 /**
- * Allows changing how an existing pipeline's runs are approved: its minimum approval requirements, the steps at which
- * it waits for approval, its Rego policy and its auto-approval rules. Also allows raising or removing its budget, and
- * deleting the pipeline.
+ * Allows changing how an existing pipeline's runs are approved: its approval floor and defaults, its gates, its Rego
+ * policy and its auto-approval rules. Also allows raising or removing its budget, changing other teams' pipelines, and
+ * deleting a pipeline. Changing the WorkflowTemplate also requires `agentworkload.pipeline.apply`.
  * @public
  */
 export const agentWorkloadPipelineGovernPermission = createPermission({

@@ -31,8 +31,9 @@ export interface ListedArtifact {
 }
 
 /**
- * Reads artifacts from the S3 bucket of one environment. Rejects with NotFoundError if the object does not
- * exist, and with ServiceUnavailableError if the server is unavailable.
+ * Reads artifacts from the S3 bucket of one environment. If the object doesn't exist, `read` rejects with
+ * NotFoundError, and `list` returns an empty list. Both reject with ServiceUnavailableError if the server is
+ * unavailable.
  * @public
  */
 export interface ArtifactStore {

@@ -52,8 +52,8 @@ export interface PolicyAction {
 
 /**
  * The document that a policy engine evaluates when a run reaches an approval gate (`input` in Rego). It describes the
- * workload, its pipeline, the outputs of earlier steps and what the agent proposes. The backend stores its digest
- * with the verdict, so that the evaluation can be reproduced.
+ * workload, its pipeline, the outputs of earlier steps and what the agent proposes. The gate records its digest with
+ * the verdict.
  * @public
  */
 export interface PolicyInput {

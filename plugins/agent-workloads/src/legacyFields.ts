@@ -86,7 +86,7 @@ export const AgentWorkloadUrls = provide(urls);
 /**
  * A scaffolder field that previews the changes to an existing environment or
  * pipeline. The user can't continue until the preview has loaded, and must
- * confirm changes that lose data.
+ * confirm changes to the fields in its option `dataFields`.
  *
  * @public
  */
@@ -127,10 +127,10 @@ export const AgentWorkloadDraft = provide(draft);
  */
 export const AgentWorkloadSummary = provide(summary);
 /**
- * A scaffolder field that selects where a pipeline environment gets a service
- * such as S3 or PostgreSQL: from the platform's shared instance, from the
- * team's own server, or by installing one. It offers only the options that the
- * cluster supports.
+ * A scaffolder field that selects where a pipeline environment gets a service:
+ * from the platform's shared instance, from the team's own server, or by
+ * installing one. Name the field after the service, such as `s3` or `postgres`.
+ * It offers only the options that the cluster supports.
  *
  * @public
  */

@@ -32,8 +32,9 @@ export const agentWorkloadsPlugin = createPlugin({
 });
 
 /**
- * The plugin's main page and all of its subpages. Mount it on a route of its
- * own, such as `/agent-workloads`.
+ * The plugin's main page and all of its subpages. Mount it at
+ * `/agent-workloads`, because links in notifications, search results and the
+ * catalog use that path.
  *
  * @public
  */

@@ -18,7 +18,8 @@ const DEFAULT_SCHEDULE: SchedulerServiceTaskScheduleDefinition = {
 };
 
 /**
- * Adds environments, pipelines and their software templates to the catalog.
+ * Adds environments and pipelines to the catalog, and a software template for each pipeline that has the label
+ * `agent-workloads.io/launchable`.
  * @public
  */
 export const catalogModuleAgentWorkloads = createBackendModule({

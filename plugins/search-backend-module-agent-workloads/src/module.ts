@@ -15,7 +15,11 @@ const DEFAULT_SCHEDULE: SchedulerServiceTaskScheduleDefinition = {
   initialDelay: { seconds: 30 },
 };
 
-/** Adds workloads to the search index. Users find only the workloads that they may read. @public */
+/**
+ * Adds the workloads in the clusters, and the newest 100 in the archive, to the search index. Users find only the
+ * workloads that they may read.
+ * @public
+ */
 export const searchModuleAgentWorkloads = createBackendModule({
   pluginId: 'search',
   moduleId: 'agent-workloads-collator',

@@ -26,7 +26,7 @@ export type PipelineView = Schemas['Pipeline'];
 export type PipelineParameter = Schemas['PipelineParameter'];
 /**
  * A workload's settings for approving what its agent proposes: whether the policy or people decide, who can approve,
- * how many approvals are needed, and what happens on timeout.
+ * how many approvals are needed, and what happens on timeout. Approval floors override less strict values.
  * @public
  */
 export type ApprovalRules = Schemas['ApprovalRules'];
@@ -119,8 +119,8 @@ export type RevocationResult = Schemas['RevocationResult'];
  */
 export type EmergencyStopList = Schemas['EmergencyStopList'];
 /**
- * The language model usage of one run of a workload: the number of calls, the input and output tokens, and the cost
- * in US dollars.
+ * The language model usage that the steps of one run reported: the number of calls, the input and output tokens, and
+ * the cost in US dollars.
  * @public
  */
 export type ModelUsage = Schemas['ModelUsage'];
@@ -199,14 +199,14 @@ export type DecisionView = Schemas['Decision'];
  */
 export type DecisionRequest = Schemas['DecisionRequest'];
 /**
- * An approval gate that is no longer waiting: its workload, how it ended (such as `Approved`, `Rejected` or
+ * An approval gate that was decided or has expired: its workload, how it ended (such as `Approved`, `Rejected` or
  * `TimedOut`), who decided, and when.
  * @public
  */
 export type DecidedGate = Schemas['DecidedGate'];
 /**
- * Statistics for a group of approval gates, such as those of one pipeline: how many were approved, rejected or
- * expired, and how long decisions took.
+ * Statistics for a group of approval gates, such as those of one pipeline: how many the policy decided, how many people
+ * approved or rejected, how many expired, and how long people took to decide.
  * @public
  */
 export type GateStatistics = Schemas['GateStatistics'];
@@ -249,8 +249,8 @@ export type PolicyDraft = Schemas['PolicyDraft'];
  */
 export type PolicyTrial = Schemas['PolicyTrial'];
 /**
- * A readable summary of the policy rules that decide whether a pipeline's proposed actions are auto-approved, sent to
- * approvers or denied. It covers the rules of both the platform and the team.
+ * A pipeline's current policy rules, auto-approval rules and daily auto-approval limits. It covers both the platform's
+ * policy and the pipeline's own.
  * @public
  */
 export type PipelineRules = Schemas['PipelineRules'];
@@ -292,7 +292,7 @@ export type RuleRequest =
 export type GateLink = Schemas['GateLink'];
 /**
  * A record that an approver rejected, sent back, excluded or edited the same proposed action in the same pipeline
- * within the last 30 days. It prevents the action from being auto-approved.
+ * within the last 30 days. It prevents the action from being auto-approved, unless people have approved it since.
  * @public
  */
 export type Objection = Schemas['Objection'];
@@ -388,8 +388,8 @@ export type EnvironmentContent = Schemas['EnvironmentContent'];
 /** An existing environment or pipeline, expressed as form values of the software template that creates it. @public */
 export type TemplateForm = Schemas['TemplateForm'];
 /**
- * The progress of deleting a pipeline environment (`Planned`, `Removing` or `Removed`), with the Kubernetes objects
- * that remain and a message about which data is lost.
+ * The progress of deleting a pipeline environment (`Planned`, `Removing` or `Removed`), with some of the Kubernetes
+ * objects that remain, and sentences that say which stored data is deleted and which is kept.
  * @public
  */
 export type EnvironmentRemoval = Schemas['EnvironmentRemoval'];

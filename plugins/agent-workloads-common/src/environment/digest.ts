@@ -22,8 +22,8 @@ export function inventoryEntityName(...parts: string[]): string {
 }
 
 /**
- * Name of the catalog entity of a pipeline in an environment. The underscore marks a ClusterWorkflowTemplate. Names of
- * WorkflowTemplates have none, so the two never collide.
+ * Name of the catalog entity of a pipeline in an environment. A ClusterWorkflowTemplate's name gets the prefix
+ * `cluster_`, so it never collides with that of a WorkflowTemplate.
  * @public
  */
 export function pipelineEntityName(

@@ -65,8 +65,8 @@ const NAME = /^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/;
 const KEY = /^[-._a-zA-Z0-9]+$/;
 
 /**
- * Builds a shell command that pipes `kubectl create` into `kubectl apply`. It also works if the object exists,
- * and with the embedded cluster, which doesn't support protobuf.
+ * Builds a shell command that pipes `kubectl create` into `kubectl apply`. It also works if the object exists, and with
+ * the embedded cluster, which doesn't support protobuf. The arguments aren't escaped.
  * @public
  */
 export const createCommand = (namespace: string, what: string): string =>

@@ -4,7 +4,10 @@ import { problemOf } from './problemOf';
 import { proposalSchema } from './proposalSchema';
 import { withoutNulls } from './withoutNulls';
 
-/** The maximum size of a proposal, in bytes. @public */
+/**
+ * The maximum size of a proposal that the backend accepts, in bytes. {@link parseProposal} doesn't check it.
+ * @public
+ */
 export const MAX_PROPOSAL_BYTES = 256 * 1024;
 
 /** Far more levels than people can read. With thousands, the functions that check and show a proposal would fail. */

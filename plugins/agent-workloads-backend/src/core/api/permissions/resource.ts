@@ -18,14 +18,14 @@ export interface WorkloadRef {
 }
 
 /**
- * A workload as permission rules see it: its cluster, namespace, name and owner, and the user who launched it. It can
- * be in the cluster, or remain only in the plugin's database.
+ * A workload as permission rules see it: its cluster, namespace, name and owner, and the requester of its latest
+ * attempt. It can be in the cluster, or remain only in the plugin's database.
  * @public
  */
 export interface WorkloadResource extends WorkloadRef {
   /** The entity ref of the workload's owner. */
   owner?: string;
-  /** The entity ref of the user who launched the workload. Absent if unknown. */
+  /** The entity ref of the user who started the latest attempt, so a rerun can change it. Absent if unknown. */
   requester?: string;
 }
 
