@@ -131,7 +131,11 @@ export {
   listStartedEarlyActions,
   toPortalResult,
 } from './domain/actions/actionRecords';
-export { type Proposal, parseProposal } from './domain/contract/proposal';
+export {
+  type Proposal,
+  isEmptyProposal,
+  parseProposal,
+} from './domain/contract/proposal';
 export { RESULT_ARTIFACT } from './domain/contract/result';
 export { canonicalJson, computeDigest, sha256Hex } from './domain/digest';
 export { parseJson } from './domain/parseJson';

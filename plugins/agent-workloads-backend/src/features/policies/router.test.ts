@@ -289,6 +289,18 @@ it('tries a policy on past gates, on its tests and on a proposal', async () => {
   });
 });
 
+it("tells the policy whether the tried proposal is empty, not the last gate's", async () => {
+  await past(40, 'Approved');
+  const text = `package agent_workloads.gate
+default decision := {"verdict": "review"}
+decision := {"verdict": "allow"} if input.nothingProposed`;
+  const verdictOf = async (actions: object[]) =>
+    (await tryOut({ text, proposal: JSON.stringify({ actions }) })).body
+      .proposed.verdict;
+  expect(await verdictOf([])).toBe('allow');
+  expect(await verdictOf([{ id: 'b', title: 'Refund' }])).toBe('review');
+});
+
 it('answers 404 for a pipeline that does not exist', async () => {
   const response = await request(api.server)
     .get(PATH.replace('visual-analysis-template', 'ghost'))

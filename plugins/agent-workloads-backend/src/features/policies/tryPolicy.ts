@@ -9,6 +9,7 @@ import type { PolicyReason } from '@agent-workloads/backstage-plugin-agent-workl
 import {
   assertNamespacesAllowed,
   getPolicyFileNames,
+  isEmptyProposal,
   parseProposal,
   toLocalDay,
   toLocalTime,
@@ -121,6 +122,7 @@ async function evaluateProposal(
     ...latest.input,
     now,
     actions: toPolicyActions(actions),
+    nothingProposed: isEmptyProposal(reading.proposal) || undefined,
     confidence,
     confidenceBasis,
   };
