@@ -110,9 +110,6 @@ async function main(): Promise<void> {
   await until(
     async () => (await db('portal_actions').pluck('gate')).length === COUNT,
   );
-  await until(() =>
-    leader.controllers.health().every(({ backlog }) => backlog === 0),
-  );
   isShopOpen = true;
   await until(() => actionsStarted >= 100);
 
