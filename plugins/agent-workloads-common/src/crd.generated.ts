@@ -1,7 +1,7 @@
 // Generated from crds/ by `npm run generate`. Do not edit.
 /* eslint-disable */
 /**
- * The pipeline to run, its inputs, and the rules for approving what it proposes. While the phase is `Running` or `Suspended`, only `shutdown` and `attempt` can be changed. Changes to other fields apply to the next attempt that starts. For a run started outside Backstage, the controller writes the spec, so don't edit it.
+ * The pipeline to run, its inputs, and the rules for approving what it proposes. In a launch from Backstage, the pipeline's own defaults come before the defaults given here. While the phase is `Running` or `Suspended`, only `shutdown` and `attempt` can be changed. Changes to other fields apply to the next attempt that starts. For a run started outside Backstage, the controller writes the spec, so don't edit it.
  * @public
  */
 export interface AgentWorkloadSpec {
@@ -91,7 +91,7 @@ approval?: {
  */
 mode?: ("Policy" | "PolicyThenManual" | "Manual")
 /**
- * The entity refs of the users and groups who can approve or reject, such as `group:default/approvers`. If the approval floor in Backstage's config or on the pipeline, or a connected namespace, names approvers, this list can only select some of them. Default: the floor's approvers, or else `agentWorkloads.defaults.approvers` in Backstage's config.
+ * The entity refs of the users and groups who can approve or reject, such as `group:default/approvers`. If the approval floor in Backstage's config or on the pipeline, or a connected namespace, names approvers, this list can only select some of them. Default: the floor's approvers, or else `agentWorkloads.defaults.approvers` in Backstage's config. If the pipeline has a target parameter, the target's owner must approve, and `defaults.approvers` isn't used.
  */
 approvers?: string[]
 /**
@@ -195,7 +195,7 @@ message?: string
  */
 attempt?: number
 /**
- * The phase of the attempt's Argo Workflow. It is `Suspended` while the Workflow waits at a gate, although Argo itself reports `Running` then.
+ * The phase of the attempt's Argo Workflow. It is `Suspended` while the Workflow waits at a gate, although Argo itself reports `Running` then. It is `Error` if the Workflow was deleted during the run.
  */
 argoPhase?: ("Pending" | "Running" | "Suspended" | "Succeeded" | "Failed" | "Error")
 /**
@@ -211,11 +211,11 @@ startedAt?: string
  */
 finishedAt?: string
 /**
- * The standard Kubernetes conditions of the current attempt. For example, `kubectl wait --for=condition=Succeeded` waits until it has completed.
+ * The standard Kubernetes conditions of the current attempt. For example, `kubectl wait --for=condition=Succeeded` waits until it has completed. If the run fails, that command waits until its timeout.
  */
 conditions?: {
 /**
- * What the condition reports. `Accepted`: the spec and pipeline are valid. `WorkflowCreated`: the Argo Workflow was created. `Approved`: all gates so far were approved. `Succeeded`: the run completed. `GateTampered`: approval records or the run were changed outside Backstage. `EvidenceChanged`: what approvers review changed while a gate was open. `ResultDiffers`: actions failed, ran twice or ran without approval.
+ * What the condition reports. `Accepted`: the spec and pipeline are valid. `WorkflowCreated`: the Argo Workflow was created. `Approved`: all gates so far were approved. `Succeeded`: the run completed, even if some actions failed. `GateTampered`: approval records or the run were changed outside Backstage. `EvidenceChanged`: what approvers review changed while a gate was open. `ResultDiffers`: actions failed, ran twice, ran without approval or have an unknown outcome.
  */
 type: ("Accepted" | "WorkflowCreated" | "Approved" | "Succeeded" | "GateTampered" | "EvidenceChanged" | "ResultDiffers")
 /**
@@ -370,7 +370,7 @@ nodeId: string
  */
 workflowUid: string
 /**
- * The number of the attempt that the gate belongs to.
+ * The number of the current attempt. Gates of earlier attempts aren't listed.
  */
 attempt: number
 /**
@@ -423,7 +423,7 @@ mac: string
  */
 problem?: string
 /**
- * True if the proposal, the results of earlier steps or the pipeline's steps changed after the gate opened. The gate can then only be rejected.
+ * True if the proposal, the results of earlier steps or the pipeline's steps changed after the gate opened. The gate can't be approved unless the change is undone.
  */
 evidenceChanged?: boolean
 /**
@@ -431,7 +431,7 @@ evidenceChanged?: boolean
  */
 pipelineDigest?: string
 /**
- * The backend's seal (an HMAC) on the gate's terms, times and digests. It lets the controller detect and ignore a forged or altered record.
+ * The backend's seal (an HMAC) on the gate's terms, opening time, original deadline and digests. If one of them is altered, the gate can't be approved.
  */
 mac: string
 /**
@@ -439,11 +439,11 @@ mac: string
  */
 terms: {
 /**
- * Who decides at this gate: the policy alone (`Policy`), the approvers if the policy requires a review (`PolicyThenManual`), or always the approvers (`Manual`).
+ * Who decides at this gate: the policy alone (`Policy`), the approvers if the policy requires a review (`PolicyThenManual`), or always the approvers (`Manual`). In `Manual` mode, the policy still decides on an empty proposal if the pipeline has a target parameter.
  */
 mode: ("Policy" | "PolicyThenManual" | "Manual")
 /**
- * The entity refs of the users and groups who can decide at this gate. They include the groups in `mustInclude`, each of which must have a member approve. If `approvalFloor` in app-config, the pipeline's annotation or a connected namespace lists the approvers, those groups aren't added.
+ * The entity refs of the users and groups who can decide at this gate. They include the groups in `mustInclude`, each of which must have a member approve. If `approvalFloor` in app-config, the pipeline's approval floor or a connected namespace lists the approvers, those groups aren't added, so the members who approve must be among those approvers.
  */
 approvers?: string[]
 /**
@@ -484,7 +484,7 @@ requester?: string
  */
 policy?: {
 /**
- * The policy's answer for the proposal as a whole: it can be auto-approved (`allow`), needs approval by people (`review`), or must not run (`deny`).
+ * The policy's answer for the proposal as a whole: it can be auto-approved (`allow`), needs approval by people (`review`), or must not run (`deny`). It includes auto-approval rules and the backend's own checks, and is also `review` if the policy couldn't be evaluated. In `Manual` mode, `allow` doesn't replace the approvers.
  */
 verdict: ("allow" | "deny" | "review")
 /**
@@ -500,7 +500,7 @@ revision?: string
  */
 shipped?: string
 /**
- * The ID under which you can find this evaluation in the OPA server's decision log. Absent if the engine returned none.
+ * The ID under which you can find the evaluation at `evaluatedAt` in the OPA server's decision log. Absent if the engine returned none.
  */
 decisionId?: string
 /**
@@ -508,7 +508,7 @@ decisionId?: string
  */
 evaluatedAt: string
 /**
- * The SHA-256 digest of the input document that the policy evaluated.
+ * The SHA-256 digest of the input document that the policy evaluated at `evaluatedAt`.
  */
 inputDigest: string
 /**
@@ -576,11 +576,11 @@ deadline: string
 mac: string
 }
 /**
- * The gate's outcome, which the controller records before it resumes or stops the run. Once it is set, the gate accepts no more decisions.
+ * The gate's outcome, which the controller records before it resumes or stops the run. While it is set, the gate accepts no decisions. An approval is removed if the evidence changes or the run is stopped before it takes effect.
  */
 resolution?: {
 /**
- * Whether the gate was `Approved`, was `Rejected` (which includes Send back), or expired without a decision (`TimedOut`).
+ * Whether the gate was `Approved` (which includes any answer to a step that asks for values, even a no), was `Rejected` (which includes Send back), or expired without a decision (`TimedOut`).
  */
 state: ("Approved" | "Rejected" | "TimedOut")
 /**
@@ -625,7 +625,7 @@ id: string
  */
 by: string
 /**
- * What the user did. `approve` and `reject` are votes. `sendBack` asks the agent to revise its proposal, except in connected namespaces. `withdraw` takes back the user's own approval. `claim` assigns the gate to an approver, and `release` removes that assignment.
+ * What the user did. `approve` counts toward the required approvals, and a single `reject` ends the gate. `sendBack` ends it too, and asks the agent to revise its proposal, except in connected namespaces. `withdraw` takes back the user's own approval. `claim` assigns the gate to an approver, and `release` removes that assignment.
  */
 decision: ("approve" | "reject" | "sendBack" | "withdraw" | "claim" | "release")
 /**
@@ -645,7 +645,7 @@ comment?: string
  */
 selection?: string
 /**
- * The policy's verdicts that the user saw when deciding. Except in `Manual` mode, an approval stops counting if an action shown as allowed later needs a review. It has one letter per action, in the proposal's order: `a` for allow, `r` for review, and `d` for deny.
+ * The policy's verdicts that the user saw when deciding. In `Manual` mode, it is absent unless an action was denied. Except in `Manual` mode, an approval stops counting if an action shown as allowed later needs a review. It has one letter per action, in the proposal's order: `a` for allow, `r` for review, and `d` for deny.
  */
 actionVerdicts?: string
 /**
@@ -671,7 +671,7 @@ mac: string
 }
 
 /**
- * Which workload to launch, when to launch it, and how many finished ones to keep.
+ * Which workload to launch, when to launch it, and how many finished ones to keep. After any change from outside Backstage, even a pause, the requester of later scheduled runs is unknown, so by default their gates need two approvers.
  * @public
  */
 export interface AgentWorkloadScheduleSpec {
@@ -684,7 +684,7 @@ schedule: string
  */
 timeZone?: string
 /**
- * What happens if a launch is due while an earlier workload of this schedule is still running or waiting at a gate. `Allow` launches anyway, `Forbid` skips this launch, and `Replace` stops the earlier workload first. Default: `Allow`.
+ * What happens if a launch is due while an earlier workload of this schedule hasn't ended, even if it only waits at a gate or can't start. `Allow` launches anyway, `Forbid` skips this launch, and `Replace` launches after it has stopped the earlier workload, or deleted it if it hadn't started. Default: `Allow`.
  */
 concurrencyPolicy?: ("Allow" | "Forbid" | "Replace")
 /**
@@ -700,7 +700,7 @@ suspend?: boolean
  */
 successfulWorkloadsHistoryLimit?: number
 /**
- * How many failed workloads of this schedule to keep in the cluster. Older ones are deleted, but remain in Backstage's archive. Default: `3`.
+ * How many failed workloads of this schedule (phase `Failed`, which includes rejected, expired and stopped runs) to keep in the cluster. Older ones are deleted, but remain in Backstage's archive. Default: `3`.
  */
 failedWorkloadsHistoryLimit?: number
 /**
@@ -708,7 +708,7 @@ failedWorkloadsHistoryLimit?: number
  */
 workloadTemplate: {
 /**
- * The spec of each AgentWorkload that is created. See `kubectl explain agentworkload.spec`. The API server validates it at each launch, not when you apply the schedule. Changes apply from the next launch. In a connected namespace, `owner` is replaced with the namespace's owner.
+ * The spec of each AgentWorkload that is created. See `kubectl explain agentworkload.spec`. The API server validates it at each launch, not when you apply the schedule. The pipeline's approval defaults are filled in only when you save the workload's settings in Backstage. Changes apply from the next launch. In a connected namespace, `owner` is replaced with the namespace's owner.
  */
 spec: {
 [k: string]: unknown
@@ -726,7 +726,7 @@ export interface AgentWorkloadScheduleStatus {
  */
 observedTimes?: {
 /**
- * The cron expression and time zone that the controller last saw, or `suspended` while the schedule is paused.
+ * The cron expression and time zone that the controller last saw, or `suspended` while the schedule is paused. When it changes, earlier scheduled times aren't caught up.
  */
 text: string
 /**
@@ -739,7 +739,7 @@ since: string
  */
 lastScheduleTime?: string
 /**
- * The standard Kubernetes conditions of the schedule. They say whether the latest launch succeeded, and if not, why.
+ * The standard Kubernetes conditions of the schedule. They say whether the latest scheduled time launched a workload, and if not, why. Run now doesn't change them.
  */
 conditions?: {
 /**

@@ -290,7 +290,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "The unfinished runs and the latest results of each requested pipeline.",
+            "description": "The unfinished runs and the latest results of each requested pipeline that has any.",
             "content": {
               "application/json": {
                 "schema": {
@@ -321,8 +321,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -434,8 +433,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -513,8 +511,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -537,7 +534,7 @@ export const spec = {
           "Pipelines"
         ],
         "summary": "Remove a pipeline",
-        "description": "Removes a pipeline with its schedules and auto-approval rules. Its history, denials, limits and emergency stops stay. Returns 409 if a dry run reports problems. Safe to repeat.",
+        "description": "Removes a pipeline with its schedules and auto-approval rules. Its history, denials, limits and emergency stops stay. Returns 409 if something prevents it, such as unfinished runs. A dry run lists the reasons in `problems` instead. Safe to repeat.",
         "parameters": [
           {
             "name": "dryRun",
@@ -593,8 +590,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -617,7 +613,7 @@ export const spec = {
           "Pipelines"
         ],
         "summary": "Get the form values of a pipeline",
-        "description": "Returns the values with which the software template \"New pipeline\" would recreate this pipeline, to prefill the form for editing it. Requires `agentworkload.pipeline.apply` in its namespace.",
+        "description": "Returns the values with which the software template \"New pipeline\" would recreate this pipeline, to prefill the form for editing it. Submitting that form overwrites the customizations in `notInForm`. Requires `agentworkload.pipeline.apply` in its namespace.",
         "responses": {
           "200": {
             "description": "The values with which to prefill the form that changes this pipeline.",
@@ -651,8 +647,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -675,10 +670,10 @@ export const spec = {
           "Policies"
         ],
         "summary": "List a pipeline's rules",
-        "description": "Returns a readable summary of the policy rules, auto-approval rules and daily limits that apply at the pipeline's gates.",
+        "description": "Returns the policy rules, auto-approval rules and daily limits of the pipeline's gates. Paused and expired auto-approval rules are included, so check their `state`.",
         "responses": {
           "200": {
-            "description": "The policy rules, auto-approval rules and daily limits that apply at the pipeline's gates, as text for display.",
+            "description": "The pipeline's current policy rules, auto-approval rules and daily auto-approval limits.",
             "content": {
               "application/json": {
                 "schema": {
@@ -698,7 +693,7 @@ export const spec = {
           "Policies"
         ],
         "summary": "Add an auto-approval rule",
-        "description": "Adds an auto-approval rule that `getOffer` or `previewRule` drafted to the pipeline's policy. If the caller lacks `agentworkload.pipeline.govern`, it creates an approval request instead, and the rule is added once that is approved.",
+        "description": "Adds an auto-approval rule that `getOffer` or `previewRule` drafted to the pipeline's policy, in place of the rule in the draft's `replaces`, if any. If the caller lacks `agentworkload.pipeline.govern`, it creates an approval request instead, and the rule is added once that is approved.",
         "requestBody": {
           "description": "Identifies the drafted auto-approval rule to add. Send the same gate, `actionId` and `choices` as when you drafted it, together with the draft's `id`.",
           "required": true,
@@ -784,8 +779,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -843,7 +837,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "The policy rules, auto-approval rules and daily limits that apply at the pipeline's gates, as text for display.",
+            "description": "The pipeline's current policy rules, auto-approval rules and daily auto-approval limits.",
             "content": {
               "application/json": {
                 "schema": {
@@ -874,8 +868,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -898,7 +891,7 @@ export const spec = {
           "Policies"
         ],
         "summary": "Get the rule suggested for a gate",
-        "description": "Suggests an auto-approval rule that would approve future actions like those that the caller approved at the given gate. Only users who approved that gate get a suggestion. To add it to the pipeline's policy, call `takeOffer`.",
+        "description": "Suggests an auto-approval rule that would approve future actions like those that the caller approved at the given gate. Only users who approved that gate get a suggestion, and only after such actions were approved at 10 or more gates. To add it to the pipeline's policy, call `takeOffer`.",
         "parameters": [
           {
             "name": "workflowUid",
@@ -973,8 +966,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1067,8 +1059,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1125,8 +1116,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1249,7 +1239,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "The gates that have ended, newest first.",
+            "description": "The decided or expired gates that the caller may read, newest first. Cancelled gates are not listed.",
             "content": {
               "application/json": {
                 "schema": {
@@ -1562,7 +1552,7 @@ export const spec = {
                   "namespace": {
                     "type": "string",
                     "maxLength": 63,
-                    "description": "The namespace in which the pipeline would be applied. Objects that it refers to are looked up there."
+                    "description": "The namespace in which the pipeline would be applied. Objects that it refers to are looked up there. Requires `agentworkload.pipeline.apply` in it."
                   }
                 }
               }
@@ -1675,8 +1665,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1712,7 +1701,7 @@ export const spec = {
           "Environments"
         ],
         "summary": "Remove an environment",
-        "description": "Removes an environment and everything in its namespace. Workloads are deleted first, so that their runs are archived. Returns immediately: repeat the call until `state` is `Removed`.",
+        "description": "Removes an environment and everything in its namespace. Workloads are deleted first, so that their runs are archived, but logs and artifacts are lost if the bucket is in the namespace (see `dataLoss` in a dry run). Returns immediately: repeat the call until `state` is `Removed`.",
         "parameters": [
           {
             "name": "dryRun",
@@ -1758,8 +1747,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1799,8 +1787,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1868,8 +1855,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -1930,7 +1916,7 @@ export const spec = {
           "Workloads"
         ],
         "summary": "List workloads",
-        "description": "Returns the workloads that are in the clusters, or with `archived=true` the finished runs in the archive. Includes only those that the caller may read.",
+        "description": "Returns the workloads that are in the clusters, or with `archived=true` the finished ones in the archive. Includes only those that the caller may read.",
         "parameters": [
           {
             "name": "cluster",
@@ -2008,7 +1994,7 @@ export const spec = {
             "name": "requester",
             "in": "query",
             "allowReserved": true,
-            "description": "Returns only workloads started by the user with this entity ref.",
+            "description": "Returns only workloads whose latest attempt was started by the user with this entity ref.",
             "schema": {
               "type": "string",
               "maxLength": 253
@@ -2078,7 +2064,7 @@ export const spec = {
             "name": "mine",
             "in": "query",
             "allowReserved": true,
-            "description": "If true, returns only workloads that the caller started, or that the caller or one of their groups owns.",
+            "description": "If true, returns only workloads whose latest attempt the caller started, or that the caller or one of their groups owns.",
             "schema": {
               "type": "boolean"
             }
@@ -2152,7 +2138,7 @@ export const spec = {
             "name": "archived",
             "in": "query",
             "allowReserved": true,
-            "description": "If true, lists the latest finished run of each workload from the archive, including deleted workloads, instead of the workloads in the clusters.",
+            "description": "If true, lists the archived workloads whose latest attempt has finished, including deleted ones, instead of the workloads in the clusters.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -2236,7 +2222,7 @@ export const spec = {
             "name": "dryRun",
             "in": "query",
             "allowReserved": true,
-            "description": "If true, runs the checks of the backend and of Kubernetes, and returns a preview without creating anything.",
+            "description": "If true, runs the checks of the backend and of Kubernetes, and returns a preview without creating anything. Failed checks are listed in `problems`, with status 200.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -2353,8 +2339,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2423,7 +2408,7 @@ export const spec = {
           "Workloads"
         ],
         "summary": "Delete a workload",
-        "description": "Deletes a workload from its cluster, which ends its run at once. Its attempts and artifacts stay in the archive.",
+        "description": "Deletes a workload from its cluster, which ends its run at once, unless the run started outside Backstage. Its attempts and artifacts stay in the archive.",
         "parameters": [
           {
             "name": "uid",
@@ -2463,8 +2448,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2534,8 +2518,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2609,8 +2592,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2688,8 +2670,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2779,8 +2760,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -2912,8 +2892,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3001,8 +2980,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3127,8 +3105,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3219,8 +3196,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3352,8 +3328,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3458,8 +3433,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3503,7 +3477,7 @@ export const spec = {
           "Attempts"
         ],
         "summary": "List the results of actions",
-        "description": "Returns which actions the attempt's steps report as done or failed.",
+        "description": "Returns which actions the attempt's steps report as done or failed, and the results of the actions that the backend ran itself.",
         "responses": {
           "200": {
             "description": "The actions that the attempt's steps report as done or failed.",
@@ -3517,7 +3491,7 @@ export const spec = {
                   "properties": {
                     "items": {
                       "type": "array",
-                      "description": "One entry for each step that reported results.",
+                      "description": "The results that steps reported and those of the actions that the backend ran.",
                       "items": {
                         "$ref": "#/components/schemas/StepResult"
                       }
@@ -3549,8 +3523,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3660,8 +3633,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3704,7 +3676,7 @@ export const spec = {
           "Gates"
         ],
         "summary": "Remind a gate's approvers",
-        "description": "Notifies the approvers of a waiting gate again. The run's requester can do this at most once an hour.",
+        "description": "Notifies the approvers of a waiting gate again. Only the run's requester can do this, at most once an hour.",
         "responses": {
           "200": {
             "$ref": "#/components/responses/Requested"
@@ -3731,8 +3703,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -3798,7 +3769,7 @@ export const spec = {
           {
             "name": "dryRun",
             "in": "query",
-            "description": "If true, runs the same checks as a real call, but creates no request and notifies nobody.",
+            "description": "If true, runs the same checks as a real call, but creates no request and notifies nobody. Check `problems` even if the status is 200.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -3899,7 +3870,7 @@ export const spec = {
           "Approval requests"
         ],
         "summary": "Get the decision on a request",
-        "description": "Returns the state of an approval request. Check `mayProceed` before you act, because `state` is also `Approved` if approvers edited or excluded actions.",
+        "description": "Returns the state of an approval request. Check `mayProceed` before you act, because `state` is also `Approved` if approvers edited or excluded actions, if an action that the backend runs has not succeeded, or while an emergency stop holds the approval.",
         "parameters": [
           {
             "name": "wait",
@@ -4031,8 +4002,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4209,7 +4179,7 @@ export const spec = {
           "Schedules"
         ],
         "summary": "Create a schedule",
-        "description": "Creates a schedule, with the caller as the requester of its workloads. Fails if the workload could not be launched right now.",
+        "description": "Creates a schedule, with the caller as the requester of its workloads. Fails if the workload is invalid, or the caller may not launch it.",
         "parameters": [
           {
             "name": "Idempotency-Key",
@@ -4292,8 +4262,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4422,8 +4391,7 @@ export const spec = {
           "name": "namespace",
           "in": "path",
           "required": true,
-          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs)",
-          "or listed in `agentWorkloads.connectedNamespaces`.": null,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
           "schema": {
             "type": "string",
             "maxLength": 63
@@ -4456,7 +4424,7 @@ export const spec = {
           "Schedules"
         ],
         "summary": "Run a schedule now",
-        "description": "Launches the schedule's workload immediately, with the caller as its requester. With the `concurrencyPolicy` `Forbid` or `Replace`, returns 409 while an earlier run is active. A schedule runs at most once a minute, so with `Allow`, a second call in that minute returns the same run, or 409 if it has ended.",
+        "description": "Launches the schedule's workload immediately, even if the schedule is suspended, with the caller as its requester. With the `concurrencyPolicy` `Forbid` or `Replace`, returns 409 while an earlier run is active. A schedule runs at most once a minute, so with `Allow`, a second call in that minute returns the same run, or 409 if it has ended.",
         "parameters": [
           {
             "name": "Idempotency-Key",
@@ -4633,7 +4601,7 @@ export const spec = {
         ],
         "responses": {
           "200": {
-            "description": "One page of the caller's batches.",
+            "description": "One page of the matching batches.",
             "content": {
               "application/json": {
                 "schema": {
@@ -5011,7 +4979,7 @@ export const spec = {
           "Emergency stops"
         ],
         "summary": "List held approvals",
-        "description": "Lists the approved requests that clients may not act on while this emergency stop is active, newest first. Review them to decide which to revoke with `revokeHeldApprovals`. Includes only requests that the caller may read, even if their workloads were deleted. Empty once the stop is released.",
+        "description": "Lists the approved requests that clients may not act on while this emergency stop is active, newest first. By default, lists only those that no client has received yet (see `received`). Review them to decide which to revoke with `revokeHeldApprovals`. Includes only requests that the caller may read, even if their workloads were deleted. Empty once the stop is released.",
         "parameters": [
           {
             "name": "received",
@@ -5420,7 +5388,7 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "The namespaces that the backend watches for workloads, limited to those that the caller may view."
+            "description": "The namespaces that the backend watches for workloads, limited to those that the caller may view. Empty if it watches all namespaces."
           },
           "healthy": {
             "type": "boolean",
@@ -5559,7 +5527,7 @@ export const spec = {
               "type": "object",
               "additionalProperties": true
             },
-            "description": "The complete Kubernetes objects to apply. A Secret can omit its values if it has the annotation `agent-workloads.io/secret-source`. The backend then generates them, or copies them from app-config."
+            "description": "The complete Kubernetes objects to apply. A Secret can omit its values if it has the annotation `agent-workloads.io/secret-source`. The backend then generates the missing ones, or copies them from app-config. It keeps existing values."
           },
           "namespace": {
             "type": "string",
@@ -5591,7 +5559,7 @@ export const spec = {
           },
           "replaceEdits": {
             "type": "boolean",
-            "description": "If true, overwrites manual edits made with `kubectl`. Also replaces all values of a Secret whose `agent-workloads.io/secret-source` annotation has changed. Fields that another tool manages are still protected."
+            "description": "If true, overwrites manual edits made with commands such as `kubectl edit` or `kubectl patch`, but not with `kubectl apply`. Also replaces all values of a Secret whose `agent-workloads.io/secret-source` annotation has changed. Fields that another tool manages are still protected."
           }
         }
       },
@@ -5642,7 +5610,7 @@ export const spec = {
               },
               "message": {
                 "type": "string",
-                "description": "Why the object could not be applied, and how to fix that."
+                "description": "If `outcome` is `failed`, the reason and how to fix it. Otherwise a note or a warning."
               },
               "conflicts": {
                 "type": "array",
@@ -6488,7 +6456,7 @@ export const spec = {
                 "$ref": "#/components/schemas/ApprovalRules"
               }
             ],
-            "description": "The approval settings that apply at the pipeline's gates unless a launch specifies others."
+            "description": "The approval settings that apply at the pipeline's gates by default. A launch can change them within the approval floors (minimum requirements). With `targetParameter`, the component's owner must also approve."
           },
           "budget": {
             "type": "object",
@@ -6496,11 +6464,11 @@ export const spec = {
             "properties": {
               "runUsd": {
                 "type": "number",
-                "description": "The maximum model cost of one run, in US dollars."
+                "description": "The limit on the model cost of one run, in US dollars. The pipeline's steps enforce it, not the backend, so your own agent must do so too."
               },
               "runTokens": {
                 "type": "integer",
-                "description": "The maximum number of model tokens that one run may use."
+                "description": "The limit on the model tokens of one run. The pipeline's steps enforce it, not the backend, so your own agent must do so too."
               },
               "monthUsd": {
                 "type": "number",
@@ -6510,18 +6478,18 @@ export const spec = {
           },
           "runSeconds": {
             "type": "integer",
-            "description": "The default time limit of a run in seconds, used if a launch omits `timeouts.execution`. Absent if the pipeline sets no default."
+            "description": "The default time limit of a run in seconds, not counting time at gates. Used if a launch omits `timeouts.execution`. Absent if the pipeline sets no default."
           },
           "gateSeconds": {
             "type": "integer",
-            "description": "How many seconds approvers should have at each gate: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`. To use it, send it as `timeouts.suspendGate` when you launch a workload, as the UI does. A launch without that field gets 30 minutes."
+            "description": "How many seconds approvers should have at each gate: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`. To use it, send it as `timeouts.suspendGate` when you launch a workload, as the UI does. Without that field, a workload launched through this API gets 30 minutes, but a batch gets this value."
           },
           "problems": {
             "type": "array",
             "items": {
               "type": "string"
             },
-            "description": "Why the caller can't launch the pipeline. Empty if they can."
+            "description": "Why the caller can't launch the pipeline: a missing permission, or errors in the pipeline. If it is empty, a launch can still be refused, for example during an emergency stop."
           }
         }
       },
@@ -6536,7 +6504,7 @@ export const spec = {
               "PolicyThenManual",
               "Manual"
             ],
-            "description": "Who decides at a gate. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although the policy can still deny. A pipeline that works on a catalog component (`targetParameter`) always uses `Manual`, but a proposal without actions can still be auto-approved."
+            "description": "Who decides at a gate. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although they can't approve what the policy denies. A pipeline that works on a catalog component (`targetParameter`) always uses `Manual`, but a proposal without actions can still be auto-approved."
           },
           "approvers": {
             "type": "array",
@@ -6555,7 +6523,7 @@ export const spec = {
           },
           "mustInclude": {
             "type": "array",
-            "description": "The entity refs of groups from each of which at least one member must approve.",
+            "description": "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers.",
             "maxItems": 12,
             "items": {
               "type": "string",
@@ -6564,11 +6532,11 @@ export const spec = {
           },
           "allowSelfApproval": {
             "type": "boolean",
-            "description": "Whether the requester may approve their own run. It takes effect only if app-config allows it and the pipeline doesn't forbid it."
+            "description": "Whether the requester may approve their own run. It takes effect only if app-config allows it, and the pipeline neither forbids it nor has a `targetParameter`."
           },
           "onTimeout": {
             "type": "string",
-            "description": "What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting until the time limit of the run, which allows 7 days at gates by default (`agentWorkloads.reconciler.longestHoldSeconds`). `Escalate`: those in `escalateTo` can decide too, until a second deadline.",
+            "description": "What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting until the time limit of the run, which allows 7 days at gates by default (`agentWorkloads.reconciler.longestHoldSeconds`). `Escalate`: those in `escalateTo` can decide too, until a second deadline. A launch with `Escalate` needs `escalateTo`.",
             "enum": [
               "Reject",
               "Hold",
@@ -6745,7 +6713,7 @@ export const spec = {
           },
           "argoPhase": {
             "type": "string",
-            "description": "The phase of the underlying Workflow, as Argo reports it."
+            "description": "The Argo Workflow's phase, except that it is `Suspended` at a gate, and `Error` if the Workflow was lost."
           },
           "message": {
             "type": "string",
@@ -6771,7 +6739,7 @@ export const spec = {
           },
           "blocked": {
             "type": "string",
-            "description": "Why the run or one of its steps can't start. Absent if nothing is blocked."
+            "description": "Why the run or one of its steps can't start. Absent if the run only waits, such as for budget or in a batch's queue: `message` then says why."
           },
           "attempt": {
             "type": "integer",
@@ -6883,7 +6851,7 @@ export const spec = {
           "deadline": {
             "type": "string",
             "format": "date-time",
-            "description": "When the time to decide runs out. `9999-12-31T00:00:00Z` if the gate has no deadline."
+            "description": "When the gate expires or escalates. With `onTimeout` set to `Hold`, it stays open after this time. `9999-12-31T00:00:00Z` if the gate has no deadline."
           },
           "hasQuestions": {
             "type": "boolean",
@@ -6984,11 +6952,11 @@ export const spec = {
               },
               "failed24h": {
                 "type": "integer",
-                "description": "The number of runs that ended as `Failed` in the last 24 hours, including those that somebody stopped."
+                "description": "The number of workloads whose latest run ended in the state `Failed` in the last 24 hours. It includes stopped runs, but not rejected or expired ones."
               },
               "failures24h": {
                 "type": "integer",
-                "description": "The number of runs that failed in the last 24 hours, excluding those that somebody stopped. With `archived=true`, it includes deleted workloads."
+                "description": "The same as `failed24h`, but without stopped runs. With `archived=true`, it includes deleted workloads."
               }
             }
           }
@@ -7144,11 +7112,11 @@ export const spec = {
           },
           "refusals": {
             "type": "object",
-            "description": "The operations that the caller can't perform at the moment, each with the reason. Operations that aren't listed are available.",
+            "description": "The operations that the caller can't perform at the moment, each with the reason. A rerun that isn't listed can still be refused, for example during an emergency stop.",
             "properties": {
               "runAgain": {
                 "type": "string",
-                "description": "Why the caller can't run the workload again. Absent if they can."
+                "description": "Why the caller can't run the workload again. Absent if their permissions and the workload's state allow it."
               },
               "stop": {
                 "type": "string",
@@ -7346,7 +7314,7 @@ export const spec = {
           "deadline": {
             "type": "string",
             "format": "date-time",
-            "description": "When the time to decide runs out. `9999-12-31T00:00:00Z` if the gate has no deadline."
+            "description": "When the gate expires or escalates. With `onTimeout` set to `Hold`, it stays open after this time. `9999-12-31T00:00:00Z` if the gate has no deadline."
           },
           "escalatedAt": {
             "type": "string",
@@ -7481,7 +7449,7 @@ export const spec = {
                   "Rejected",
                   "TimedOut"
                 ],
-                "description": "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that nobody decided in time."
+                "description": "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that the gate expired without enough approvals."
               },
               "by": {
                 "type": "array",
@@ -7551,7 +7519,7 @@ export const spec = {
             "properties": {
               "mayDecide": {
                 "type": "boolean",
-                "description": "Whether the caller may submit a decision now."
+                "description": "Whether the caller may decide now. Approving can still be refused, for example if the gate has a `problem`. For withdrawing, see `mayWithdraw`."
               },
               "code": {
                 "type": "string",
@@ -7564,7 +7532,7 @@ export const spec = {
                   "policy-only",
                   "expired"
                 ],
-                "description": "Why the caller may not decide, as a machine-readable code. `resolved` means that the gate has ended, and `policy-only` that only the policy decides it."
+                "description": "Why the caller may not decide, as a machine-readable code. `resolved` means that the gate has ended or its run is stopping, and `policy-only` that only the policy decides it."
               },
               "reason": {
                 "type": "string",
@@ -7710,7 +7678,7 @@ export const spec = {
                 },
                 "step": {
                   "type": "string",
-                  "description": "The step's display name in the Argo Workflow."
+                  "description": "The step's name with the groups around it, such as `region(0:eu) / plan`."
                 },
                 "parameters": {
                   "type": "array",
@@ -7739,7 +7707,7 @@ export const spec = {
                 },
                 "step": {
                   "type": "string",
-                  "description": "The step's display name in the Argo Workflow."
+                  "description": "The step's name with the groups around it, such as `region(0:eu) / plan`."
                 },
                 "artifact": {
                   "type": "string",
@@ -7780,7 +7748,7 @@ export const spec = {
                 },
                 "step": {
                   "type": "string",
-                  "description": "The step's display name in the Argo Workflow."
+                  "description": "The step's name with the groups around it, such as `region(0:eu) / plan`."
                 }
               }
             }
@@ -7848,7 +7816,7 @@ export const spec = {
           },
           "mayContinue": {
             "type": "boolean",
-            "description": "True if approved actions that the backend runs itself, such as software templates, are paused after a restart or a failure, and the caller may resume them with `continueActions`."
+            "description": "True if approved actions that the backend runs itself, such as software templates, are paused, for example after a restart or a failure, and the caller may resume them with `continueActions`."
           },
           "actions": {
             "type": "array",
@@ -8065,7 +8033,7 @@ export const spec = {
           },
           "independent": {
             "type": "boolean",
-            "description": "True if the action depends on no other action in the proposal. If it is a Backstage action (`use` is set) and the policy allows it, the backend can run it before approvers decide on the others. That requires the mode `PolicyThenManual`, and that `agentWorkloads.approvals.withoutPeople` lists the action."
+            "description": "True if the action depends on no other action in the proposal. If it is a Backstage action (`use` is set) and the policy allows it, the backend can run it before approvers decide on the others. That requires the mode `PolicyThenManual`, and that `agentWorkloads.approvals.withoutPeople` lists the action, and any software template that it runs."
           },
           "parameters": {
             "type": "object",
@@ -8075,7 +8043,7 @@ export const spec = {
           "schema": {
             "type": "object",
             "additionalProperties": true,
-            "description": "A JSON Schema for `parameters`. Approvers can edit the parameters that it describes with simple keywords, such as `type` and `enum`."
+            "description": "A JSON Schema for `parameters`. Approvers can edit the parameters that it describes with simple keywords, such as `type` and `enum`. If `use` is set, the schema of the Backstage action or software template replaces it."
           },
           "evidence": {
             "type": "object",
@@ -8166,7 +8134,7 @@ export const spec = {
           },
           "destructive": {
             "type": "boolean",
-            "description": "True if the action can't be undone. The default policy in `strict` mode treats an action without this field as destructive."
+            "description": "True if the action can't be undone. If `use` is set, the value from Backstage's actions registry replaces it. The default policy in `strict` mode treats an action without this field as destructive."
           },
           "group": {
             "type": "string",
@@ -8198,7 +8166,7 @@ export const spec = {
           },
           "readsUser": {
             "type": "boolean",
-            "description": "True if the software template that the action runs reads the scaffolder's `user` variable. The template runs as the last approver, so `user` is that person, and not the one who started the run."
+            "description": "True if the software template that the action runs reads the scaffolder's `user` variable. The template runs as the last approver, or as the one who continues it, so `user` is that person, and not the one who started the run."
           },
           "otherGates": {
             "type": "array",
@@ -8211,7 +8179,7 @@ export const spec = {
       },
       "Objection": {
         "type": "object",
-        "description": "Records that an approver rejected, sent back, excluded or edited the same action in this pipeline within the last 30 days, so it can't be auto-approved. The optional fields are present only if the caller may read that run.",
+        "description": "Records that an approver rejected, sent back, excluded or edited the same action in this pipeline within the last 30 days, so it can't be auto-approved. An approval of the action by people lifts the objection. The optional fields are present only if the caller may read that run.",
         "required": [
           "kind",
           "at"
@@ -8378,13 +8346,13 @@ export const spec = {
             "nullable": true,
             "minimum": 1,
             "maximum": 10,
-            "description": "How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)."
+            "description": "How many different people must approve, unless an approval floor requires more. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)."
           },
           "mustInclude": {
             "type": "array",
             "nullable": true,
             "maxItems": 12,
-            "description": "The entity refs of groups from each of which at least one member must approve.",
+            "description": "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers.",
             "items": {
               "type": "string",
               "maxLength": 253
@@ -8398,7 +8366,7 @@ export const spec = {
               "PolicyThenManual",
               null
             ],
-            "description": "Who decides. With `Manual`, approvers always do. With `PolicyThenManual`, the policy can auto-approve. Default: `Manual`."
+            "description": "Who decides. With `Manual`, approvers always do. With `PolicyThenManual`, the policy can auto-approve, unless an approval floor requires `Manual`. Default: `Manual`."
           },
           "timeout": {
             "type": "integer",
@@ -8880,11 +8848,11 @@ export const spec = {
           },
           "problem": {
             "type": "string",
-            "description": "Why the step's `result.json` can't be read."
+            "description": "Why all or part of the step's `result.json` can't be read. Valid entries are still listed in `done`."
           },
           "notification": {
             "type": "object",
-            "description": "A notification from the step to the workload's owner. It is sent only if the step follows an approved gate.",
+            "description": "A notification from the step to the workload's owner. It is sent when the run has ended. The step must follow a gate and all gates of the run must be approved.",
             "required": [
               "title"
             ],
@@ -8908,7 +8876,7 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "The IDs of actions whose outcome is unknown, so they may or may not have run. Reported only for actions that the backend runs itself."
+            "description": "The IDs of actions that are still running, or whose outcome is unknown. Reported only for actions that the backend runs itself."
           }
         }
       },
@@ -9009,7 +8977,7 @@ export const spec = {
       "Selection": {
         "type": "object",
         "additionalProperties": false,
-        "description": "An approver's changes to a proposal and answers to its questions, at most 8 KiB of JSON. Several approvals add up only if their selections are identical. With `sendBack`, the agent receives it as a request for changes.",
+        "description": "An approver's changes to a proposal and answers to its questions, at most 8 KiB of JSON. An approval with a different selection cancels the approvals before it. With `sendBack`, the agent receives it as a request for changes.",
         "properties": {
           "excluded": {
             "type": "array",
@@ -9034,7 +9002,7 @@ export const spec = {
           "edited": {
             "type": "object",
             "maxProperties": 1000,
-            "description": "The complete new `parameters` of each edited action, by action ID. They must match the action's `schema`.",
+            "description": "The complete new `parameters` of each edited action, by action ID. The action must have a `schema`, and they must match it.",
             "additionalProperties": {
               "type": "object",
               "additionalProperties": true
@@ -9133,7 +9101,7 @@ export const spec = {
               "Rejected",
               "TimedOut"
             ],
-            "description": "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that nobody decided in time."
+            "description": "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that the gate expired without enough approvals."
           },
           "answers": {
             "type": "object",
@@ -9170,7 +9138,7 @@ export const spec = {
         "properties": {
           "name": {
             "type": "string",
-            "description": "What the gates counted in this entry have in common: a pipeline's name, a list of approvers or a policy reason, depending on the list that the entry is in. Empty for the overall total."
+            "description": "What the gates counted in this entry have in common: a pipeline's name, a list of approvers or the `code` of a policy reason, depending on the list that the entry is in. Empty for the overall total."
           },
           "gates": {
             "type": "integer",
@@ -9194,7 +9162,7 @@ export const spec = {
           },
           "expired": {
             "type": "integer",
-            "description": "The number of gates at which nobody decided before the deadline."
+            "description": "The number of gates that expired without enough approvals."
           },
           "medianSeconds": {
             "type": "integer",
@@ -9342,7 +9310,7 @@ export const spec = {
           },
           "expired": {
             "type": "integer",
-            "description": "The number of gates at which nobody decided before the deadline."
+            "description": "The number of gates that expired without enough approvals."
           },
           "merged": {
             "type": "integer",
@@ -9367,7 +9335,7 @@ export const spec = {
       },
       "Insights": {
         "type": "object",
-        "description": "Runs, cost and gate outcomes of one week, in total and by day, pipeline and team.",
+        "description": "Runs, cost and gate outcomes of seven days, in total and by day, pipeline and team. The last day is today, or `weeksAgo` weeks before today.",
         "required": [
           "from",
           "to",
@@ -9560,7 +9528,7 @@ export const spec = {
           },
           "problem": {
             "type": "string",
-            "description": "Why the backend can't use the pipeline's policy. No gate of the pipeline passes until this is fixed."
+            "description": "Why the backend can't read the pipeline's policy file. No gate of the pipeline passes until this is fixed. Errors in the Rego source aren't reported here."
           },
           "upgradeReview": {
             "type": "object",
@@ -9715,7 +9683,7 @@ export const spec = {
           },
           "proposed": {
             "type": "object",
-            "description": "How the draft policy evaluates the sample proposal, if the request had one.",
+            "description": "The combined verdict of the draft policy and the platform policy on the sample proposal, if the request had one. The rest of the input comes from the pipeline's last ended gate.",
             "required": [
               "verdict",
               "actionVerdicts",
@@ -9800,7 +9768,7 @@ export const spec = {
           "at": {
             "type": "string",
             "format": "date-time",
-            "description": "When the gate was decided."
+            "description": "When the gate ended or, in an objection, when the approver objected."
           }
         }
       },
@@ -10034,7 +10002,7 @@ export const spec = {
         }
       },
       "TeamRule": {
-        "description": "An auto-approval rule: a rule in a pipeline's policy that approves actions for which the platform policy would ask people. Its verdicts have the reason code `rule:NAME`. It never applies in `Manual` mode. If the requester isn't a known user, it applies only if `agentWorkloads.unknownRequester` is `allow`.",
+        "description": "An auto-approval rule: a rule in a pipeline's policy that approves actions for which the platform policy would ask people, if that policy lets teams overrule its reasons. Its verdicts have the reason code `rule:NAME`. It never applies in `Manual` mode, or if a web page could have manipulated the model. If the requester isn't a known user, it applies only if `agentWorkloads.unknownRequester` is `allow`.",
         "allOf": [
           {
             "$ref": "#/components/schemas/DailyLimits"
@@ -10250,7 +10218,7 @@ export const spec = {
                 },
                 "action": {
                   "type": "object",
-                  "description": "A past action of this kind. Pass its fields to `previewRule` to draft the suggested auto-approval rule. Present only if a rule is suggested, and the caller has `agentworkload.pipeline.govern`.",
+                  "description": "A past action of this kind. To draft the suggested auto-approval rule, pass its fields to `previewRule`, with `choices.suggested` set to true. Present only if a rule is suggested, and the caller has `agentworkload.pipeline.govern`.",
                   "required": [
                     "workflowUid",
                     "nodeId",
@@ -10369,7 +10337,7 @@ export const spec = {
                   "properties": {
                     "name": {
                       "type": "string",
-                      "description": "The name of the parameter in the action's `parameters`."
+                      "description": "The name of the parameter in the action's `parameters`. A nested one has a dotted path such as `address.city`."
                     },
                     "isFree": {
                       "type": "boolean",
@@ -10546,7 +10514,7 @@ export const spec = {
       },
       "PolicyReplay": {
         "type": "object",
-        "description": "How a draft policy, combined with the platform policy, would have decided the pipeline's past gates.",
+        "description": "How a draft policy would have decided the pipeline's past gates, combined with the verdicts that the platform policy gave at the time.",
         "required": [
           "gates",
           "automatic",
@@ -10844,7 +10812,7 @@ export const spec = {
           },
           "autoApproveThreshold": {
             "type": "string",
-            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
+            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
           },
           "opaPolicy": {
             "type": "string",
@@ -10852,7 +10820,7 @@ export const spec = {
               "strict",
               "permissive"
             ],
-            "description": "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%."
+            "description": "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%. A floor can enforce `strict`."
           },
           "approval": {
             "$ref": "#/components/schemas/ApprovalRules"
@@ -11020,7 +10988,7 @@ export const spec = {
           },
           "state": {
             "type": "string",
-            "description": "The progress of the target's run. `Refused`: its workload could not be launched. `Queued`: it is waiting for its turn. `Waiting`: it needs approval. `NothingToChange`: the agent proposed nothing. `Unknown`: its workload can't be read at the moment.",
+            "description": "The progress of the target's run. `Refused`: its workload could not be launched. `Queued`: it is waiting for its turn. `Waiting`: it needs approval. `NothingToChange`: the agent proposed nothing. `Unknown`: its workload was deleted, or can't be read by the backend or the caller.",
             "enum": [
               "NotLaunched",
               "Refused",
@@ -11038,7 +11006,7 @@ export const spec = {
           },
           "message": {
             "type": "string",
-            "description": "Why the run for this catalog entity is in its current `state`, or what its last step reported, as text for display."
+            "description": "Why the run for this catalog entity is in its current `state`, or the result that its steps reported, as text for display."
           },
           "workload": {
             "type": "string",
@@ -11057,14 +11025,14 @@ export const spec = {
           },
           "url": {
             "type": "string",
-            "description": "The link that the run's last step reported, such as a pull request."
+            "description": "The first link in the results that the run's steps reported, such as a pull request."
           },
           "pullRequest": {
             "$ref": "#/components/schemas/PullRequest"
           },
           "failedCheck": {
             "type": "string",
-            "description": "The failure message of an automated check, such as a test run, of the latest change that the run proposed for this catalog entity. Absent if no check failed."
+            "description": "The failure message of an automated check, such as a test run, of the latest change that the run proposed for this catalog entity. Absent if no check failed, or if the caller may not read the artifacts of the run."
           },
           "hasUnapprovedDiff": {
             "type": "boolean",
@@ -11364,7 +11332,7 @@ export const spec = {
                 },
                 "title": {
                   "type": "string",
-                  "description": "The title with which the request was created."
+                  "description": "The title with which the request was created, truncated to 200 characters."
                 },
                 "pipeline": {
                   "type": "string",
@@ -11507,7 +11475,7 @@ export const spec = {
           },
           "costUsd": {
             "type": "number",
-            "description": "The cost of the model calls, in US dollars. Absent if no call has a known price."
+            "description": "The cost of the model calls in US dollars, as the steps reported it or else estimated from list prices. Absent if no call has a known price."
           },
           "isLowerBound": {
             "type": "boolean",
@@ -11556,7 +11524,7 @@ export const spec = {
             "type": "integer",
             "minimum": 10,
             "maximum": 31536000,
-            "description": "How many seconds late a missed run may still be launched. By default, there is no limit."
+            "description": "How many seconds late a missed run may still be launched. By default, there is no limit. Of several missed runs, only the latest is launched."
           },
           "suspend": {
             "type": "boolean",
@@ -11572,7 +11540,7 @@ export const spec = {
             "type": "integer",
             "minimum": 0,
             "maximum": 100,
-            "description": "How many failed workloads to keep in the cluster. Older ones remain in the archive. Default: 3."
+            "description": "How many workloads in phase `Failed` (which includes rejected, expired and stopped runs) to keep in the cluster. Older ones remain in the archive. Default: 3."
           }
         }
       },
@@ -11821,7 +11789,7 @@ export const spec = {
               },
               "run": {
                 "type": "string",
-                "description": "Why the caller can't run the schedule now. Absent if they can."
+                "description": "Why the caller may not run the schedule now. Even if it is absent, the call returns 409 while a run is active, unless `concurrencyPolicy` is `Allow`."
               }
             }
           }
@@ -11860,7 +11828,7 @@ export const spec = {
               "properties": {
                 "field": {
                   "type": "string",
-                  "description": "The field that causes the problem, if it is a specific one."
+                  "description": "The field that causes the problem, if it is a specific one. Usually a path in the `AgentWorkload`, such as `spec.targetUrls`."
                 },
                 "message": {
                   "type": "string",
@@ -11874,7 +11842,7 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "Possible problems with the gates that don't prevent the launch, such as an unknown approver."
+            "description": "Possible problems that don't prevent the launch, such as an unknown approver, or a Secret that the pipeline needs and the environment lacks."
           }
         }
       },
@@ -11908,7 +11876,7 @@ export const spec = {
           },
           "type": {
             "type": "string",
-            "description": "Argo's node type: Pod, Suspend, DAG, Steps, StepGroup, TaskGroup, Retry, Skipped…"
+            "description": "Argo's node type, such as `Pod`, `Suspend` or `Skipped`. A step that Argo may retry has the type of its tries, not `Retry`."
           },
           "phase": {
             "type": "string",
@@ -11976,7 +11944,7 @@ export const spec = {
           },
           "attempts": {
             "type": "integer",
-            "description": "How many times Argo has tried the step within this run."
+            "description": "How many times Argo has tried the step within this run. Absent unless Argo may retry the step."
           },
           "tries": {
             "type": "array",
@@ -12248,7 +12216,7 @@ export const spec = {
           },
           "argoUrl": {
             "type": "string",
-            "description": "A link to the file's step in Argo's UI, if the backend isn't allowed to read the file."
+            "description": "A link to the file's step in Argo's UI, if the backend isn't allowed to read the file. Only in connected namespaces that set `argoUrl`."
           }
         }
       }

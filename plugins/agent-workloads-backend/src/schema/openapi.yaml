@@ -123,14 +123,14 @@ paths:
         - { name: pipelines, in: query, required: true, allowReserved: true, description: 'Up to 30 pipelines as `cluster/namespace/name`, separated by commas.', schema: { type: string, maxLength: 12000, pattern: '^[^/,]+/[^/,]+/[^/,]+(,[^/,]+/[^/,]+/[^/,]+){0,29}$' } }
       responses:
         '200':
-          description: The unfinished runs and the latest results of each requested pipeline.
+          description: The unfinished runs and the latest results of each requested pipeline that has any.
           content: { application/json: { schema: { $ref: '#/components/schemas/PipelineActivityList' } } }
         default: { $ref: '#/components/responses/Error' }
 
   /pipelines/{cluster}/{namespace}/{name}/policy:
     parameters:
       - &cluster { name: cluster, in: path, required: true, description: 'The name of the cluster, as configured in app-config.', schema: { type: string, maxLength: 63 } }
-      - &namespace { name: namespace, in: path, required: true, description: The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs), or listed in `agentWorkloads.connectedNamespaces`., schema: { type: string, maxLength: 63 } }
+      - &namespace { name: namespace, in: path, required: true, description: The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`., schema: { type: string, maxLength: 63 } }
       - &pipelineName { name: name, in: path, required: true, description: The Kubernetes resource name of the pipeline., schema: { type: string, maxLength: 240 } }
     get:
       operationId: getPolicy
@@ -192,7 +192,7 @@ paths:
       operationId: deletePipeline
       tags: [Pipelines]
       summary: Remove a pipeline
-      description: Removes a pipeline with its schedules and auto-approval rules. Its history, denials, limits and emergency stops stay. Returns 409 if a dry run reports problems. Safe to repeat.
+      description: Removes a pipeline with its schedules and auto-approval rules. Its history, denials, limits and emergency stops stay. Returns 409 if something prevents it, such as unfinished runs. A dry run lists the reasons in `problems` instead. Safe to repeat.
       parameters:
         - { name: dryRun, in: query, allowReserved: true, description: 'If true, reports what would be removed and what prevents the removal, without removing anything.', schema: { type: boolean, default: false } }
         - { name: uid, in: query, allowReserved: true, description: "The pipeline's `uid`, as returned by a dry run. Prevents removing a newer pipeline with the same name.", schema: { type: string, maxLength: 64 } }
@@ -207,7 +207,7 @@ paths:
       operationId: getPipelineForm
       tags: [Pipelines]
       summary: Get the form values of a pipeline
-      description: Returns the values with which the software template "New pipeline" would recreate this pipeline, to prefill the form for editing it. Requires `agentworkload.pipeline.apply` in its namespace.
+      description: Returns the values with which the software template "New pipeline" would recreate this pipeline, to prefill the form for editing it. Submitting that form overwrites the customizations in `notInForm`. Requires `agentworkload.pipeline.apply` in its namespace.
       responses:
         '200':
           description: The values with which to prefill the form that changes this pipeline.
@@ -219,17 +219,17 @@ paths:
       operationId: getRules
       tags: [Policies]
       summary: List a pipeline's rules
-      description: Returns a readable summary of the policy rules, auto-approval rules and daily limits that apply at the pipeline's gates.
+      description: Returns the policy rules, auto-approval rules and daily limits of the pipeline's gates. Paused and expired auto-approval rules are included, so check their `state`.
       responses: &rules
         '200':
-          description: "The policy rules, auto-approval rules and daily limits that apply at the pipeline's gates, as text for display."
+          description: "The pipeline's current policy rules, auto-approval rules and daily auto-approval limits."
           content: { application/json: { schema: { $ref: '#/components/schemas/PipelineRules' } } }
         default: { $ref: '#/components/responses/Error' }
     post:
       operationId: takeOffer
       tags: [Policies]
       summary: Add an auto-approval rule
-      description: "Adds an auto-approval rule that `getOffer` or `previewRule` drafted to the pipeline's policy. If the caller lacks `agentworkload.pipeline.govern`, it creates an approval request instead, and the rule is added once that is approved."
+      description: "Adds an auto-approval rule that `getOffer` or `previewRule` drafted to the pipeline's policy, in place of the rule in the draft's `replaces`, if any. If the caller lacks `agentworkload.pipeline.govern`, it creates an approval request instead, and the rule is added once that is approved."
       requestBody:
         description: "Identifies the drafted auto-approval rule to add. Send the same gate, `actionId` and `choices` as when you drafted it, together with the draft's `id`."
         required: true
@@ -280,7 +280,7 @@ paths:
       operationId: getOffer
       tags: [Policies]
       summary: Get the rule suggested for a gate
-      description: "Suggests an auto-approval rule that would approve future actions like those that the caller approved at the given gate. Only users who approved that gate get a suggestion. To add it to the pipeline's policy, call `takeOffer`."
+      description: "Suggests an auto-approval rule that would approve future actions like those that the caller approved at the given gate. Only users who approved that gate get a suggestion, and only after such actions were approved at 10 or more gates. To add it to the pipeline's policy, call `takeOffer`."
       parameters:
         - { name: workflowUid, in: query, required: true, description: The Kubernetes UID of the Argo Workflow that the gate belongs to., schema: { type: string, maxLength: 64 } }
         - { name: nodeId, in: query, required: true, description: 'The Argo node ID of the gate, which identifies it within its run.', schema: { type: string, maxLength: 253 } }
@@ -372,7 +372,7 @@ paths:
         - { name: pipeline, in: query, allowReserved: true, description: Returns only results for the pipeline with this name., schema: { type: string, maxLength: 253 } }
       responses:
         '200':
-          description: "The gates that have ended, newest first."
+          description: "The decided or expired gates that the caller may read, newest first. Cancelled gates are not listed."
           content:
             application/json:
               schema:
@@ -477,7 +477,7 @@ paths:
               required: [manifest]
               properties:
                 manifest: { type: object, additionalProperties: true, description: The complete WorkflowTemplate to check. }
-                namespace: { type: string, maxLength: 63, description: The namespace in which the pipeline would be applied. Objects that it refers to are looked up there. }
+                namespace: { type: string, maxLength: 63, description: The namespace in which the pipeline would be applied. Objects that it refers to are looked up there. Requires `agentworkload.pipeline.apply` in it. }
       responses:
         '200':
           description: "The errors and warnings that were found in the WorkflowTemplate, if any."
@@ -526,7 +526,7 @@ paths:
       operationId: deleteEnvironment
       tags: [Environments]
       summary: Remove an environment
-      description: 'Removes an environment and everything in its namespace. Workloads are deleted first, so that their runs are archived. Returns immediately: repeat the call until `state` is `Removed`.'
+      description: 'Removes an environment and everything in its namespace. Workloads are deleted first, so that their runs are archived, but logs and artifacts are lost if the bucket is in the namespace (see `dataLoss` in a dry run). Returns immediately: repeat the call until `state` is `Removed`.'
       parameters:
         - { name: dryRun, in: query, allowReserved: true, description: 'If true, reports what would be removed, without removing anything.', schema: { type: boolean, default: false } }
       responses:
@@ -593,7 +593,7 @@ paths:
       operationId: listWorkloads
       tags: [Workloads]
       summary: List workloads
-      description: Returns the workloads that are in the clusters, or with `archived=true` the finished runs in the archive. Includes only those that the caller may read.
+      description: Returns the workloads that are in the clusters, or with `archived=true` the finished ones in the archive. Includes only those that the caller may read.
       parameters:
         - { name: cluster, in: query, allowReserved: true, description: Returns only results from the cluster with this name., schema: { type: string, maxLength: 63 } }
         - { name: namespace, in: query, allowReserved: true, description: Returns only results from this Kubernetes namespace., schema: { type: string, maxLength: 63 } }
@@ -601,20 +601,20 @@ paths:
         - { name: phase, in: query, allowReserved: true, explode: true, description: 'Returns only workloads in one of these phases. Unlike in the `state` filter, `Failed` includes rejected runs.', schema: { type: array, maxItems: 5, items: { $ref: '#/components/schemas/Phase' } } }
         - { name: shown, in: query, allowReserved: true, explode: true, description: 'Returns only workloads with one of these statuses, as the UI displays them. They are more detailed than those of the `state` filter, and include `Retrying`, `Blocked` and `Stopped`.', schema: { type: array, maxItems: 11, items: { $ref: '#/components/schemas/ShownState' } } }
         - { name: owner, in: query, allowReserved: true, description: Returns only workloads owned by the user or group with this entity ref., schema: { type: string, maxLength: 253 } }
-        - { name: requester, in: query, allowReserved: true, description: Returns only workloads started by the user with this entity ref., schema: { type: string, maxLength: 253 } }
+        - { name: requester, in: query, allowReserved: true, description: Returns only workloads whose latest attempt was started by the user with this entity ref., schema: { type: string, maxLength: 253 } }
         - { name: pipeline, in: query, allowReserved: true, description: Returns only results for the pipeline with this name., schema: { type: string, maxLength: 253 } }
         - { name: schedule, in: query, allowReserved: true, description: Returns only workloads launched by the schedule with this name. Use it with `cluster` and `namespace`., schema: { type: string, maxLength: 63 } }
         - { name: target, in: query, allowReserved: true, description: Returns only workloads that work on the catalog entity with this ref., schema: { type: string, maxLength: 253 } }
         - { name: createdSince, in: query, allowReserved: true, description: Returns only workloads created at or after this time., schema: { type: string, format: date-time } }
         - { name: createdUntil, in: query, allowReserved: true, description: Returns only workloads created at or before this time., schema: { type: string, format: date-time } }
         - { name: finishedSince, in: query, allowReserved: true, description: Returns only workloads that have finished since this time., schema: { type: string, format: date-time } }
-        - { name: mine, in: query, allowReserved: true, description: 'If true, returns only workloads that the caller started, or that the caller or one of their groups owns.', schema: { type: boolean } }
+        - { name: mine, in: query, allowReserved: true, description: 'If true, returns only workloads whose latest attempt the caller started, or that the caller or one of their groups owns.', schema: { type: boolean } }
         - { name: waitingForMe, in: query, allowReserved: true, description: "If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide.", schema: { type: boolean } }
         - { name: q, in: query, allowReserved: true, description: Returns only results whose name or objective contains this text., schema: { type: string, maxLength: 200 } }
         - { name: sort, in: query, allowReserved: true, description: The field to sort by. A leading `-` sorts in descending order., schema: { type: string, enum: [created, -created, name, -name, owner, -owner, pipeline, -pipeline, state, -state, deadline, -deadline], default: -created } }
         - { name: cursor, in: query, allowReserved: true, description: The `nextCursor` of the previous page. Omit it to get the first page., schema: { type: string, maxLength: 1024 } }
         - { name: limit, in: query, allowReserved: true, description: The maximum number of items on a page., schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
-        - { name: archived, in: query, allowReserved: true, description: 'If true, lists the latest finished run of each workload from the archive, including deleted workloads, instead of the workloads in the clusters.', schema: { type: boolean, default: false } }
+        - { name: archived, in: query, allowReserved: true, description: 'If true, lists the archived workloads whose latest attempt has finished, including deleted ones, instead of the workloads in the clusters.', schema: { type: boolean, default: false } }
         - { name: groupBatches, in: query, allowReserved: true, description: 'If true, lists only one workload of each batch (a set of workloads that run one pipeline for many catalog entities), so that a UI can show the batch as one row. `batches` and `total` in the response still count all workloads.', schema: { type: boolean } }
       responses:
         '200':
@@ -654,7 +654,7 @@ paths:
       description: Creates an `AgentWorkload` that runs a pipeline, with the caller as its requester. Requires a user with `agentworkload.create` in the namespace.
       parameters:
         - { name: Idempotency-Key, in: header, description: 'A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original workload for as long as it exists. Without a key, every call launches a new one.', schema: { type: string, minLength: 8, maxLength: 128 } }
-        - { name: dryRun, in: query, allowReserved: true, description: 'If true, runs the checks of the backend and of Kubernetes, and returns a preview without creating anything.', schema: { type: boolean, default: false } }
+        - { name: dryRun, in: query, allowReserved: true, description: 'If true, runs the checks of the backend and of Kubernetes, and returns a preview without creating anything. Failed checks are listed in `problems`, with status 200.', schema: { type: boolean, default: false } }
       requestBody:
         required: true
         content:
@@ -717,7 +717,7 @@ paths:
       operationId: deleteWorkload
       tags: [Workloads]
       summary: Delete a workload
-      description: Deletes a workload from its cluster, which ends its run at once. Its attempts and artifacts stay in the archive.
+      description: Deletes a workload from its cluster, which ends its run at once, unless the run started outside Backstage. Its attempts and artifacts stay in the archive.
       parameters:
         - { name: uid, in: query, allowReserved: true, required: true, description: The UID of the workload to delete. Prevents deleting a newer workload with the same name., schema: { type: string, maxLength: 64 } }
       responses:
@@ -932,7 +932,7 @@ paths:
       operationId: listResults
       tags: [Attempts]
       summary: List the results of actions
-      description: Returns which actions the attempt's steps report as done or failed.
+      description: Returns which actions the attempt's steps report as done or failed, and the results of the actions that the backend ran itself.
       responses:
         '200':
           description: The actions that the attempt's steps report as done or failed.
@@ -942,7 +942,7 @@ paths:
                 type: object
                 required: [items]
                 properties:
-                  items: { type: array, description: One entry for each step that reported results., items: { $ref: '#/components/schemas/StepResult' } }
+                  items: { type: array, description: The results that steps reported and those of the actions that the backend ran., items: { $ref: '#/components/schemas/StepResult' } }
         default: { $ref: '#/components/responses/Error' }
   /workloads/{cluster}/{namespace}/{name}/gates/{nodeId}/decisions:
     parameters: [*cluster, *namespace, *workloadName, *workloadUid, *gateNodeId]
@@ -976,7 +976,7 @@ paths:
       operationId: remindApprovers
       tags: [Gates]
       summary: Remind a gate's approvers
-      description: Notifies the approvers of a waiting gate again. The run's requester can do this at most once an hour.
+      description: Notifies the approvers of a waiting gate again. Only the run's requester can do this, at most once an hour.
       responses:
         '200': { $ref: '#/components/responses/Requested' }
         default: { $ref: '#/components/responses/Error' }
@@ -997,7 +997,7 @@ paths:
       summary: Request approval
       description: Asks approvers or the policy to approve a list of actions. Poll `GET /approvals/{id}` or set `webhook` to get the decision. A service must be listed in `agentWorkloads.approvals.services`. Returns 429 if the caller has too many open requests.
       parameters:
-        - { name: dryRun, in: query, description: 'If true, runs the same checks as a real call, but creates no request and notifies nobody.', schema: { type: boolean, default: false } }
+        - { name: dryRun, in: query, description: 'If true, runs the same checks as a real call, but creates no request and notifies nobody. Check `problems` even if the status is 200.', schema: { type: boolean, default: false } }
         - { name: Idempotency-Key, in: header, description: 'A unique value that makes the call safe to retry. The same caller and key get the existing request, or 409 if the content differs. Without a key, every call creates a new request.', schema: { type: string, minLength: 1, maxLength: 128 } }
       requestBody:
         required: true
@@ -1041,7 +1041,7 @@ paths:
       operationId: getApproval
       tags: [Approval requests]
       summary: Get the decision on a request
-      description: Returns the state of an approval request. Check `mayProceed` before you act, because `state` is also `Approved` if approvers edited or excluded actions.
+      description: Returns the state of an approval request. Check `mayProceed` before you act, because `state` is also `Approved` if approvers edited or excluded actions, if an action that the backend runs has not succeeded, or while an emergency stop holds the approval.
       parameters:
         - { name: wait, in: query, description: How many seconds to wait for the final decision before responding (long polling). Values above 25 count as 25. Repeat the call until `isEnded` or `mayProceed` is true., schema: { type: integer, minimum: 0 } }
       responses:
@@ -1116,7 +1116,7 @@ paths:
       operationId: createSchedule
       tags: [Schedules]
       summary: Create a schedule
-      description: Creates a schedule, with the caller as the requester of its workloads. Fails if the workload could not be launched right now.
+      description: Creates a schedule, with the caller as the requester of its workloads. Fails if the workload is invalid, or the caller may not launch it.
       parameters:
         - { name: Idempotency-Key, in: header, description: 'A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original schedule.', schema: { type: string, minLength: 8, maxLength: 128 } }
       requestBody:
@@ -1191,7 +1191,7 @@ paths:
       operationId: runSchedule
       tags: [Schedules]
       summary: Run a schedule now
-      description: Launches the schedule's workload immediately, with the caller as its requester. With the `concurrencyPolicy` `Forbid` or `Replace`, returns 409 while an earlier run is active. A schedule runs at most once a minute, so with `Allow`, a second call in that minute returns the same run, or 409 if it has ended.
+      description: Launches the schedule's workload immediately, even if the schedule is suspended, with the caller as its requester. With the `concurrencyPolicy` `Forbid` or `Replace`, returns 409 while an earlier run is active. A schedule runs at most once a minute, so with `Allow`, a second call in that minute returns the same run, or 409 if it has ended.
       parameters:
         - { name: Idempotency-Key, in: header, description: 'A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original run.', schema: { type: string, minLength: 8, maxLength: 128 } }
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ScheduleRunRequest' } } } }
@@ -1250,7 +1250,7 @@ paths:
         - { name: limit, in: query, allowReserved: true, description: The maximum number of items on a page., schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
       responses:
         '200':
-          description: One page of the caller's batches.
+          description: One page of the matching batches.
           content: { application/json: { schema: { $ref: '#/components/schemas/BatchPage' } } }
         default: { $ref: '#/components/responses/Error' }
     post:
@@ -1383,7 +1383,7 @@ paths:
       operationId: listHeldApprovals
       tags: [Emergency stops]
       summary: List held approvals
-      description: 'Lists the approved requests that clients may not act on while this emergency stop is active, newest first. Review them to decide which to revoke with `revokeHeldApprovals`. Includes only requests that the caller may read, even if their workloads were deleted. Empty once the stop is released.'
+      description: "Lists the approved requests that clients may not act on while this emergency stop is active, newest first. By default, lists only those that no client has received yet (see `received`). Review them to decide which to revoke with `revokeHeldApprovals`. Includes only requests that the caller may read, even if their workloads were deleted. Empty once the stop is released."
       parameters:
         - { name: received, in: query, allowReserved: true, description: 'If true, lists the approved requests whose approval was already read through the API or delivered by webhook, so a client may have acted on it. If false, which is the default, lists the approved requests that no client has received yet.', schema: { type: boolean, default: false } }
         - { name: cursor, in: query, allowReserved: true, description: The `nextCursor` of the previous page. Omit it to get the first page., schema: { type: string, maxLength: 1024 } }
@@ -1498,7 +1498,7 @@ components:
       required: [name, namespaces, healthy]
       properties:
         name: { type: string, description: "The cluster's name in app-config, which other routes take as `cluster`." }
-        namespaces: { type: array, items: { type: string }, description: 'The namespaces that the backend watches for workloads, limited to those that the caller may view.' }
+        namespaces: { type: array, items: { type: string }, description: "The namespaces that the backend watches for workloads, limited to those that the caller may view. Empty if it watches all namespaces." }
         healthy: { type: boolean, description: True if the backend's connection to the cluster works. }
         message: { type: string, description: Why the cluster is unhealthy. }
         problems: { type: array, items: { $ref: '#/components/schemas/Gap' }, description: "Namespaces that the backend can't read, although the rest of the cluster works." }
@@ -1538,7 +1538,7 @@ components:
       description: Kubernetes objects to apply, and options for applying them.
       required: [manifests]
       properties:
-        manifests: { type: array, minItems: 1, maxItems: 200, items: { type: object, additionalProperties: true }, description: 'The complete Kubernetes objects to apply. A Secret can omit its values if it has the annotation `agent-workloads.io/secret-source`. The backend then generates them, or copies them from app-config.' }
+        manifests: { type: array, minItems: 1, maxItems: 200, items: { type: object, additionalProperties: true }, description: "The complete Kubernetes objects to apply. A Secret can omit its values if it has the annotation `agent-workloads.io/secret-source`. The backend then generates the missing ones, or copies them from app-config. It keeps existing values." }
         namespace: { type: string, maxLength: 63, description: The default namespace for namespaced objects that don't specify one. }
         prune:
           type: object
@@ -1547,7 +1547,7 @@ components:
             labelSelector: { type: string, minLength: 1, maxLength: 512, description: A Kubernetes label selector for the objects that may be pruned. }
             data: { type: string, enum: [keep, delete], description: 'What happens to the data of a StatefulSet, such as a database, that is no longer in `manifests`. `keep` keeps the StatefulSet and objects with the same name, such as its Service. `delete` deletes it with its volumes. By default, it is deleted and its volumes are kept.' }
           description: "If set, also deletes objects that the caller applied earlier and that are no longer in `manifests`. It affects only objects in the same namespaces that match `labelSelector`. Users with `agentworkload.manifest.apply` also prune each other's objects."
-        replaceEdits: { type: boolean, description: 'If true, overwrites manual edits made with `kubectl`. Also replaces all values of a Secret whose `agent-workloads.io/secret-source` annotation has changed. Fields that another tool manages are still protected.' }
+        replaceEdits: { type: boolean, description: "If true, overwrites manual edits made with commands such as `kubectl edit` or `kubectl patch`, but not with `kubectl apply`. Also replaces all values of a Secret whose `agent-workloads.io/secret-source` annotation has changed. Fields that another tool manages are still protected." }
     ManifestResult:
       type: object
       description: What applying manifests did, or would do in a dry run.
@@ -1563,7 +1563,7 @@ components:
           required: [outcome]
           properties:
             outcome: { type: string, enum: [created, configured, unchanged, pruned, failed, skipped], description: 'What happened to the object. `configured` means updated, `pruned` means deleted, and `skipped` means not attempted because another object failed first.' }
-            message: { type: string, description: 'Why the object could not be applied, and how to fix that.' }
+            message: { type: string, description: "If `outcome` is `failed`, the reason and how to fix it. Otherwise a note or a warning." }
             conflicts:
               type: array
               items:
@@ -1800,27 +1800,27 @@ components:
         external: { type: boolean, description: "True if the pipeline's catalog entity is registered from a repository, instead of being generated from the cluster." }
         terms:
           allOf: [{ $ref: '#/components/schemas/ApprovalRules' }]
-          description: The approval settings that apply at the pipeline's gates unless a launch specifies others.
+          description: "The approval settings that apply at the pipeline's gates by default. A launch can change them within the approval floors (minimum requirements). With `targetParameter`, the component's owner must also approve."
         budget:
           type: object
           description: The pipeline's limits on model usage. Absent if they can't be read.
           properties:
-            runUsd: { type: number, description: 'The maximum model cost of one run, in US dollars.' }
-            runTokens: { type: integer, description: The maximum number of model tokens that one run may use. }
+            runUsd: { type: number, description: "The limit on the model cost of one run, in US dollars. The pipeline's steps enforce it, not the backend, so your own agent must do so too." }
+            runTokens: { type: integer, description: "The limit on the model tokens of one run. The pipeline's steps enforce it, not the backend, so your own agent must do so too." }
             monthUsd: { type: number, description: "The monthly budget for the model cost of all of the pipeline's runs, in US dollars." }
-        runSeconds: { type: integer, description: 'The default time limit of a run in seconds, used if a launch omits `timeouts.execution`. Absent if the pipeline sets no default.' }
-        gateSeconds: { type: integer, description: "How many seconds approvers should have at each gate: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`. To use it, send it as `timeouts.suspendGate` when you launch a workload, as the UI does. A launch without that field gets 30 minutes." }
-        problems: { type: array, items: { type: string }, description: Why the caller can't launch the pipeline. Empty if they can. }
+        runSeconds: { type: integer, description: "The default time limit of a run in seconds, not counting time at gates. Used if a launch omits `timeouts.execution`. Absent if the pipeline sets no default." }
+        gateSeconds: { type: integer, description: "How many seconds approvers should have at each gate: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`. To use it, send it as `timeouts.suspendGate` when you launch a workload, as the UI does. Without that field, a workload launched through this API gets 30 minutes, but a batch gets this value." }
+        problems: { type: array, items: { type: string }, description: "Why the caller can't launch the pipeline: a missing permission, or errors in the pipeline. If it is empty, a launch can still be refused, for example during an emergency stop." }
     ApprovalRules:
       type: object
       description: Who approves at a workload's gates, and what happens at the deadline. The approval floors (minimum requirements) in app-config and on the pipeline override less strict values.
       properties:
-        mode: { type: string, enum: [Policy, PolicyThenManual, Manual], description: 'Who decides at a gate. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although the policy can still deny. A pipeline that works on a catalog component (`targetParameter`) always uses `Manual`, but a proposal without actions can still be auto-approved.' }
+        mode: { type: string, enum: [Policy, PolicyThenManual, Manual], description: "Who decides at a gate. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although they can't approve what the policy denies. A pipeline that works on a catalog component (`targetParameter`) always uses `Manual`, but a proposal without actions can still be auto-approved." }
         approvers: { type: array, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs.', items: { type: string, maxLength: 253 } }
         requiredApprovals: { type: integer, minimum: 1, maximum: 10, description: "How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)." }
-        mustInclude: { type: array, description: The entity refs of groups from each of which at least one member must approve., maxItems: 12, items: { type: string, maxLength: 253 } }
-        allowSelfApproval: { type: boolean, description: Whether the requester may approve their own run. It takes effect only if app-config allows it and the pipeline doesn't forbid it. }
-        onTimeout: { type: string, description: 'What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting until the time limit of the run, which allows 7 days at gates by default (`agentWorkloads.reconciler.longestHoldSeconds`). `Escalate`: those in `escalateTo` can decide too, until a second deadline.', enum: [Reject, Hold, Escalate] }
+        mustInclude: { type: array, description: "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers.", maxItems: 12, items: { type: string, maxLength: 253 } }
+        allowSelfApproval: { type: boolean, description: "Whether the requester may approve their own run. It takes effect only if app-config allows it, and the pipeline neither forbids it nor has a `targetParameter`." }
+        onTimeout: { type: string, description: "What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting until the time limit of the run, which allows 7 days at gates by default (`agentWorkloads.reconciler.longestHoldSeconds`). `Escalate`: those in `escalateTo` can decide too, until a second deadline. A launch with `Escalate` needs `escalateTo`.", enum: [Reject, Hold, Escalate] }
         escalateTo: { type: array, maxItems: 16, description: 'The entity refs of the users and groups who can also decide after the first deadline, if `onTimeout` is `Escalate`.', items: { type: string, maxLength: 253 } }
         threshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
         opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%." }
@@ -1870,7 +1870,7 @@ components:
         phase: { $ref: '#/components/schemas/Phase' }
         state: { $ref: '#/components/schemas/WorkloadState' }
         standing: { $ref: '#/components/schemas/Standing' }
-        argoPhase: { type: string, description: 'The phase of the underlying Workflow, as Argo reports it.' }
+        argoPhase: { type: string, description: "The Argo Workflow's phase, except that it is `Suspended` at a gate, and `Error` if the Workflow was lost." }
         message: { type: string, description: "An explanation of the workload's state, such as what it is waiting for or why it failed." }
         progress:
           type: object
@@ -1879,7 +1879,7 @@ components:
           properties:
             done: { type: integer, description: The number of steps and gates that succeeded or were skipped. Failed ones don't count. }
             total: { type: integer, description: The number of steps and gates in the run. }
-        blocked: { type: string, description: Why the run or one of its steps can't start. Absent if nothing is blocked. }
+        blocked: { type: string, description: "Why the run or one of its steps can't start. Absent if the run only waits, such as for budget or in a batch's queue: `message` then says why." }
         attempt: { type: integer, description: "The number of the workload's attempt, starting at 1. Each rerun is a new attempt." }
         createdAt: { type: string, format: date-time, description: When the workload was created. }
         startedAt: { type: string, format: date-time, description: When the attempt started. Absent until then. }
@@ -1911,7 +1911,7 @@ components:
         nodeId: { type: string, description: 'The Argo node ID of the gate, which identifies it within its run.' }
         name: { type: string, description: The name of the gate's step in the pipeline. }
         title: { type: string, description: "The gate's name prefixed with its enclosing step groups, such as `eu / approve`. Absent if it would equal `name`." }
-        deadline: { type: string, format: date-time, description: 'When the time to decide runs out. `9999-12-31T00:00:00Z` if the gate has no deadline.' }
+        deadline: { type: string, format: date-time, description: "When the gate expires or escalates. With `onTimeout` set to `Hold`, it stays open after this time. `9999-12-31T00:00:00Z` if the gate has no deadline." }
         hasQuestions: { type: boolean, description: "True if approving also requires entering values, because the gate's Argo suspend step has output parameters with `valueFrom.supplied`." }
         waitingForMe: { type: boolean, description: True if the caller can decide at this gate. }
         approvers: { type: array, items: { type: string }, description: 'The users and groups who can decide, without the users whose approval already counts. Absent if only the policy decides.' }
@@ -1943,8 +1943,8 @@ components:
             waitingForMe: { type: integer, description: The number of waiting gates that the caller can decide. A workload can have several. }
             waiting: { type: integer, description: The number of workloads that are waiting at a gate. }
             running: { type: integer, description: The number of workloads in the state `Running`. }
-            failed24h: { type: integer, description: 'The number of runs that ended as `Failed` in the last 24 hours, including those that somebody stopped.' }
-            failures24h: { type: integer, description: 'The number of runs that failed in the last 24 hours, excluding those that somebody stopped. With `archived=true`, it includes deleted workloads.' }
+            failed24h: { type: integer, description: "The number of workloads whose latest run ended in the state `Failed` in the last 24 hours. It includes stopped runs, but not rejected or expired ones." }
+            failures24h: { type: integer, description: "The same as `failed24h`, but without stopped runs. With `archived=true`, it includes deleted workloads." }
     Condition:
       type: object
       description: One aspect of a workload's status, in the format of Kubernetes conditions.
@@ -1989,9 +1989,9 @@ components:
         specChanges: { type: object, additionalProperties: true, description: "The fields of the `AgentWorkload`'s spec that were edited since its latest attempt began. A rerun uses the edited values, so show them to the user first." }
         refusals:
           type: object
-          description: The operations that the caller can't perform at the moment, each with the reason. Operations that aren't listed are available.
+          description: "The operations that the caller can't perform at the moment, each with the reason. A rerun that isn't listed can still be refused, for example during an emergency stop."
           properties:
-            runAgain: { type: string, description: Why the caller can't run the workload again. Absent if they can. }
+            runAgain: { type: string, description: "Why the caller can't run the workload again. Absent if their permissions and the workload's state allow it." }
             stop: { type: string, description: Why the caller can't stop the workload. Absent if they can. }
             delete: { type: string, description: Why the caller can't delete the workload. Absent if they can. }
     RunAgainRequest:
@@ -2049,7 +2049,7 @@ components:
         reason: { type: string, description: Why the gate is in its current state. }
         openedAt: { type: string, format: date-time, description: When the run reached the gate and began to wait. }
         title: { type: string, description: "The gate's name prefixed with its enclosing step groups, such as `eu / approve`. Absent if it would equal `name`." }
-        deadline: { type: string, format: date-time, description: 'When the time to decide runs out. `9999-12-31T00:00:00Z` if the gate has no deadline.' }
+        deadline: { type: string, format: date-time, description: "When the gate expires or escalates. With `onTimeout` set to `Hold`, it stays open after this time. `9999-12-31T00:00:00Z` if the gate has no deadline." }
         escalatedAt: { type: string, format: date-time, description: 'When the gate was escalated to additional approvers, because its first deadline had passed.' }
         claimedBy: { type: string, description: The entity ref of the approver to whom the gate is assigned. Other approvers can still decide. }
         resolvedAt: { type: string, format: date-time, description: When the gate ended. Absent while it is waiting. }
@@ -2088,7 +2088,7 @@ components:
           description: How the gate ended, as recorded and sealed by the backend. Absent while it is undecided, if it was ended outside Backstage, or if its record was tampered with.
           required: [state, by]
           properties:
-            state: { type: string, enum: [Approved, Answered, Rejected, TimedOut], description: "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that nobody decided in time." }
+            state: { type: string, enum: [Approved, Answered, Rejected, TimedOut], description: "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that the gate expired without enough approvals." }
             by: { type: array, items: { type: string }, description: 'Who decided: the entity refs of users, or `policy` for an automatic decision.' }
             comment: { type: string, description: "The explanation of the outcome: the approvers' comments joined by line breaks, the rejecting user's comment, or the policy's reason." }
             sentBack: { type: boolean, description: 'True if an approver sent the proposal back for revision, instead of rejecting it for good. `state` is then `Rejected`. Except for a request, the next attempt starts automatically. Approvers can send a workload back up to five times in a row.' }
@@ -2104,8 +2104,8 @@ components:
           description: What the caller may do at this gate, so that a UI can disable the other options.
           required: [mayDecide]
           properties:
-            mayDecide: { type: boolean, description: Whether the caller may submit a decision now. }
-            code: { type: string, enum: [resolved, self-approval, not-approver, no-permission, already-decided, policy-only, expired], description: 'Why the caller may not decide, as a machine-readable code. `resolved` means that the gate has ended, and `policy-only` that only the policy decides it.' }
+            mayDecide: { type: boolean, description: 'Whether the caller may decide now. Approving can still be refused, for example if the gate has a `problem`. For withdrawing, see `mayWithdraw`.' }
+            code: { type: string, enum: [resolved, self-approval, not-approver, no-permission, already-decided, policy-only, expired], description: 'Why the caller may not decide, as a machine-readable code. `resolved` means that the gate has ended or its run is stopping, and `policy-only` that only the policy decides it.' }
             reason: { type: string, description: 'Why the caller may not decide, as text for display.' }
             mayWithdraw: { type: boolean, description: True if the caller has given an approval that they can still withdraw. }
     SuspendDetails:
@@ -2150,7 +2150,7 @@ components:
             required: [nodeId, step, parameters]
             properties:
               nodeId: { type: string, description: 'The Argo node ID of the step, which identifies it within its run.' }
-              step: { type: string, description: The step's display name in the Argo Workflow. }
+              step: { type: string, description: "The step's name with the groups around it, such as `region(0:eu) / plan`." }
               parameters: { type: array, description: The output parameters that the step produced., items: { $ref: '#/components/schemas/Parameter' } }
         files:
           type: array
@@ -2160,7 +2160,7 @@ components:
             required: [nodeId, step, artifact]
             properties:
               nodeId: { type: string, description: 'The Argo node ID of the step, which identifies it within its run.' }
-              step: { type: string, description: The step's display name in the Argo Workflow. }
+              step: { type: string, description: "The step's name with the groups around it, such as `region(0:eu) / plan`." }
               artifact: { type: string, description: The name of the step's output artifact in Argo. }
               file: { type: string, description: "The file's path within the Argo artifact, if the artifact is a directory or an archive." }
               text: { type: string, description: 'The content of the file that the earlier step stored, if it is a text file.' }
@@ -2174,7 +2174,7 @@ components:
             required: [nodeId, step]
             properties:
               nodeId: { type: string, description: 'The Argo node ID of the step, which identifies it within its run.' }
-              step: { type: string, description: The step's display name in the Argo Workflow. }
+              step: { type: string, description: "The step's name with the groups around it, such as `region(0:eu) / plan`." }
         problem: { type: string, description: "Which of the gate's inputs, outputs or files can't be shown, and why." }
     GateDossier:
       type: object
@@ -2190,7 +2190,7 @@ components:
         questions: { type: array, description: The questions that an approver must answer in order to approve., items: { $ref: '#/components/schemas/Question' } }
         warnings: { type: array, items: { type: string }, description: "Warnings about the software templates that the actions would run, such as a value that the template's form would not show." }
         context: { $ref: '#/components/schemas/GateContext' }
-        mayContinue: { type: boolean, description: 'True if approved actions that the backend runs itself, such as software templates, are paused after a restart or a failure, and the caller may resume them with `continueActions`.' }
+        mayContinue: { type: boolean, description: 'True if approved actions that the backend runs itself, such as software templates, are paused, for example after a restart or a failure, and the caller may resume them with `continueActions`.' }
         actions:
           type: array
           description: Each proposed action with its verdict and history, in the proposal's order.
@@ -2250,9 +2250,9 @@ components:
         description: { type: string, description: Further details that approvers should know about the action. }
         kind: { type: string, description: 'The type of action as declared by the agent, such as `refund` or the name of a tool. Policies and auto-approval rules can match on it, so the step that executes the action must use it to choose what to run.' }
         use: { type: string, description: 'The ID of a Backstage action, such as `scaffolder:execute-template`. If set, the backend runs the action itself, with `parameters` as its input.' }
-        independent: { type: boolean, description: 'True if the action depends on no other action in the proposal. If it is a Backstage action (`use` is set) and the policy allows it, the backend can run it before approvers decide on the others. That requires the mode `PolicyThenManual`, and that `agentWorkloads.approvals.withoutPeople` lists the action.' }
+        independent: { type: boolean, description: 'True if the action depends on no other action in the proposal. If it is a Backstage action (`use` is set) and the policy allows it, the backend can run it before approvers decide on the others. That requires the mode `PolicyThenManual`, and that `agentWorkloads.approvals.withoutPeople` lists the action, and any software template that it runs.' }
         parameters: { type: object, additionalProperties: true, description: "The action's input, which is passed to whatever executes it." }
-        schema: { type: object, additionalProperties: true, description: 'A JSON Schema for `parameters`. Approvers can edit the parameters that it describes with simple keywords, such as `type` and `enum`.' }
+        schema: { type: object, additionalProperties: true, description: 'A JSON Schema for `parameters`. Approvers can edit the parameters that it describes with simple keywords, such as `type` and `enum`. If `use` is set, the schema of the Backstage action or software template replaces it.' }
         evidence:
           type: object
           description: A file, such as a diff, that approvers review and the executing step then uses. The gate can't be approved unless the file matches `sha256`.
@@ -2279,7 +2279,7 @@ components:
                 outsideFolder: { type: array, description: The paths in the diff that are outside the repository folder of the catalog component that the run works on. The UI flags them for approvers., items: { type: string } }
                 otherComponent: { type: array, description: The paths in the diff that are in the repository folder of a catalog component other than the one that the run works on. The UI flags them for approvers., items: { type: string } }
         confidence: { type: number, minimum: 0, maximum: 1, description: "The agent's confidence in this action, from 0 to 1." }
-        destructive: { type: boolean, description: True if the action can't be undone. The default policy in `strict` mode treats an action without this field as destructive. }
+        destructive: { type: boolean, description: "True if the action can't be undone. If `use` is set, the value from Backstage's actions registry replaces it. The default policy in `strict` mode treats an action without this field as destructive." }
         group: { type: string, description: A label under which the UI groups related actions. }
     PortalAction:
       type: object
@@ -2290,11 +2290,11 @@ components:
         template: { type: string, description: 'The entity ref of the software template, if the action runs one.' }
         result: { $ref: '#/components/schemas/PortalResult' }
         isEarly: { type: boolean, description: 'True if the policy allowed the action, and the backend started it before approvers decided on the rest. It can no longer be excluded or edited.' }
-        readsUser: { type: boolean, description: "True if the software template that the action runs reads the scaffolder's `user` variable. The template runs as the last approver, so `user` is that person, and not the one who started the run." }
+        readsUser: { type: boolean, description: "True if the software template that the action runs reads the scaffolder's `user` variable. The template runs as the last approver, or as the one who continues it, so `user` is that person, and not the one who started the run." }
         otherGates: { type: array, items: { type: string }, description: "The names of the run's other gates at which the same action is up for approval. The backend runs the action once, and only if all of those gates approve it with the same parameters." }
     Objection:
       type: object
-      description: Records that an approver rejected, sent back, excluded or edited the same action in this pipeline within the last 30 days, so it can't be auto-approved. The optional fields are present only if the caller may read that run.
+      description: Records that an approver rejected, sent back, excluded or edited the same action in this pipeline within the last 30 days, so it can't be auto-approved. An approval of the action by people lifts the objection. The optional fields are present only if the caller may read that run.
       required: [kind, at]
       properties:
         kind: { type: string, enum: [rejected, sentBack, excluded, edited], description: How the approver objected to the action. }
@@ -2338,9 +2338,9 @@ components:
               text: { type: string, nullable: true, description: The content of a text file. Set either this or `base64`. }
               base64: { type: string, nullable: true, description: The Base64-encoded content of a binary file. Set either this or `text`. }
         approvers: { type: array, nullable: true, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs.', items: { type: string, maxLength: 253 } }
-        requiredApprovals: { type: integer, nullable: true, minimum: 1, maximum: 10, description: "How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)." }
-        mustInclude: { type: array, nullable: true, maxItems: 12, description: The entity refs of groups from each of which at least one member must approve., items: { type: string, maxLength: 253 } }
-        mode: { type: string, nullable: true, enum: [Manual, PolicyThenManual, null], description: 'Who decides. With `Manual`, approvers always do. With `PolicyThenManual`, the policy can auto-approve. Default: `Manual`.' }
+        requiredApprovals: { type: integer, nullable: true, minimum: 1, maximum: 10, description: "How many different people must approve, unless an approval floor requires more. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)." }
+        mustInclude: { type: array, nullable: true, maxItems: 12, description: "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers.", items: { type: string, maxLength: 253 } }
+        mode: { type: string, nullable: true, enum: [Manual, PolicyThenManual, null], description: 'Who decides. With `Manual`, approvers always do. With `PolicyThenManual`, the policy can auto-approve, unless an approval floor requires `Manual`. Default: `Manual`.' }
         timeout: { type: integer, nullable: true, minimum: 30, maximum: 604800, description: "How many seconds approvers have to decide. Default: the pipeline's setting, or else `agentWorkloads.defaults.gateSeconds` (three days)." }
         webhook: { type: string, nullable: true, maxLength: 2048, description: A URL to which the backend posts the decision. Its origin must be allowed in app-config. }
         metadata: { type: object, nullable: true, additionalProperties: true, description: 'Your own data, at most 4 KiB of JSON, which is returned with the decision and in webhooks. It is not shown at the gate or passed to the policy.' }
@@ -2492,16 +2492,16 @@ components:
               url: { type: string, description: 'An http or https link to what the action created, such as a pull request.' }
               recorded: { type: boolean, description: 'True if the step only logged the action, without carrying it out.' }
               message: { type: string, description: The step's description of the result or the error. }
-        problem: { type: string, description: Why the step's `result.json` can't be read. }
+        problem: { type: string, description: Why all or part of the step's `result.json` can't be read. Valid entries are still listed in `done`. }
         notification:
           type: object
-          description: A notification from the step to the workload's owner. It is sent only if the step follows an approved gate.
+          description: A notification from the step to the workload's owner. It is sent when the run has ended. The step must follow a gate and all gates of the run must be approved.
           required: [title]
           properties:
             title: { type: string, description: The headline of the notification. }
             text: { type: string, description: The body of the notification. }
         notificationProblem: { type: string, description: "Why the `notification` in the step's `result.json` is invalid, and was therefore not sent to the workload's owner." }
-        perhapsDone: { type: array, items: { type: string }, description: 'The IDs of actions whose outcome is unknown, so they may or may not have run. Reported only for actions that the backend runs itself.' }
+        perhapsDone: { type: array, items: { type: string }, description: 'The IDs of actions that are still running, or whose outcome is unknown. Reported only for actions that the backend runs itself.' }
     Decision:
       type: object
       description: A decision that a user submitted at a gate.
@@ -2529,11 +2529,11 @@ components:
     Selection:
       type: object
       additionalProperties: false
-      description: An approver's changes to a proposal and answers to its questions, at most 8 KiB of JSON. Several approvals add up only if their selections are identical. With `sendBack`, the agent receives it as a request for changes.
+      description: An approver's changes to a proposal and answers to its questions, at most 8 KiB of JSON. An approval with a different selection cancels the approvals before it. With `sendBack`, the agent receives it as a request for changes.
       properties:
         excluded: { type: array, maxItems: 1000, description: The IDs of proposed actions that must not run., items: { type: string, minLength: 1, maxLength: 128 } }
         included: { type: array, maxItems: 1000, description: 'The IDs of proposed actions to run even though an earlier attempt ran them, or may have. Such actions are skipped otherwise.', items: { type: string, minLength: 1, maxLength: 128 } }
-        edited: { type: object, maxProperties: 1000, description: "The complete new `parameters` of each edited action, by action ID. They must match the action's `schema`.", additionalProperties: { type: object, additionalProperties: true } }
+        edited: { type: object, maxProperties: 1000, description: "The complete new `parameters` of each edited action, by action ID. The action must have a `schema`, and they must match it.", additionalProperties: { type: object, additionalProperties: true } }
         answers: { type: object, maxProperties: 20, description: "The answers to the gate's questions, by question ID.", additionalProperties: { oneOf: [{ type: string, maxLength: 1024 }, { type: number }, { type: boolean }] } }
     DecidedGate:
       type: object
@@ -2552,7 +2552,7 @@ components:
         nothingProposed: { type: boolean, description: True if the gate was auto-approved because the agent proposed no actions. }
         nodeId: { type: string, description: 'The Argo node ID of the gate, which identifies it within its run.' }
         attempt: { type: integer, description: "The number of the workload's attempt, starting at 1. Each rerun is a new attempt." }
-        outcome: { type: string, enum: [Approved, Answered, Rejected, TimedOut], description: "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that nobody decided in time." }
+        outcome: { type: string, enum: [Approved, Answered, Rejected, TimedOut], description: "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that the gate expired without enough approvals." }
         answers: { type: object, additionalProperties: { type: string }, description: "The values that approvers entered for a suspend step's outputs, by output name." }
         by: { type: array, description: 'Who decided: the entity refs of users, or `policy` for an automatic decision.', items: { type: string } }
         at: { type: string, format: date-time, description: When the gate was decided or expired. }
@@ -2561,13 +2561,13 @@ components:
       description: The outcomes and decision times of a group of gates that have ended.
       required: [name, gates, byPolicy, approved, rejected, expired]
       properties:
-        name: { type: string, description: "What the gates counted in this entry have in common: a pipeline's name, a list of approvers or a policy reason, depending on the list that the entry is in. Empty for the overall total." }
+        name: { type: string, description: "What the gates counted in this entry have in common: a pipeline's name, a list of approvers or the `code` of a policy reason, depending on the list that the entry is in. Empty for the overall total." }
         gates: { type: integer, description: The total number of gates in the group. }
         byPolicy: { type: integer, description: The number of gates that the policy approved or rejected automatically. }
         approved: { type: integer, description: The number of gates that people approved. }
         answered: { type: integer, description: The number of gates at which people supplied a suspend step's outputs. Absent if zero. }
         rejected: { type: integer, description: The number of gates that people rejected or sent back. }
-        expired: { type: integer, description: The number of gates at which nobody decided before the deadline. }
+        expired: { type: integer, description: The number of gates that expired without enough approvals. }
         medianSeconds: { type: integer, description: 'The median time that people took to decide, in seconds. Absent if they decided no gate.' }
         p95Seconds: { type: integer, description: 'The 95th percentile of the time that people took to decide, in seconds. Absent if they decided no gate.' }
     GateReport:
@@ -2606,7 +2606,7 @@ components:
         answered: { type: integer, description: The number of gates at which people supplied a suspend step's outputs. Absent if zero. }
         changed: { type: integer, description: 'The number of gates that people sent back, or approved with edited or excluded actions.' }
         rejected: { type: integer, description: The number of gates that people rejected. }
-        expired: { type: integer, description: The number of gates at which nobody decided before the deadline. }
+        expired: { type: integer, description: The number of gates that expired without enough approvals. }
         merged: { type: integer, description: 'The number of pull requests that were merged, counted on the day of the merge. Absent if zero.' }
         costUsd: { type: number, description: 'The cost of model calls, in US dollars. Absent if no cost is known.' }
         isCostLowerBound: { type: boolean, description: 'True if some or all of the cost is unknown, so the real cost may exceed `costUsd`.' }
@@ -2614,7 +2614,7 @@ components:
         longestWait: { $ref: '#/components/schemas/LongestWait' }
     Insights:
       type: object
-      description: Runs, cost and gate outcomes of one week, in total and by day, pipeline and team.
+      description: Runs, cost and gate outcomes of seven days, in total and by day, pipeline and team. The last day is today, or `weeksAgo` weeks before today.
       required: [from, to, timeZone, isCatchingUp, isPartial, incomplete, total, days, pipelines, pipelineCount, teams, teamCount]
       properties:
         from: { type: string, description: 'The first day of the reported week, as `YYYY-MM-DD`.' }
@@ -2676,7 +2676,7 @@ components:
         tests: { type: string, description: "The Rego source of the policy's tests, which are rules whose names start with `test_`." }
         version: { type: string, description: A token that detects concurrent edits. Send it back when you save or confirm the policy. }
         revision: { type: string, description: Identifies this text of the policy. Gates that were evaluated with it include the value in their `policy.revision`. }
-        problem: { type: string, description: Why the backend can't use the pipeline's policy. No gate of the pipeline passes until this is fixed. }
+        problem: { type: string, description: Why the backend can't read the pipeline's policy file. No gate of the pipeline passes until this is fixed. Errors in the Rego source aren't reported here. }
         upgradeReview:
           type: object
           description: 'Present if the policy was written for the Rego engine of earlier releases, and OPA may evaluate it differently. The policy auto-approves nothing until somebody corrects it with `putPolicy`, or accepts the differences with `confirmPolicy`.'
@@ -2735,7 +2735,7 @@ components:
         past: { $ref: '#/components/schemas/PolicyReplay' }
         proposed:
           type: object
-          description: How the draft policy evaluates the sample proposal, if the request had one.
+          description: The combined verdict of the draft policy and the platform policy on the sample proposal, if the request had one. The rest of the input comes from the pipeline's last ended gate.
           required: [verdict, actionVerdicts, reasons]
           properties:
             verdict: { type: string, enum: [allow, deny, review], description: "The policy's verdict: `allow` permits auto-approval, `review` requires approval by a person, and `deny` forbids running." }
@@ -2760,7 +2760,7 @@ components:
         uid: { type: string, description: 'The Kubernetes UID of the workload, which distinguishes it from others that had the same name.' }
         attempt: { type: integer, description: "The number of the workload's attempt, starting at 1. Each rerun is a new attempt." }
         nodeId: { type: string, description: 'The Argo node ID of the gate, which identifies it within its run.' }
-        at: { type: string, format: date-time, description: When the gate was decided. }
+        at: { type: string, format: date-time, description: 'When the gate ended or, in an objection, when the approver objected.' }
     DailyLimits:
       type: object
       description: 'Limits on the number of actions, and their total amount of money, that may be auto-approved in one pipeline in one day. An action that would exceed a limit needs approval by people. The counts reset at midnight in `agentWorkloads.policy.timeZone`.'
@@ -2822,7 +2822,7 @@ components:
             withoutAmount: { type: integer, description: "How many of the actions that were auto-approved today had neither an `amount` parameter nor a cost assigned by the policy, and so aren't included in `today.sums`." }
             limits: { type: array, description: The daily limits that the platform policy and the pipeline's policy set with `autoApprovalLimits`. All of them apply., items: { $ref: '#/components/schemas/DailyLimits' } }
     TeamRule:
-      description: "An auto-approval rule: a rule in a pipeline's policy that approves actions for which the platform policy would ask people. Its verdicts have the reason code `rule:NAME`. It never applies in `Manual` mode. If the requester isn't a known user, it applies only if `agentWorkloads.unknownRequester` is `allow`."
+      description: "An auto-approval rule: a rule in a pipeline's policy that approves actions for which the platform policy would ask people, if that policy lets teams overrule its reasons. Its verdicts have the reason code `rule:NAME`. It never applies in `Manual` mode, or if a web page could have manipulated the model. If the requester isn't a known user, it applies only if `agentWorkloads.unknownRequester` is `allow`."
       allOf:
         - $ref: '#/components/schemas/DailyLimits'
         - type: object
@@ -2876,7 +2876,7 @@ components:
               reason: { type: string, description: 'Why no auto-approval rule is suggested for this kind of action, as text for display. Absent if one is suggested.' }
               action:
                 type: object
-                description: 'A past action of this kind. Pass its fields to `previewRule` to draft the suggested auto-approval rule. Present only if a rule is suggested, and the caller has `agentworkload.pipeline.govern`.'
+                description: 'A past action of this kind. To draft the suggested auto-approval rule, pass its fields to `previewRule`, with `choices.suggested` set to true. Present only if a rule is suggested, and the caller has `agentworkload.pipeline.govern`.'
                 required: [workflowUid, nodeId, actionId]
                 properties:
                   workflowUid: { type: string, description: The Kubernetes UID of the Argo Workflow that the gate belongs to. }
@@ -2909,7 +2909,7 @@ components:
                 type: object
                 required: [name, isFree]
                 properties:
-                  name: { type: string, description: The name of the parameter in the action's `parameters`. }
+                  name: { type: string, description: The name of the parameter in the action's `parameters`. A nested one has a dotted path such as `address.city`. }
                   isFree: { type: boolean, description: "True if the drafted auto-approval rule accepts any value for this action parameter. False if the value must match one that people have approved, or for a number, be within their range." }
             combinations:
               type: array
@@ -2966,7 +2966,7 @@ components:
             mayTake: { type: boolean, description: 'True if `takeOffer` adds the drafted auto-approval rule to the policy directly, because the caller has `agentworkload.pipeline.govern`. If false, it creates an approval request for the rule instead.' }
     PolicyReplay:
       type: object
-      description: How a draft policy, combined with the platform policy, would have decided the pipeline's past gates.
+      description: How a draft policy would have decided the pipeline's past gates, combined with the verdicts that the platform policy gave at the time.
       required: [gates, automatic, verdicts, changed]
       properties:
         gates: { type: integer, description: "The number of the pipeline's past gates that the draft policy was tested against." }
@@ -3037,8 +3037,8 @@ components:
             name: { type: string, maxLength: 253, description: The name of the pipeline's WorkflowTemplate or ClusterWorkflowTemplate. }
             kind: { type: string, enum: [WorkflowTemplate, ClusterWorkflowTemplate], description: Whether the pipeline is a namespaced or a cluster-wide Argo template. }
         parameters: { type: object, maxProperties: 64, additionalProperties: { type: string, maxLength: 32768 }, description: "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted." }
-        autoApproveThreshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
-        opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%." }
+        autoApproveThreshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
+        opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%. A floor can enforce `strict`." }
         approval: { $ref: '#/components/schemas/ApprovalRules' }
         timeouts:
           type: object
@@ -3093,14 +3093,14 @@ components:
       required: [entityRef, state]
       properties:
         entityRef: { type: string, description: 'The ref of the catalog entity, such as `component:default/shop`.' }
-        state: { type: string, description: "The progress of the target's run. `Refused`: its workload could not be launched. `Queued`: it is waiting for its turn. `Waiting`: it needs approval. `NothingToChange`: the agent proposed nothing. `Unknown`: its workload can't be read at the moment.", enum: [NotLaunched, Refused, Queued, Running, Waiting, NothingToChange, Rejected, Expired, Stopped, Failed, Done, Unknown] }
-        message: { type: string, description: 'Why the run for this catalog entity is in its current `state`, or what its last step reported, as text for display.' }
+        state: { type: string, description: "The progress of the target's run. `Refused`: its workload could not be launched. `Queued`: it is waiting for its turn. `Waiting`: it needs approval. `NothingToChange`: the agent proposed nothing. `Unknown`: its workload was deleted, or can't be read by the backend or the caller.", enum: [NotLaunched, Refused, Queued, Running, Waiting, NothingToChange, Rejected, Expired, Stopped, Failed, Done, Unknown] }
+        message: { type: string, description: 'Why the run for this catalog entity is in its current `state`, or the result that its steps reported, as text for display.' }
         workload: { type: string, description: "The name of the target's workload, which is in the cluster and namespace of the batch's `launch`." }
         waitingFor: { type: array, description: The entity refs of the approvers whose decision the target's run is waiting for., items: { type: string } }
         canDecide: { type: boolean, description: True if the target's run is waiting at a gate that the caller can decide. }
-        url: { type: string, description: "The link that the run's last step reported, such as a pull request." }
+        url: { type: string, description: "The first link in the results that the run's steps reported, such as a pull request." }
         pullRequest: { $ref: '#/components/schemas/PullRequest' }
-        failedCheck: { type: string, description: 'The failure message of an automated check, such as a test run, of the latest change that the run proposed for this catalog entity. Absent if no check failed.' }
+        failedCheck: { type: string, description: 'The failure message of an automated check, such as a test run, of the latest change that the run proposed for this catalog entity. Absent if no check failed, or if the caller may not read the artifacts of the run.' }
         hasUnapprovedDiff: { type: boolean, description: 'True if this catalog entity shared a pull request with another one, and that pull request now has a diff that was approved only for the other entity. It no longer counts for this entity, so `pullRequest` and `url` are absent.' }
         continuedIn: { type: string, description: "The ID of a newer batch, created with `copiedFrom` to correct this one, that has taken over this catalog entity. The entity can't run again in this batch." }
         canRun: { type: boolean, description: True if the caller can launch or rerun the pipeline for this catalog entity with `runBatchTargets`. }
@@ -3193,7 +3193,7 @@ components:
                   namespace: { type: string, description: The Kubernetes namespace that the workload is in. }
                   name: { type: string, description: The Kubernetes resource name of the workload. }
                   uid: { type: string, description: 'The Kubernetes UID of the workload, which distinguishes it from others that had the same name.' }
-              title: { type: string, description: The title with which the request was created. }
+              title: { type: string, description: 'The title with which the request was created, truncated to 200 characters.' }
               pipeline: { type: string, description: The name of the pipeline that handles the request. }
               requester: { type: string, description: The entity ref of the user who asked. Absent for a service. }
               approvedBy: { type: array, items: { type: string }, description: 'Who approved: the entity refs of users, or `policy` for an auto-approval.' }
@@ -3236,7 +3236,7 @@ components:
         calls: { type: integer, description: The number of requests made to models. }
         inputTokens: { type: integer, description: The total number of tokens sent to models. }
         outputTokens: { type: integer, description: The total number of tokens that models generated. }
-        costUsd: { type: number, description: 'The cost of the model calls, in US dollars. Absent if no call has a known price.' }
+        costUsd: { type: number, description: 'The cost of the model calls in US dollars, as the steps reported it or else estimated from list prices. Absent if no call has a known price.' }
         isLowerBound: { type: boolean, description: "True if the real usage may be higher, because a step was killed, its usage report can't be read, or some calls have no known price." }
         limitReached: { type: boolean, description: True if a step stopped calling the model because of the run's budget. }
         problem: { type: string, description: Why the reported usage may be lower than the real usage. }
@@ -3249,10 +3249,10 @@ components:
         schedule: { type: string, minLength: 1, maxLength: 100, description: 'When to launch, as a five-field cron expression such as `0 6 * * 1-5`, or a macro such as `@daily`.' }
         timeZone: { type: string, minLength: 1, maxLength: 64, description: 'The IANA time zone of the cron expression, such as `Europe/Berlin`. Default: `Etc/UTC`.' }
         concurrencyPolicy: { type: string, enum: [Allow, Forbid, Replace], description: 'What happens if the previous workload is still active. `Allow` launches another, `Forbid` skips this run, and `Replace` stops the previous one first. Default: `Allow`.' }
-        startingDeadlineSeconds: { type: integer, minimum: 10, maximum: 31536000, description: 'How many seconds late a missed run may still be launched. By default, there is no limit.' }
+        startingDeadlineSeconds: { type: integer, minimum: 10, maximum: 31536000, description: 'How many seconds late a missed run may still be launched. By default, there is no limit. Of several missed runs, only the latest is launched.' }
         suspend: { type: boolean, description: 'If true, pauses the schedule. Runs missed during the pause are not launched later. Default: false.' }
         successfulWorkloadsHistoryLimit: { type: integer, minimum: 0, maximum: 100, description: 'How many successful workloads (phase `Completed`) to keep in the cluster. Older ones remain in the archive. Default: 3.' }
-        failedWorkloadsHistoryLimit: { type: integer, minimum: 0, maximum: 100, description: 'How many failed workloads to keep in the cluster. Older ones remain in the archive. Default: 3.' }
+        failedWorkloadsHistoryLimit: { type: integer, minimum: 0, maximum: 100, description: 'How many workloads in phase `Failed` (which includes rejected, expired and stopped runs) to keep in the cluster. Older ones remain in the archive. Default: 3.' }
     ScheduleRequest:
       type: object
       additionalProperties: false
@@ -3333,7 +3333,7 @@ components:
           properties:
             change: { type: string, description: "Why the caller can't update the schedule. Absent if they can, even if they may only pause it because they lack `agentworkload.create`." }
             delete: { type: string, description: Why the caller can't delete the schedule. Absent if they can. }
-            run: { type: string, description: Why the caller can't run the schedule now. Absent if they can. }
+            run: { type: string, description: "Why the caller may not run the schedule now. Even if it is absent, the call returns 409 while a run is active, unless `concurrencyPolicy` is `Allow`." }
     LaunchPreview:
       type: object
       description: 'The result of a dry run: the workload that would be created, and any problems.'
@@ -3349,9 +3349,9 @@ components:
             type: object
             required: [message]
             properties:
-              field: { type: string, description: 'The field that causes the problem, if it is a specific one.' }
+              field: { type: string, description: 'The field that causes the problem, if it is a specific one. Usually a path in the `AgentWorkload`, such as `spec.targetUrls`.' }
               message: { type: string, description: 'What is wrong with the launch, as text for display.' }
-        warnings: { type: array, items: { type: string }, description: "Possible problems with the gates that don't prevent the launch, such as an unknown approver." }
+        warnings: { type: array, items: { type: string }, description: "Possible problems that don't prevent the launch, such as an unknown approver, or a Secret that the pipeline needs and the environment lacks." }
     Node:
       type: object
       description: A step or gate in the graph of a run.
@@ -3361,7 +3361,7 @@ components:
         name: { type: string, description: The node's full name in the Argo Workflow. }
         displayName: { type: string, description: "The step's short name in Argo, by which policies refer to it." }
         title: { type: string, description: "The step's label in the UI, from the annotation `agent-workloads.io/title` on its template." }
-        type: { type: string, description: "Argo's node type: Pod, Suspend, DAG, Steps, StepGroup, TaskGroup, Retry, Skipped…" }
+        type: { type: string, description: "Argo's node type, such as `Pod`, `Suspend` or `Skipped`. A step that Argo may retry has the type of its tries, not `Retry`." }
         phase: { type: string, enum: [NotStarted, Pending, Running, Waiting, Succeeded, Skipped, Failed, Error, Omitted], description: "The step's phase in Argo, with two additions: `NotStarted` if the run hasn't reached it, and `Waiting` if it is suspended." }
         message: { type: string, description: "Details of the step's phase, such as why it failed." }
         templateName: { type: string, description: The name of the Argo template that the step runs. }
@@ -3373,7 +3373,7 @@ components:
         blocked: { $ref: '#/components/schemas/Blocked' }
         suspend: { $ref: '#/components/schemas/SuspendDetails' }
         exitCode: { type: string, description: "The exit code of the step's main container, once it has ended." }
-        attempts: { type: integer, description: How many times Argo has tried the step within this run. }
+        attempts: { type: integer, description: How many times Argo has tried the step within this run. Absent unless Argo may retry the step. }
         tries: { type: array, description: 'The tries of a step that Argo may retry, oldest first.', items: { $ref: '#/components/schemas/Try' } }
     Try:
       type: object
@@ -3449,4 +3449,4 @@ components:
         sha256: { type: string, description: "The file's SHA-256 checksum, if the step recorded one." }
         title: { type: string, description: 'A caption for the file, such as the URL of the page in a screenshot.' }
         problem: { type: string, description: Why the file can't be read through Backstage. }
-        argoUrl: { type: string, description: "A link to the file's step in Argo's UI, if the backend isn't allowed to read the file." }
+        argoUrl: { type: string, description: "A link to the file's step in Argo's UI, if the backend isn't allowed to read the file. Only in connected namespaces that set `argoUrl`." }

@@ -108,7 +108,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -139,7 +139,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -166,7 +166,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -178,7 +178,7 @@ export interface paths {
         post?: never;
         /**
          * Remove a pipeline
-         * @description Removes a pipeline with its schedules and auto-approval rules. Its history, denials, limits and emergency stops stay. Returns 409 if a dry run reports problems. Safe to repeat.
+         * @description Removes a pipeline with its schedules and auto-approval rules. Its history, denials, limits and emergency stops stay. Returns 409 if something prevents it, such as unfinished runs. A dry run lists the reasons in `problems` instead. Safe to repeat.
          */
         delete: operations["deletePipeline"];
         options?: never;
@@ -193,7 +193,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -202,7 +202,7 @@ export interface paths {
         };
         /**
          * Get the form values of a pipeline
-         * @description Returns the values with which the software template "New pipeline" would recreate this pipeline, to prefill the form for editing it. Requires `agentworkload.pipeline.apply` in its namespace.
+         * @description Returns the values with which the software template "New pipeline" would recreate this pipeline, to prefill the form for editing it. Submitting that form overwrites the customizations in `notInForm`. Requires `agentworkload.pipeline.apply` in its namespace.
          */
         get: operations["getPipelineForm"];
         put?: never;
@@ -220,7 +220,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -229,13 +229,13 @@ export interface paths {
         };
         /**
          * List a pipeline's rules
-         * @description Returns a readable summary of the policy rules, auto-approval rules and daily limits that apply at the pipeline's gates.
+         * @description Returns the policy rules, auto-approval rules and daily limits of the pipeline's gates. Paused and expired auto-approval rules are included, so check their `state`.
          */
         get: operations["getRules"];
         put?: never;
         /**
          * Add an auto-approval rule
-         * @description Adds an auto-approval rule that `getOffer` or `previewRule` drafted to the pipeline's policy. If the caller lacks `agentworkload.pipeline.govern`, it creates an approval request instead, and the rule is added once that is approved.
+         * @description Adds an auto-approval rule that `getOffer` or `previewRule` drafted to the pipeline's policy, in place of the rule in the draft's `replaces`, if any. If the caller lacks `agentworkload.pipeline.govern`, it creates an approval request instead, and the rule is added once that is approved.
          */
         post: operations["takeOffer"];
         delete?: never;
@@ -251,7 +251,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -278,7 +278,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -287,7 +287,7 @@ export interface paths {
         };
         /**
          * Get the rule suggested for a gate
-         * @description Suggests an auto-approval rule that would approve future actions like those that the caller approved at the given gate. Only users who approved that gate get a suggestion. To add it to the pipeline's policy, call `takeOffer`.
+         * @description Suggests an auto-approval rule that would approve future actions like those that the caller approved at the given gate. Only users who approved that gate get a suggestion, and only after such actions were approved at 10 or more gates. To add it to the pipeline's policy, call `takeOffer`.
          */
         get: operations["getOffer"];
         put?: never;
@@ -305,7 +305,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -332,7 +332,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -359,7 +359,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -558,7 +558,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
             };
             cookie?: never;
@@ -572,7 +572,7 @@ export interface paths {
         post?: never;
         /**
          * Remove an environment
-         * @description Removes an environment and everything in its namespace. Workloads are deleted first, so that their runs are archived. Returns immediately: repeat the call until `state` is `Removed`.
+         * @description Removes an environment and everything in its namespace. Workloads are deleted first, so that their runs are archived, but logs and artifacts are lost if the bucket is in the namespace (see `dataLoss` in a dry run). Returns immediately: repeat the call until `state` is `Removed`.
          */
         delete: operations["deleteEnvironment"];
         options?: never;
@@ -587,7 +587,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
             };
             cookie?: never;
@@ -612,7 +612,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
             };
             cookie?: never;
@@ -637,7 +637,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
             };
             cookie?: never;
@@ -668,7 +668,7 @@ export interface paths {
         };
         /**
          * List workloads
-         * @description Returns the workloads that are in the clusters, or with `archived=true` the finished runs in the archive. Includes only those that the caller may read.
+         * @description Returns the workloads that are in the clusters, or with `archived=true` the finished ones in the archive. Includes only those that the caller may read.
          */
         get: operations["listWorkloads"];
         put?: never;
@@ -713,7 +713,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -729,7 +729,7 @@ export interface paths {
         post?: never;
         /**
          * Delete a workload
-         * @description Deletes a workload from its cluster, which ends its run at once. Its attempts and artifacts stay in the archive.
+         * @description Deletes a workload from its cluster, which ends its run at once, unless the run started outside Backstage. Its attempts and artifacts stay in the archive.
          */
         delete: operations["deleteWorkload"];
         options?: never;
@@ -747,7 +747,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -777,7 +777,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -807,7 +807,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -839,7 +839,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -871,7 +871,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -907,7 +907,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -941,7 +941,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -995,7 +995,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1027,7 +1027,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1061,7 +1061,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1095,7 +1095,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1106,7 +1106,7 @@ export interface paths {
         };
         /**
          * List the results of actions
-         * @description Returns which actions the attempt's steps report as done or failed.
+         * @description Returns which actions the attempt's steps report as done or failed, and the results of the actions that the backend ran itself.
          */
         get: operations["listResults"];
         put?: never;
@@ -1127,7 +1127,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1159,7 +1159,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1172,7 +1172,7 @@ export interface paths {
         put?: never;
         /**
          * Remind a gate's approvers
-         * @description Notifies the approvers of a waiting gate again. The run's requester can do this at most once an hour.
+         * @description Notifies the approvers of a waiting gate again. Only the run's requester can do this, at most once an hour.
          */
         post: operations["remindApprovers"];
         delete?: never;
@@ -1191,7 +1191,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1245,7 +1245,7 @@ export interface paths {
         };
         /**
          * Get the decision on a request
-         * @description Returns the state of an approval request. Check `mayProceed` before you act, because `state` is also `Approved` if approvers edited or excluded actions.
+         * @description Returns the state of an approval request. Check `mayProceed` before you act, because `state` is also `Approved` if approvers edited or excluded actions, if an action that the backend runs has not succeeded, or while an emergency stop holds the approval.
          */
         get: operations["getApproval"];
         put?: never;
@@ -1270,7 +1270,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -1305,7 +1305,7 @@ export interface paths {
         put?: never;
         /**
          * Create a schedule
-         * @description Creates a schedule, with the caller as the requester of its workloads. Fails if the workload could not be launched right now.
+         * @description Creates a schedule, with the caller as the requester of its workloads. Fails if the workload is invalid, or the caller may not launch it.
          */
         post: operations["createSchedule"];
         delete?: never;
@@ -1324,7 +1324,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the schedule. */
                 name: string;
@@ -1362,7 +1362,7 @@ export interface paths {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the schedule. */
                 name: string;
@@ -1373,7 +1373,7 @@ export interface paths {
         put?: never;
         /**
          * Run a schedule now
-         * @description Launches the schedule's workload immediately, with the caller as its requester. With the `concurrencyPolicy` `Forbid` or `Replace`, returns 409 while an earlier run is active. A schedule runs at most once a minute, so with `Allow`, a second call in that minute returns the same run, or 409 if it has ended.
+         * @description Launches the schedule's workload immediately, even if the schedule is suspended, with the caller as its requester. With the `concurrencyPolicy` `Forbid` or `Replace`, returns 409 while an earlier run is active. A schedule runs at most once a minute, so with `Allow`, a second call in that minute returns the same run, or 409 if it has ended.
          */
         post: operations["runSchedule"];
         delete?: never;
@@ -1599,7 +1599,7 @@ export interface paths {
         };
         /**
          * List held approvals
-         * @description Lists the approved requests that clients may not act on while this emergency stop is active, newest first. Review them to decide which to revoke with `revokeHeldApprovals`. Includes only requests that the caller may read, even if their workloads were deleted. Empty once the stop is released.
+         * @description Lists the approved requests that clients may not act on while this emergency stop is active, newest first. By default, lists only those that no client has received yet (see `received`). Review them to decide which to revoke with `revokeHeldApprovals`. Includes only requests that the caller may read, even if their workloads were deleted. Empty once the stop is released.
          */
         get: operations["listHeldApprovals"];
         put?: never;
@@ -1740,7 +1740,7 @@ export interface components {
         Cluster: {
             /** @description The cluster's name in app-config, which other routes take as `cluster`. */
             name: string;
-            /** @description The namespaces that the backend watches for workloads, limited to those that the caller may view. */
+            /** @description The namespaces that the backend watches for workloads, limited to those that the caller may view. Empty if it watches all namespaces. */
             namespaces: string[];
             /** @description True if the backend's connection to the cluster works. */
             healthy: boolean;
@@ -1792,7 +1792,7 @@ export interface components {
         };
         /** @description Kubernetes objects to apply, and options for applying them. */
         ManifestRequest: {
-            /** @description The complete Kubernetes objects to apply. A Secret can omit its values if it has the annotation `agent-workloads.io/secret-source`. The backend then generates them, or copies them from app-config. */
+            /** @description The complete Kubernetes objects to apply. A Secret can omit its values if it has the annotation `agent-workloads.io/secret-source`. The backend then generates the missing ones, or copies them from app-config. It keeps existing values. */
             manifests: {
                 [key: string]: unknown;
             }[];
@@ -1808,7 +1808,7 @@ export interface components {
                  */
                 data?: "keep" | "delete";
             };
-            /** @description If true, overwrites manual edits made with `kubectl`. Also replaces all values of a Secret whose `agent-workloads.io/secret-source` annotation has changed. Fields that another tool manages are still protected. */
+            /** @description If true, overwrites manual edits made with commands such as `kubectl edit` or `kubectl patch`, but not with `kubectl apply`. Also replaces all values of a Secret whose `agent-workloads.io/secret-source` annotation has changed. Fields that another tool manages are still protected. */
             replaceEdits?: boolean;
         };
         /** @description What applying manifests did, or would do in a dry run. */
@@ -1825,7 +1825,7 @@ export interface components {
              * @enum {string}
              */
             outcome: "created" | "configured" | "unchanged" | "pruned" | "failed" | "skipped";
-            /** @description Why the object could not be applied, and how to fix that. */
+            /** @description If `outcome` is `failed`, the reason and how to fix it. Otherwise a note or a warning. */
             message?: string;
             /** @description Server-side apply conflicts: fields that another manager owns, and that the backend did not overwrite. */
             conflicts?: {
@@ -2148,28 +2148,28 @@ export interface components {
             forPrograms?: boolean;
             /** @description True if the pipeline's catalog entity is registered from a repository, instead of being generated from the cluster. */
             external?: boolean;
-            /** @description The approval settings that apply at the pipeline's gates unless a launch specifies others. */
+            /** @description The approval settings that apply at the pipeline's gates by default. A launch can change them within the approval floors (minimum requirements). With `targetParameter`, the component's owner must also approve. */
             terms?: components["schemas"]["ApprovalRules"];
             /** @description The pipeline's limits on model usage. Absent if they can't be read. */
             budget?: {
-                /** @description The maximum model cost of one run, in US dollars. */
+                /** @description The limit on the model cost of one run, in US dollars. The pipeline's steps enforce it, not the backend, so your own agent must do so too. */
                 runUsd?: number;
-                /** @description The maximum number of model tokens that one run may use. */
+                /** @description The limit on the model tokens of one run. The pipeline's steps enforce it, not the backend, so your own agent must do so too. */
                 runTokens?: number;
                 /** @description The monthly budget for the model cost of all of the pipeline's runs, in US dollars. */
                 monthUsd?: number;
             };
-            /** @description The default time limit of a run in seconds, used if a launch omits `timeouts.execution`. Absent if the pipeline sets no default. */
+            /** @description The default time limit of a run in seconds, not counting time at gates. Used if a launch omits `timeouts.execution`. Absent if the pipeline sets no default. */
             runSeconds?: number;
-            /** @description How many seconds approvers should have at each gate: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`. To use it, send it as `timeouts.suspendGate` when you launch a workload, as the UI does. A launch without that field gets 30 minutes. */
+            /** @description How many seconds approvers should have at each gate: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`. To use it, send it as `timeouts.suspendGate` when you launch a workload, as the UI does. Without that field, a workload launched through this API gets 30 minutes, but a batch gets this value. */
             gateSeconds?: number;
-            /** @description Why the caller can't launch the pipeline. Empty if they can. */
+            /** @description Why the caller can't launch the pipeline: a missing permission, or errors in the pipeline. If it is empty, a launch can still be refused, for example during an emergency stop. */
             problems: string[];
         };
         /** @description Who approves at a workload's gates, and what happens at the deadline. The approval floors (minimum requirements) in app-config and on the pipeline override less strict values. */
         ApprovalRules: {
             /**
-             * @description Who decides at a gate. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although the policy can still deny. A pipeline that works on a catalog component (`targetParameter`) always uses `Manual`, but a proposal without actions can still be auto-approved.
+             * @description Who decides at a gate. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although they can't approve what the policy denies. A pipeline that works on a catalog component (`targetParameter`) always uses `Manual`, but a proposal without actions can still be auto-approved.
              * @enum {string}
              */
             mode?: "Policy" | "PolicyThenManual" | "Manual";
@@ -2177,12 +2177,12 @@ export interface components {
             approvers?: string[];
             /** @description How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`). */
             requiredApprovals?: number;
-            /** @description The entity refs of groups from each of which at least one member must approve. */
+            /** @description The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. */
             mustInclude?: string[];
-            /** @description Whether the requester may approve their own run. It takes effect only if app-config allows it and the pipeline doesn't forbid it. */
+            /** @description Whether the requester may approve their own run. It takes effect only if app-config allows it, and the pipeline neither forbids it nor has a `targetParameter`. */
             allowSelfApproval?: boolean;
             /**
-             * @description What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting until the time limit of the run, which allows 7 days at gates by default (`agentWorkloads.reconciler.longestHoldSeconds`). `Escalate`: those in `escalateTo` can decide too, until a second deadline.
+             * @description What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting until the time limit of the run, which allows 7 days at gates by default (`agentWorkloads.reconciler.longestHoldSeconds`). `Escalate`: those in `escalateTo` can decide too, until a second deadline. A launch with `Escalate` needs `escalateTo`.
              * @enum {string}
              */
             onTimeout?: "Reject" | "Hold" | "Escalate";
@@ -2250,7 +2250,7 @@ export interface components {
             phase: components["schemas"]["Phase"];
             state: components["schemas"]["WorkloadState"];
             standing?: components["schemas"]["Standing"];
-            /** @description The phase of the underlying Workflow, as Argo reports it. */
+            /** @description The Argo Workflow's phase, except that it is `Suspended` at a gate, and `Error` if the Workflow was lost. */
             argoPhase?: string;
             /** @description An explanation of the workload's state, such as what it is waiting for or why it failed. */
             message?: string;
@@ -2261,7 +2261,7 @@ export interface components {
                 /** @description The number of steps and gates in the run. */
                 total: number;
             };
-            /** @description Why the run or one of its steps can't start. Absent if nothing is blocked. */
+            /** @description Why the run or one of its steps can't start. Absent if the run only waits, such as for budget or in a batch's queue: `message` then says why. */
             blocked?: string;
             /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
             attempt: number;
@@ -2311,7 +2311,7 @@ export interface components {
             title?: string;
             /**
              * Format: date-time
-             * @description When the time to decide runs out. `9999-12-31T00:00:00Z` if the gate has no deadline.
+             * @description When the gate expires or escalates. With `onTimeout` set to `Hold`, it stays open after this time. `9999-12-31T00:00:00Z` if the gate has no deadline.
              */
             deadline: string;
             /** @description True if approving also requires entering values, because the gate's Argo suspend step has output parameters with `valueFrom.supplied`. */
@@ -2349,9 +2349,9 @@ export interface components {
                 waiting: number;
                 /** @description The number of workloads in the state `Running`. */
                 running: number;
-                /** @description The number of runs that ended as `Failed` in the last 24 hours, including those that somebody stopped. */
+                /** @description The number of workloads whose latest run ended in the state `Failed` in the last 24 hours. It includes stopped runs, but not rejected or expired ones. */
                 failed24h: number;
-                /** @description The number of runs that failed in the last 24 hours, excluding those that somebody stopped. With `archived=true`, it includes deleted workloads. */
+                /** @description The same as `failed24h`, but without stopped runs. With `archived=true`, it includes deleted workloads. */
                 failures24h: number;
             };
         };
@@ -2416,9 +2416,9 @@ export interface components {
             specChanges: {
                 [key: string]: unknown;
             };
-            /** @description The operations that the caller can't perform at the moment, each with the reason. Operations that aren't listed are available. */
+            /** @description The operations that the caller can't perform at the moment, each with the reason. A rerun that isn't listed can still be refused, for example during an emergency stop. */
             refusals: {
-                /** @description Why the caller can't run the workload again. Absent if they can. */
+                /** @description Why the caller can't run the workload again. Absent if their permissions and the workload's state allow it. */
                 runAgain?: string;
                 /** @description Why the caller can't stop the workload. Absent if they can. */
                 stop?: string;
@@ -2501,7 +2501,7 @@ export interface components {
             title?: string;
             /**
              * Format: date-time
-             * @description When the time to decide runs out. `9999-12-31T00:00:00Z` if the gate has no deadline.
+             * @description When the gate expires or escalates. With `onTimeout` set to `Hold`, it stays open after this time. `9999-12-31T00:00:00Z` if the gate has no deadline.
              */
             deadline: string;
             /**
@@ -2566,7 +2566,7 @@ export interface components {
             /** @description How the gate ended, as recorded and sealed by the backend. Absent while it is undecided, if it was ended outside Backstage, or if its record was tampered with. */
             outcome?: {
                 /**
-                 * @description The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that nobody decided in time.
+                 * @description The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that the gate expired without enough approvals.
                  * @enum {string}
                  */
                 state: "Approved" | "Answered" | "Rejected" | "TimedOut";
@@ -2592,10 +2592,10 @@ export interface components {
             approverProblems?: string[];
             /** @description What the caller may do at this gate, so that a UI can disable the other options. */
             viewer: {
-                /** @description Whether the caller may submit a decision now. */
+                /** @description Whether the caller may decide now. Approving can still be refused, for example if the gate has a `problem`. For withdrawing, see `mayWithdraw`. */
                 mayDecide: boolean;
                 /**
-                 * @description Why the caller may not decide, as a machine-readable code. `resolved` means that the gate has ended, and `policy-only` that only the policy decides it.
+                 * @description Why the caller may not decide, as a machine-readable code. `resolved` means that the gate has ended or its run is stopping, and `policy-only` that only the policy decides it.
                  * @enum {string}
                  */
                 code?: "resolved" | "self-approval" | "not-approver" | "no-permission" | "already-decided" | "policy-only" | "expired";
@@ -2650,7 +2650,7 @@ export interface components {
             outputs: {
                 /** @description The Argo node ID of the step, which identifies it within its run. */
                 nodeId: string;
-                /** @description The step's display name in the Argo Workflow. */
+                /** @description The step's name with the groups around it, such as `region(0:eu) / plan`. */
                 step: string;
                 /** @description The output parameters that the step produced. */
                 parameters: components["schemas"]["Parameter"][];
@@ -2659,7 +2659,7 @@ export interface components {
             files: {
                 /** @description The Argo node ID of the step, which identifies it within its run. */
                 nodeId: string;
-                /** @description The step's display name in the Argo Workflow. */
+                /** @description The step's name with the groups around it, such as `region(0:eu) / plan`. */
                 step: string;
                 /** @description The name of the step's output artifact in Argo. */
                 artifact: string;
@@ -2676,7 +2676,7 @@ export interface components {
             previousSteps: {
                 /** @description The Argo node ID of the step, which identifies it within its run. */
                 nodeId: string;
-                /** @description The step's display name in the Argo Workflow. */
+                /** @description The step's name with the groups around it, such as `region(0:eu) / plan`. */
                 step: string;
             }[];
             /** @description Which of the gate's inputs, outputs or files can't be shown, and why. */
@@ -2703,7 +2703,7 @@ export interface components {
             /** @description Warnings about the software templates that the actions would run, such as a value that the template's form would not show. */
             warnings?: string[];
             context?: components["schemas"]["GateContext"];
-            /** @description True if approved actions that the backend runs itself, such as software templates, are paused after a restart or a failure, and the caller may resume them with `continueActions`. */
+            /** @description True if approved actions that the backend runs itself, such as software templates, are paused, for example after a restart or a failure, and the caller may resume them with `continueActions`. */
             mayContinue?: boolean;
             /** @description Each proposed action with its verdict and history, in the proposal's order. */
             actions: {
@@ -2786,13 +2786,13 @@ export interface components {
             kind?: string;
             /** @description The ID of a Backstage action, such as `scaffolder:execute-template`. If set, the backend runs the action itself, with `parameters` as its input. */
             use?: string;
-            /** @description True if the action depends on no other action in the proposal. If it is a Backstage action (`use` is set) and the policy allows it, the backend can run it before approvers decide on the others. That requires the mode `PolicyThenManual`, and that `agentWorkloads.approvals.withoutPeople` lists the action. */
+            /** @description True if the action depends on no other action in the proposal. If it is a Backstage action (`use` is set) and the policy allows it, the backend can run it before approvers decide on the others. That requires the mode `PolicyThenManual`, and that `agentWorkloads.approvals.withoutPeople` lists the action, and any software template that it runs. */
             independent?: boolean;
             /** @description The action's input, which is passed to whatever executes it. */
             parameters?: {
                 [key: string]: unknown;
             };
-            /** @description A JSON Schema for `parameters`. Approvers can edit the parameters that it describes with simple keywords, such as `type` and `enum`. */
+            /** @description A JSON Schema for `parameters`. Approvers can edit the parameters that it describes with simple keywords, such as `type` and `enum`. If `use` is set, the schema of the Backstage action or software template replaces it. */
             schema?: {
                 [key: string]: unknown;
             };
@@ -2829,7 +2829,7 @@ export interface components {
             };
             /** @description The agent's confidence in this action, from 0 to 1. */
             confidence?: number;
-            /** @description True if the action can't be undone. The default policy in `strict` mode treats an action without this field as destructive. */
+            /** @description True if the action can't be undone. If `use` is set, the value from Backstage's actions registry replaces it. The default policy in `strict` mode treats an action without this field as destructive. */
             destructive?: boolean;
             /** @description A label under which the UI groups related actions. */
             group?: string;
@@ -2843,12 +2843,12 @@ export interface components {
             result?: components["schemas"]["PortalResult"];
             /** @description True if the policy allowed the action, and the backend started it before approvers decided on the rest. It can no longer be excluded or edited. */
             isEarly?: boolean;
-            /** @description True if the software template that the action runs reads the scaffolder's `user` variable. The template runs as the last approver, so `user` is that person, and not the one who started the run. */
+            /** @description True if the software template that the action runs reads the scaffolder's `user` variable. The template runs as the last approver, or as the one who continues it, so `user` is that person, and not the one who started the run. */
             readsUser?: boolean;
             /** @description The names of the run's other gates at which the same action is up for approval. The backend runs the action once, and only if all of those gates approve it with the same parameters. */
             otherGates?: string[];
         };
-        /** @description Records that an approver rejected, sent back, excluded or edited the same action in this pipeline within the last 30 days, so it can't be auto-approved. The optional fields are present only if the caller may read that run. */
+        /** @description Records that an approver rejected, sent back, excluded or edited the same action in this pipeline within the last 30 days, so it can't be auto-approved. An approval of the action by people lifts the objection. The optional fields are present only if the caller may read that run. */
         Objection: {
             /**
              * @description How the approver objected to the action.
@@ -2913,12 +2913,12 @@ export interface components {
             }[] | null;
             /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. */
             approvers?: string[] | null;
-            /** @description How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`). */
+            /** @description How many different people must approve, unless an approval floor requires more. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`). */
             requiredApprovals?: number | null;
-            /** @description The entity refs of groups from each of which at least one member must approve. */
+            /** @description The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. */
             mustInclude?: string[] | null;
             /**
-             * @description Who decides. With `Manual`, approvers always do. With `PolicyThenManual`, the policy can auto-approve. Default: `Manual`.
+             * @description Who decides. With `Manual`, approvers always do. With `PolicyThenManual`, the policy can auto-approve, unless an approval floor requires `Manual`. Default: `Manual`.
              * @enum {string|null}
              */
             mode?: "Manual" | "PolicyThenManual" | null;
@@ -3092,9 +3092,9 @@ export interface components {
                 /** @description The step's description of the result or the error. */
                 message?: string;
             }[];
-            /** @description Why the step's `result.json` can't be read. */
+            /** @description Why all or part of the step's `result.json` can't be read. Valid entries are still listed in `done`. */
             problem?: string;
-            /** @description A notification from the step to the workload's owner. It is sent only if the step follows an approved gate. */
+            /** @description A notification from the step to the workload's owner. It is sent when the run has ended. The step must follow a gate and all gates of the run must be approved. */
             notification?: {
                 /** @description The headline of the notification. */
                 title: string;
@@ -3103,7 +3103,7 @@ export interface components {
             };
             /** @description Why the `notification` in the step's `result.json` is invalid, and was therefore not sent to the workload's owner. */
             notificationProblem?: string;
-            /** @description The IDs of actions whose outcome is unknown, so they may or may not have run. Reported only for actions that the backend runs itself. */
+            /** @description The IDs of actions that are still running, or whose outcome is unknown. Reported only for actions that the backend runs itself. */
             perhapsDone?: string[];
         };
         /** @description A decision that a user submitted at a gate. */
@@ -3145,13 +3145,13 @@ export interface components {
             /** @description Set it to true if the user reviewed the gate on its own page, and didn't approve it from a list of gates. It doesn't affect the decision. `previewRule` uses it to report how many past actions were approved only from a list (`fromList`). */
             onPage?: boolean;
         };
-        /** @description An approver's changes to a proposal and answers to its questions, at most 8 KiB of JSON. Several approvals add up only if their selections are identical. With `sendBack`, the agent receives it as a request for changes. */
+        /** @description An approver's changes to a proposal and answers to its questions, at most 8 KiB of JSON. An approval with a different selection cancels the approvals before it. With `sendBack`, the agent receives it as a request for changes. */
         Selection: {
             /** @description The IDs of proposed actions that must not run. */
             excluded?: string[];
             /** @description The IDs of proposed actions to run even though an earlier attempt ran them, or may have. Such actions are skipped otherwise. */
             included?: string[];
-            /** @description The complete new `parameters` of each edited action, by action ID. They must match the action's `schema`. */
+            /** @description The complete new `parameters` of each edited action, by action ID. The action must have a `schema`, and they must match it. */
             edited?: {
                 [key: string]: {
                     [key: string]: unknown;
@@ -3189,7 +3189,7 @@ export interface components {
             /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
             attempt: number;
             /**
-             * @description The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that nobody decided in time.
+             * @description The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that the gate expired without enough approvals.
              * @enum {string}
              */
             outcome: "Approved" | "Answered" | "Rejected" | "TimedOut";
@@ -3207,7 +3207,7 @@ export interface components {
         };
         /** @description The outcomes and decision times of a group of gates that have ended. */
         GateStatistics: {
-            /** @description What the gates counted in this entry have in common: a pipeline's name, a list of approvers or a policy reason, depending on the list that the entry is in. Empty for the overall total. */
+            /** @description What the gates counted in this entry have in common: a pipeline's name, a list of approvers or the `code` of a policy reason, depending on the list that the entry is in. Empty for the overall total. */
             name: string;
             /** @description The total number of gates in the group. */
             gates: number;
@@ -3219,7 +3219,7 @@ export interface components {
             answered?: number;
             /** @description The number of gates that people rejected or sent back. */
             rejected: number;
-            /** @description The number of gates at which nobody decided before the deadline. */
+            /** @description The number of gates that expired without enough approvals. */
             expired: number;
             /** @description The median time that people took to decide, in seconds. Absent if they decided no gate. */
             medianSeconds?: number;
@@ -3275,7 +3275,7 @@ export interface components {
             changed: number;
             /** @description The number of gates that people rejected. */
             rejected: number;
-            /** @description The number of gates at which nobody decided before the deadline. */
+            /** @description The number of gates that expired without enough approvals. */
             expired: number;
             /** @description The number of pull requests that were merged, counted on the day of the merge. Absent if zero. */
             merged?: number;
@@ -3287,7 +3287,7 @@ export interface components {
             medianSeconds?: number;
             longestWait?: components["schemas"]["LongestWait"];
         };
-        /** @description Runs, cost and gate outcomes of one week, in total and by day, pipeline and team. */
+        /** @description Runs, cost and gate outcomes of seven days, in total and by day, pipeline and team. The last day is today, or `weeksAgo` weeks before today. */
         Insights: {
             /** @description The first day of the reported week, as `YYYY-MM-DD`. */
             from: string;
@@ -3349,7 +3349,7 @@ export interface components {
             version: string;
             /** @description Identifies this text of the policy. Gates that were evaluated with it include the value in their `policy.revision`. */
             revision?: string;
-            /** @description Why the backend can't use the pipeline's policy. No gate of the pipeline passes until this is fixed. */
+            /** @description Why the backend can't read the pipeline's policy file. No gate of the pipeline passes until this is fixed. Errors in the Rego source aren't reported here. */
             problem?: string;
             /** @description Present if the policy was written for the Rego engine of earlier releases, and OPA may evaluate it differently. The policy auto-approves nothing until somebody corrects it with `putPolicy`, or accepts the differences with `confirmPolicy`. */
             upgradeReview?: {
@@ -3407,7 +3407,7 @@ export interface components {
                 passed: boolean;
             }[];
             past?: components["schemas"]["PolicyReplay"];
-            /** @description How the draft policy evaluates the sample proposal, if the request had one. */
+            /** @description The combined verdict of the draft policy and the platform policy on the sample proposal, if the request had one. The rest of the input comes from the pipeline's last ended gate. */
             proposed?: {
                 /**
                  * @description The policy's verdict: `allow` permits auto-approval, `review` requires approval by a person, and `deny` forbids running.
@@ -3441,7 +3441,7 @@ export interface components {
             nodeId: string;
             /**
              * Format: date-time
-             * @description When the gate was decided.
+             * @description When the gate ended or, in an objection, when the approver objected.
              */
             at: string;
         };
@@ -3525,7 +3525,7 @@ export interface components {
                 limits: components["schemas"]["DailyLimits"][];
             };
         };
-        /** @description An auto-approval rule: a rule in a pipeline's policy that approves actions for which the platform policy would ask people. Its verdicts have the reason code `rule:NAME`. It never applies in `Manual` mode. If the requester isn't a known user, it applies only if `agentWorkloads.unknownRequester` is `allow`. */
+        /** @description An auto-approval rule: a rule in a pipeline's policy that approves actions for which the platform policy would ask people, if that policy lets teams overrule its reasons. Its verdicts have the reason code `rule:NAME`. It never applies in `Manual` mode, or if a web page could have manipulated the model. If the requester isn't a known user, it applies only if `agentWorkloads.unknownRequester` is `allow`. */
         TeamRule: components["schemas"]["DailyLimits"] & {
             /** @description The name of the auto-approval rule, which is unique within the pipeline's policy. Pass it as `rule` to `changeRule`. */
             name: string;
@@ -3602,7 +3602,7 @@ export interface components {
                 decided: number;
                 /** @description Why no auto-approval rule is suggested for this kind of action, as text for display. Absent if one is suggested. */
                 reason?: string;
-                /** @description A past action of this kind. Pass its fields to `previewRule` to draft the suggested auto-approval rule. Present only if a rule is suggested, and the caller has `agentworkload.pipeline.govern`. */
+                /** @description A past action of this kind. To draft the suggested auto-approval rule, pass its fields to `previewRule`, with `choices.suggested` set to true. Present only if a rule is suggested, and the caller has `agentworkload.pipeline.govern`. */
                 action?: {
                     /** @description The Kubernetes UID of the Argo Workflow that the gate belongs to. */
                     workflowUid: string;
@@ -3639,7 +3639,7 @@ export interface components {
             free?: string[];
             /** @description The action parameters whose values the drafted auto-approval rule can check, apart from the amount of money and its currency. To accept any value for one, list its name in `choices.free` when you call `previewRule`. */
             parameters: {
-                /** @description The name of the parameter in the action's `parameters`. */
+                /** @description The name of the parameter in the action's `parameters`. A nested one has a dotted path such as `address.city`. */
                 name: string;
                 /** @description True if the drafted auto-approval rule accepts any value for this action parameter. False if the value must match one that people have approved, or for a number, be within their range. */
                 isFree: boolean;
@@ -3710,7 +3710,7 @@ export interface components {
             /** @description True if `takeOffer` adds the drafted auto-approval rule to the policy directly, because the caller has `agentworkload.pipeline.govern`. If false, it creates an approval request for the rule instead. */
             mayTake: boolean;
         };
-        /** @description How a draft policy, combined with the platform policy, would have decided the pipeline's past gates. */
+        /** @description How a draft policy would have decided the pipeline's past gates, combined with the verdicts that the platform policy gave at the time. */
         PolicyReplay: {
             /** @description The number of the pipeline's past gates that the draft policy was tested against. */
             gates: number;
@@ -3822,10 +3822,10 @@ export interface components {
             parameters?: {
                 [key: string]: string;
             };
-            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. */
+            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. */
             autoApproveThreshold?: string;
             /**
-             * @description How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%.
+             * @description How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%. A floor can enforce `strict`.
              * @enum {string}
              */
             opaPolicy?: "strict" | "permissive";
@@ -3887,11 +3887,11 @@ export interface components {
             /** @description The ref of the catalog entity, such as `component:default/shop`. */
             entityRef: string;
             /**
-             * @description The progress of the target's run. `Refused`: its workload could not be launched. `Queued`: it is waiting for its turn. `Waiting`: it needs approval. `NothingToChange`: the agent proposed nothing. `Unknown`: its workload can't be read at the moment.
+             * @description The progress of the target's run. `Refused`: its workload could not be launched. `Queued`: it is waiting for its turn. `Waiting`: it needs approval. `NothingToChange`: the agent proposed nothing. `Unknown`: its workload was deleted, or can't be read by the backend or the caller.
              * @enum {string}
              */
             state: "NotLaunched" | "Refused" | "Queued" | "Running" | "Waiting" | "NothingToChange" | "Rejected" | "Expired" | "Stopped" | "Failed" | "Done" | "Unknown";
-            /** @description Why the run for this catalog entity is in its current `state`, or what its last step reported, as text for display. */
+            /** @description Why the run for this catalog entity is in its current `state`, or the result that its steps reported, as text for display. */
             message?: string;
             /** @description The name of the target's workload, which is in the cluster and namespace of the batch's `launch`. */
             workload?: string;
@@ -3899,10 +3899,10 @@ export interface components {
             waitingFor?: string[];
             /** @description True if the target's run is waiting at a gate that the caller can decide. */
             canDecide?: boolean;
-            /** @description The link that the run's last step reported, such as a pull request. */
+            /** @description The first link in the results that the run's steps reported, such as a pull request. */
             url?: string;
             pullRequest?: components["schemas"]["PullRequest"];
-            /** @description The failure message of an automated check, such as a test run, of the latest change that the run proposed for this catalog entity. Absent if no check failed. */
+            /** @description The failure message of an automated check, such as a test run, of the latest change that the run proposed for this catalog entity. Absent if no check failed, or if the caller may not read the artifacts of the run. */
             failedCheck?: string;
             /** @description True if this catalog entity shared a pull request with another one, and that pull request now has a diff that was approved only for the other entity. It no longer counts for this entity, so `pullRequest` and `url` are absent. */
             hasUnapprovedDiff?: boolean;
@@ -4035,7 +4035,7 @@ export interface components {
                     /** @description The Kubernetes UID of the workload, which distinguishes it from others that had the same name. */
                     uid: string;
                 };
-                /** @description The title with which the request was created. */
+                /** @description The title with which the request was created, truncated to 200 characters. */
                 title: string;
                 /** @description The name of the pipeline that handles the request. */
                 pipeline: string;
@@ -4090,7 +4090,7 @@ export interface components {
             inputTokens: number;
             /** @description The total number of tokens that models generated. */
             outputTokens: number;
-            /** @description The cost of the model calls, in US dollars. Absent if no call has a known price. */
+            /** @description The cost of the model calls in US dollars, as the steps reported it or else estimated from list prices. Absent if no call has a known price. */
             costUsd?: number;
             /** @description True if the real usage may be higher, because a step was killed, its usage report can't be read, or some calls have no known price. */
             isLowerBound: boolean;
@@ -4110,13 +4110,13 @@ export interface components {
              * @enum {string}
              */
             concurrencyPolicy?: "Allow" | "Forbid" | "Replace";
-            /** @description How many seconds late a missed run may still be launched. By default, there is no limit. */
+            /** @description How many seconds late a missed run may still be launched. By default, there is no limit. Of several missed runs, only the latest is launched. */
             startingDeadlineSeconds?: number;
             /** @description If true, pauses the schedule. Runs missed during the pause are not launched later. Default: false. */
             suspend?: boolean;
             /** @description How many successful workloads (phase `Completed`) to keep in the cluster. Older ones remain in the archive. Default: 3. */
             successfulWorkloadsHistoryLimit?: number;
-            /** @description How many failed workloads to keep in the cluster. Older ones remain in the archive. Default: 3. */
+            /** @description How many workloads in phase `Failed` (which includes rejected, expired and stopped runs) to keep in the cluster. Older ones remain in the archive. Default: 3. */
             failedWorkloadsHistoryLimit?: number;
         };
         /** @description A schedule to create: what it launches, and when. */
@@ -4215,7 +4215,7 @@ export interface components {
                 change?: string;
                 /** @description Why the caller can't delete the schedule. Absent if they can. */
                 delete?: string;
-                /** @description Why the caller can't run the schedule now. Absent if they can. */
+                /** @description Why the caller may not run the schedule now. Even if it is absent, the call returns 409 while a run is active, unless `concurrencyPolicy` is `Allow`. */
                 run?: string;
             };
         };
@@ -4228,12 +4228,12 @@ export interface components {
             terms: components["schemas"]["GateTerms"];
             /** @description Why the launch would fail. Empty if it would succeed. */
             problems: {
-                /** @description The field that causes the problem, if it is a specific one. */
+                /** @description The field that causes the problem, if it is a specific one. Usually a path in the `AgentWorkload`, such as `spec.targetUrls`. */
                 field?: string;
                 /** @description What is wrong with the launch, as text for display. */
                 message: string;
             }[];
-            /** @description Possible problems with the gates that don't prevent the launch, such as an unknown approver. */
+            /** @description Possible problems that don't prevent the launch, such as an unknown approver, or a Secret that the pipeline needs and the environment lacks. */
             warnings: string[];
         };
         /** @description A step or gate in the graph of a run. */
@@ -4246,7 +4246,7 @@ export interface components {
             displayName: string;
             /** @description The step's label in the UI, from the annotation `agent-workloads.io/title` on its template. */
             title?: string;
-            /** @description Argo's node type: Pod, Suspend, DAG, Steps, StepGroup, TaskGroup, Retry, Skipped… */
+            /** @description Argo's node type, such as `Pod`, `Suspend` or `Skipped`. A step that Argo may retry has the type of its tries, not `Retry`. */
             type: string;
             /**
              * @description The step's phase in Argo, with two additions: `NotStarted` if the run hasn't reached it, and `Waiting` if it is suspended.
@@ -4277,7 +4277,7 @@ export interface components {
             suspend?: components["schemas"]["SuspendDetails"];
             /** @description The exit code of the step's main container, once it has ended. */
             exitCode?: string;
-            /** @description How many times Argo has tried the step within this run. */
+            /** @description How many times Argo has tried the step within this run. Absent unless Argo may retry the step. */
             attempts?: number;
             /** @description The tries of a step that Argo may retry, oldest first. */
             tries?: components["schemas"]["Try"][];
@@ -4401,7 +4401,7 @@ export interface components {
             title?: string;
             /** @description Why the file can't be read through Backstage. */
             problem?: string;
-            /** @description A link to the file's step in Argo's UI, if the backend isn't allowed to read the file. */
+            /** @description A link to the file's step in Argo's UI, if the backend isn't allowed to read the file. Only in connected namespaces that set `argoUrl`. */
             argoUrl?: string;
         };
     };
@@ -4557,7 +4557,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The unfinished runs and the latest results of each requested pipeline. */
+            /** @description The unfinished runs and the latest results of each requested pipeline that has any. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4576,7 +4576,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4604,7 +4604,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4641,7 +4641,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4681,7 +4681,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4709,7 +4709,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4737,7 +4737,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4746,7 +4746,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The policy rules, auto-approval rules and daily limits that apply at the pipeline's gates, as text for display. */
+            /** @description The pipeline's current policy rules, auto-approval rules and daily auto-approval limits. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4765,7 +4765,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4811,7 +4811,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4832,7 +4832,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The policy rules, auto-approval rules and daily limits that apply at the pipeline's gates, as text for display. */
+            /** @description The pipeline's current policy rules, auto-approval rules and daily auto-approval limits. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -4856,7 +4856,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4890,7 +4890,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4930,7 +4930,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -4958,7 +4958,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the pipeline. */
                 name: string;
@@ -5006,7 +5006,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The gates that have ended, newest first. */
+            /** @description The decided or expired gates that the caller may read, newest first. Cancelled gates are not listed. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -5178,7 +5178,7 @@ export interface operations {
                     manifest: {
                         [key: string]: unknown;
                     };
-                    /** @description The namespace in which the pipeline would be applied. Objects that it refers to are looked up there. */
+                    /** @description The namespace in which the pipeline would be applied. Objects that it refers to are looked up there. Requires `agentworkload.pipeline.apply` in it. */
                     namespace?: string;
                 };
             };
@@ -5237,7 +5237,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
             };
             cookie?: never;
@@ -5266,7 +5266,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
             };
             cookie?: never;
@@ -5292,7 +5292,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
             };
             cookie?: never;
@@ -5310,7 +5310,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
             };
             cookie?: never;
@@ -5345,7 +5345,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
             };
             cookie?: never;
@@ -5371,7 +5371,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
             };
             cookie?: never;
@@ -5405,7 +5405,7 @@ export interface operations {
                 shown?: components["schemas"]["ShownState"][];
                 /** @description Returns only workloads owned by the user or group with this entity ref. */
                 owner?: string;
-                /** @description Returns only workloads started by the user with this entity ref. */
+                /** @description Returns only workloads whose latest attempt was started by the user with this entity ref. */
                 requester?: string;
                 /** @description Returns only results for the pipeline with this name. */
                 pipeline?: string;
@@ -5419,7 +5419,7 @@ export interface operations {
                 createdUntil?: string;
                 /** @description Returns only workloads that have finished since this time. */
                 finishedSince?: string;
-                /** @description If true, returns only workloads that the caller started, or that the caller or one of their groups owns. */
+                /** @description If true, returns only workloads whose latest attempt the caller started, or that the caller or one of their groups owns. */
                 mine?: boolean;
                 /** @description If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide. */
                 waitingForMe?: boolean;
@@ -5431,7 +5431,7 @@ export interface operations {
                 cursor?: string;
                 /** @description The maximum number of items on a page. */
                 limit?: number;
-                /** @description If true, lists the latest finished run of each workload from the archive, including deleted workloads, instead of the workloads in the clusters. */
+                /** @description If true, lists the archived workloads whose latest attempt has finished, including deleted ones, instead of the workloads in the clusters. */
                 archived?: boolean;
                 /** @description If true, lists only one workload of each batch (a set of workloads that run one pipeline for many catalog entities), so that a UI can show the batch as one row. `batches` and `total` in the response still count all workloads. */
                 groupBatches?: boolean;
@@ -5489,7 +5489,7 @@ export interface operations {
     createWorkload: {
         parameters: {
             query?: {
-                /** @description If true, runs the checks of the backend and of Kubernetes, and returns a preview without creating anything. */
+                /** @description If true, runs the checks of the backend and of Kubernetes, and returns a preview without creating anything. Failed checks are listed in `problems`, with status 200. */
                 dryRun?: boolean;
             };
             header?: {
@@ -5584,7 +5584,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5615,7 +5615,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5638,7 +5638,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5665,7 +5665,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5698,7 +5698,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5731,7 +5731,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5771,7 +5771,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5817,7 +5817,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5852,7 +5852,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5911,7 +5911,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5955,7 +5955,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -5990,7 +5990,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -6044,7 +6044,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -6062,7 +6062,7 @@ export interface operations {
                 };
                 content: {
                     "application/json": {
-                        /** @description One entry for each step that reported results. */
+                        /** @description The results that steps reported and those of the actions that the backend ran. */
                         items: components["schemas"]["StepResult"][];
                     };
                 };
@@ -6083,7 +6083,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -6132,7 +6132,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -6157,7 +6157,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -6175,7 +6175,7 @@ export interface operations {
     requestApproval: {
         parameters: {
             query?: {
-                /** @description If true, runs the same checks as a real call, but creates no request and notifies nobody. */
+                /** @description If true, runs the same checks as a real call, but creates no request and notifies nobody. Check `problems` even if the status is 200. */
                 dryRun?: boolean;
             };
             header?: {
@@ -6373,7 +6373,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the workload. */
                 name: string;
@@ -6529,7 +6529,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the schedule. */
                 name: string;
@@ -6560,7 +6560,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the schedule. */
                 name: string;
@@ -6583,7 +6583,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the schedule. */
                 name: string;
@@ -6621,7 +6621,7 @@ export interface operations {
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
-                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) */
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
                 namespace: string;
                 /** @description The Kubernetes resource name of the schedule. */
                 name: string;
@@ -6709,7 +6709,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description One page of the caller's batches. */
+            /** @description One page of the matching batches. */
             200: {
                 headers: {
                     [name: string]: unknown;

@@ -22,13 +22,13 @@ data:
     # Auto-approve nothing if a function fails.
     strict_errors := true
 
-    # The confidence that a destructive action needs, whatever threshold the workload asks for.
+    # The confidence that a destructive action needs to be auto-approved, whatever threshold the workload asks for.
     destructive_threshold := 0.99
 
-    # Above this share of failed pages there is nothing left to decide on.
+    # A run is rejected if more than this percentage of one step's pages failed.
     hopeless_failed_percent := 80
 
-    # The share of pages that may fail before a run needs approval.
+    # A run needs approval if more than this percentage of one step's pages failed.
     failed_percent_limits := {"strict": 20, "permissive": 50}
 
     default verdict := "review"
@@ -57,7 +57,7 @@ data:
 
     # --- Nothing to decide ------------------------------------------------------------------------------------------
 
-    # The agent wrote a proposal without actions and questions. Then its confidence says nothing about what will happen.
+    # A proposal without actions and questions. `verdict` allows it unless denied; the rule below only supplies the reason.
     nothing_proposed if input.nothingProposed == true
 
     # METADATA
@@ -211,7 +211,7 @@ data:
 
     default allowed_domains := []
 
-    allowed_domains := data.agent_workloads.settings.allowed_domains
+    allowed_domains := data.agent_workloads.settings.allowed_domains # Checked at a gate, and only against the target URLs.
 
     # METADATA
     # title: Reject a run that visits a site outside the allowed domains, if any are set

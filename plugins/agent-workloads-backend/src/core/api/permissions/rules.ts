@@ -27,7 +27,8 @@ export const isOwner = createPermissionRule({
 });
 
 /**
- * Workloads launched by one of the given users. A workload with an unknown requester matches nobody.
+ * Workloads whose latest attempt was started by one of the given users. A workload with an unknown requester matches
+ * nobody.
  * @example
  * ```ts
  * conditions.isRequester({ users: [user.info.userEntityRef] })
