@@ -23,6 +23,7 @@ import {
   workflowsPath,
   workloadsPath,
 } from '../cluster/tests/support/workloads';
+import { checkLimit } from './checkLimit';
 import { reachGate } from './reachGate';
 
 const COUNT = Number(process.env.BENCH_COUNT || 2_000);
@@ -129,7 +130,9 @@ async function main(): Promise<void> {
     const busy = await delayOf(leader, file);
     print('with the portal: # gates a second', COUNT / seconds);
     print('# × Argo alone', alone / seconds);
+    checkLimit(seconds / alone, 1 / 0.8, '× the time of Argo alone');
     print('event loop, p95: # ms meanwhile, # ms idle', busy.p95, idle.p95);
+    checkLimit(busy.p95, 20, 'ms');
 
     await start(PORTS[1]);
     await leader.kill();
@@ -140,6 +143,7 @@ async function main(): Promise<void> {
       isWaiting,
     });
     print('the second replica takes over after # s', takeover);
+    checkLimit(takeover, 20, 's');
   } finally {
     await deleteAll(admin, workloads);
     await admin.delete(`${templates}/${PIPELINE}`);
