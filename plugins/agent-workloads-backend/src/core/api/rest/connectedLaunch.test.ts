@@ -126,14 +126,20 @@ it('only warns about what an environment would refuse', async () => {
   const preview = await call('post', '/workloads?dryRun=true', {
     ...LAUNCH,
     name: 'preview',
-    approval: { mode: 'Policy', mustInclude: connection.approvers },
+    approval: {
+      mode: 'Policy',
+      onTimeout: 'Escalate',
+      mustInclude: connection.approvers,
+    },
     timeouts: { execution: 60 },
   });
   expect(preview.body).toMatchObject({
     terms: { mode: 'Manual', mustInclude: connection.approvers },
     problems: [],
     warnings: [
-      expect.stringContaining('no effect: approval.mode, timeouts.'),
+      expect.stringContaining(
+        'no effect: approval.mode, approval.onTimeout, timeouts.',
+      ),
       expect.stringContaining('Argo continues without an approval'),
       expect.stringContaining('chooses its template at run time'),
     ],

@@ -21,10 +21,9 @@ export function preflight(options: PreflightOptions): Problem[] {
   const { shutdown, orchestration } = workload.spec;
   const problems = [
     ...checkFields(workload),
-    ...checkEscalation(workload),
     ...(connection
       ? checkConnectedSpec(connection, workload.spec)
-      : checkBucket(options)),
+      : [...checkEscalation(workload), ...checkBucket(options)]),
   ];
   if (orchestration.workflowRef)
     problems.push({
