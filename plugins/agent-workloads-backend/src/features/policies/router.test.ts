@@ -80,6 +80,7 @@ async function past(
   amount: number,
   outcome: 'Approved' | 'Rejected',
   pipeline = PLACE.pipeline,
+  input: Partial<PolicyInput> = {},
 ) {
   const place = { ...PLACE, pipeline };
   await api.gateEvaluations.add(api.store.clusterUid, place, {
@@ -96,6 +97,7 @@ async function past(
       workload: { name: `refund-${amount}` },
       gate: { name: 'gate', attempt: 1, terms: { mode: 'PolicyThenManual' } },
       actions: [{ id: 'a', title: 'Refund', parameters: { amount } }],
+      ...input,
     } as unknown as PolicyInput,
     platform: { verdict: 'allow', reasons: [] },
   });
@@ -290,7 +292,10 @@ it('tries a policy on past gates, on its tests and on a proposal', async () => {
 });
 
 it("tells the policy whether the tried proposal is empty, not the last gate's", async () => {
-  await past(40, 'Approved');
+  await past(0, 'Approved', PLACE.pipeline, {
+    actions: [],
+    nothingProposed: true,
+  });
   const text = `package agent_workloads.gate
 default decision := {"verdict": "review"}
 decision := {"verdict": "allow"} if input.nothingProposed`;
