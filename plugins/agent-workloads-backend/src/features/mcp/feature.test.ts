@@ -132,9 +132,6 @@ it('launches for a person, leaves an event, and tells how far it is', async () =
     }),
   );
   const { cluster, namespace } = where();
-  expect(
-    api.store.workloads.get({ namespace, name })?.spec.timeouts,
-  ).toMatchObject({ suspendGate: 3 * 24 * 3600 });
   await expect(
     invoke('get-workload', { cluster, namespace, name }),
   ).resolves.toEqual({

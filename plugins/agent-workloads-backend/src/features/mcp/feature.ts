@@ -1,13 +1,9 @@
-import type {
-  LaunchRequest,
-  WorkloadDetail,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   getWorkload,
   launchWorkload,
   withAuditEvent,
   listEnvironments,
-  readGateSeconds,
   type CoreServices,
 } from '../../core';
 
@@ -260,13 +256,7 @@ function registerLaunchWorkload(services: CoreServices): void {
       const launch = async () => {
         const { workload, warnings = [] } = await launchWorkload(
           { ...services, credentials },
-          {
-            cluster,
-            namespace,
-            pipeline: { name: pipeline },
-            timeouts: getDefaultTimeouts(services, input),
-            ...rest,
-          },
+          { cluster, namespace, pipeline: { name: pipeline }, ...rest },
           idempotencyKey,
         );
         const { name, uid } = workload.metadata;
@@ -281,21 +271,6 @@ function registerLaunchWorkload(services: CoreServices): void {
       return { output };
     },
   });
-}
-
-/** Approvers get as much time as after a launch from the form. A connected namespace's template sets its own limits. */
-function getDefaultTimeouts(
-  { clusters, gateSeconds }: CoreServices,
-  {
-    cluster,
-    namespace,
-    pipeline,
-  }: { cluster: string; namespace: string; pipeline: string },
-): LaunchRequest['timeouts'] {
-  const store = clusters.get(cluster);
-  const template = store?.templates.get({ namespace, name: pipeline });
-  if (!template || store?.connections.has(namespace)) return undefined;
-  return { suspendGate: readGateSeconds(template) ?? gateSeconds };
 }
 
 function toWorkloadOutput({
