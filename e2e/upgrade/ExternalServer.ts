@@ -12,6 +12,7 @@ import { Webhook } from 'standardwebhooks';
 import { parse } from 'yaml';
 import { renderPricingPage } from './priceBaseline/pricingPage';
 import { CONFIG_FILE } from './product';
+import { renderSite } from './textBaseline/site';
 
 const [{ origin, secret }] = parse(readFileSync(CONFIG_FILE, 'utf8'))
   .agentWorkloads.approvals.webhooks;
@@ -20,6 +21,7 @@ export const WEBHOOK_URL = `${origin}/webhook`;
 export const DOWNLOAD_URL = `${origin}/download`;
 export const MISSING_URL = `${origin}/missing`;
 export const PRICING_URL = `${origin}/pricing`;
+export const SITE_URL = `${origin}/routely/`;
 
 const head = { sha: 'abc123' };
 /** By path, in the format of GitHub's API. */
@@ -41,12 +43,13 @@ interface WebhookEvent {
 
 /**
  * Receives the backend's webhooks and serves a download. Both stay unfinished until the caller allows them. It also
- * serves a pricing page and two pull requests.
+ * serves a pricing page, a small site and two pull requests.
  */
 export class ExternalServer {
   acceptsWebhooks = false;
   finishesDownloads = false;
   teamPlanPrice = 24;
+  supportDays = 'weekdays';
   /** The accepted webhooks. All of them had a valid signature. */
   readonly events: WebhookEvent[] = [];
 
@@ -85,11 +88,15 @@ export class ExternalServer {
   }
 
   private async serve(path: string, response: ServerResponse): Promise<void> {
+    const page =
+      origin + path === PRICING_URL
+        ? renderPricingPage(this.teamPlanPrice)
+        : renderSite(this.supportDays)[path];
     if (origin + path === DOWNLOAD_URL) {
       await this.serveDownload(response);
-    } else if (origin + path === PRICING_URL) {
+    } else if (page) {
       response.setHeader('content-type', 'text/html; charset=utf-8');
-      response.end(renderPricingPage(this.teamPlanPrice));
+      response.end(page);
     } else if (path in PULL_REQUESTS) {
       response.setHeader('content-type', 'application/json');
       response.end(JSON.stringify(PULL_REQUESTS[path]));

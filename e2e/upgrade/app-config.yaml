@@ -25,6 +25,10 @@ catalog:
       target: ../../e2e/upgrade/*-template.yaml
       rules:
         - allow: [Template]
+    - type: file
+      target: ../../templates/new-pipeline/template.yaml
+      rules:
+        - allow: [Template]
 
 integrations:
   github:
@@ -33,6 +37,16 @@ integrations:
       token: only-for-tests
 
 agentWorkloads:
+  # Recorded gates were opened with these terms, so keep them. A run from outside needs two approvers, and each group has one.
+  connectedNamespaces:
+    - namespace: team-platform
+      cluster: embedded
+      owner: group:default/platform
+      approvers: [group:default/approvers, group:default/platform]
+      unknownRequester: twoApprovers
+      templates:
+        - { name: plan-and-apply, parameters: [stack] }
+      artifacts: { bucket: agent-artifacts, prefix: team-platform }
   approvals:
     webhooks:
       - origin: http://127.0.0.1:25299

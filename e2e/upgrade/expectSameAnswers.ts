@@ -1,9 +1,11 @@
 import { expect } from 'vitest';
 import type { Answers } from './answers';
+import { CONNECTED } from './connectedRuns/story';
 import {
   withoutOpaChanges,
   type Notification,
 } from './policies/expectedChanges';
+import { BEFORE_0_4 } from './releases';
 
 /** Words that the portal finds anew for each answer, and what it writes when it asks the policy again. */
 const MADE_ANEW = new Set([
@@ -16,7 +18,15 @@ const MADE_ANEW = new Set([
   'revision',
   'actionReasons',
 ]);
-const SAMPLE_NAMESPACES = ['agent-workloads-sample-changes', 'team-platform'];
+
+/** The embedded cluster adds these namespaces to existing data. Later recordings have runs in the connected one. */
+const listSampleNamespaces = (file: string): string[] => [
+  'agent-workloads-sample-changes',
+  ...(BEFORE_0_4.includes(file) ? [CONNECTED.namespace] : []),
+];
+
+/** The recordings whose default policy isn't today's. Add the later ones when it changes. */
+const WITH_OLD_DEFAULT_POLICY = BEFORE_0_4;
 
 /** The pipelines and teams in Insights that have only requests. These run no pod, but 4aff8503 took their cost for unknown. */
 const ONLY_REQUESTS = [
@@ -35,12 +45,13 @@ const ONLY_REQUESTS = [
 const isLasting = ({ payload }: Notification) =>
   !payload.title.startsWith('No approver available');
 
-const lasting = (answer: unknown) =>
+const lasting = (file: string, answer: unknown) =>
   JSON.parse(JSON.stringify(answer ?? null), (key, value) => {
     if (MADE_ANEW.has(key)) return undefined;
-    // The embedded cluster adds these namespaces to existing data.
     if (key === 'items' && Array.isArray(value))
-      return value.filter(item => !SAMPLE_NAMESPACES.includes(item?.namespace));
+      return value.filter(
+        item => !listSampleNamespaces(file).includes(item?.namespace),
+      );
     // Of a replay. Their order follows that of the reasons.
     if (key === 'waiting' && Array.isArray(value))
       return value.sort((a, b) => a.code.localeCompare(b.code));
@@ -64,9 +75,13 @@ const REWORDED_REASONS: Array<[string, string]> = [
 ];
 
 /** What an update changes on purpose: a new default policy approves no gate that waits, and the embedded cluster installs the new example pipeline. */
-const updated = (answer: unknown) =>
+const updated = (file: string, answer: unknown) =>
   JSON.parse(JSON.stringify(answer ?? null), (_, value) => {
-    if (value?.state === 'Waiting' && value.policy?.verdict === 'allow') {
+    if (
+      WITH_OLD_DEFAULT_POLICY.includes(file) &&
+      value?.state === 'Waiting' &&
+      value.policy?.verdict === 'allow'
+    ) {
       const reasons = [{ code: 'policy-updated' }];
       return {
         ...value,
@@ -85,6 +100,16 @@ const updated = (answer: unknown) =>
       ? { name: value.name, namespace: value.namespace, gates: value.gates }
       : value;
   });
+
+/** Pipelines are listed in the order in which the backend saw them, which a restart changes. */
+function withSortedPipelines(path: string, answer: ReturnType<typeof lasting>) {
+  if (!path.endsWith('/pipelines')) return answer;
+  const items: Array<{ name: string }> = [...answer.items];
+  return {
+    ...answer,
+    items: items.sort((a, b) => a.name.localeCompare(b.name)),
+  };
+}
 
 /** Newer versions also list files that a step's own list leaves out. */
 function withMoreFiles(path: string, answer: ReturnType<typeof lasting>) {
@@ -114,8 +139,11 @@ export function expectSameAnswers(
 ): void {
   for (const [path, answer] of Object.entries(recorded)) {
     const compared = (one: unknown) =>
-      lasting(withoutOpaChanges(file, path, one));
-    const expected = withMoreReasons(compared(updated(answer)));
+      withSortedPipelines(
+        path,
+        lasting(file, withoutOpaChanges(file, path, one)),
+      );
+    const expected = withMoreReasons(compared(updated(file, answer)));
     expect
       .soft({ [path]: compared(now[path]) })
       .toMatchObject({ [path]: withMoreFiles(path, expected) });

@@ -3,7 +3,7 @@ import type {
   LaunchRequest,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { refOf, type People } from '../Person';
+import { refOf, type People, type Person } from '../Person';
 
 export const PIPELINE = 'refunds';
 const OWNER = 'group:default/market-research';
@@ -35,4 +35,29 @@ export async function approve({ adam }: People, name: string) {
   const selection = { answers };
   await adam.decide(name, { decision: 'approve', selection, comment: 'Fine' });
   return adam.until(name, isEnded);
+}
+
+/** Selects Run now, and returns the name of the run. */
+export async function runNow(
+  { client }: Person,
+  schedule: string,
+): Promise<string> {
+  const { generation } = await client.getSchedule(refOf(schedule));
+  const { name } = await client.runSchedule(
+    refOf(schedule),
+    { generation },
+    { idempotencyKey: randomUUID() },
+  );
+  return name;
+}
+
+/** Selects Run now, approves, and waits for the run to complete. */
+export async function completeScheduledRun(
+  { rita, adam }: People,
+  schedule: string,
+): Promise<void> {
+  const name = await runNow(rita, schedule);
+  await adam.decide(name, { decision: 'approve' });
+  const { state, message } = await adam.until(name, isEnded);
+  if (state !== 'Completed') throw new Error(`${name} failed: ${message}`);
 }

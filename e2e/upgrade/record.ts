@@ -57,9 +57,15 @@ async function main(version: string | undefined): Promise<void> {
     const people = await signInAll(portal);
     const cluster = new EmbeddedApi(settings.kubeconfig);
     const { shop } = product.cluster.endpoints;
-    await tellStories(people, cluster, { shop, version });
+    const appUrl = `http://localhost:${portalPort}`;
+    const sent = await tellStories(people, cluster, { appUrl, shop, version });
     const answers = await settledAnswers(people);
-    const recorded = { at: new Date().toISOString(), portBase: base, answers };
+    const recorded = {
+      at: new Date().toISOString(),
+      portBase: base,
+      answers,
+      ...sent,
+    };
     writeFileSync(
       join(dataDir, 'answers.json'),
       JSON.stringify(recorded).replaceAll(dataDir, NEUTRAL_DATA_DIR),

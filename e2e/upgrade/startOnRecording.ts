@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { signInAll } from '../Person';
 import type { Answers } from './answers';
 import { ExternalServer } from './ExternalServer';
+import type { SentSchedule } from './formSchedule/story';
 import { claimPlace, CONFIG_FILE, settingsFor, startProduct } from './product';
 import { unpack } from './recording';
 
@@ -10,14 +11,23 @@ const RECORDINGS = join(__dirname, 'recordings');
 /** Of the recordings that don't name theirs. */
 const DEFAULT_PORT_BASE = 24_200;
 
+interface Recorded {
+  at: string;
+  portBase?: number;
+  answers: Answers;
+  /** From 0.4.0 on. */
+  sentSchedule?: SentSchedule;
+}
+
 /** Starts this version of the product on the data of another one, at the time when that one was stopped. */
 export async function startOnRecording(file: string) {
   const dataDir = mkdtempSync(
     join(__dirname, '../../.agent-workloads-upgrade-'),
   );
   unpack(join(RECORDINGS, file), dataDir);
-  const recorded: { at: string; portBase?: number; answers: Answers } =
-    JSON.parse(readFileSync(join(dataDir, 'answers.json'), 'utf8'));
+  const recorded: Recorded = JSON.parse(
+    readFileSync(join(dataDir, 'answers.json'), 'utf8'),
+  );
   // Runs keep the address of their object store, so the ports must be those of the recording.
   const settings = settingsFor(dataDir, recorded.portBase ?? DEFAULT_PORT_BASE);
   const env = {

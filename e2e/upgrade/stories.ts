@@ -3,7 +3,10 @@ import { runRefunds } from '../browser/refunds';
 import { isWaiting, refOf, type People } from '../Person';
 import { startBatches } from './batches/story';
 import { useUpBudget } from './budget/story';
+import { startConnectedRuns } from './connectedRuns/story';
 import { stopPipeline } from './emergencyStop/story';
+import { SITE_URL } from './ExternalServer';
+import type { SentSchedule } from './formSchedule/story';
 import { holdApproval } from './heldApproval/story';
 import {
   answers,
@@ -18,6 +21,7 @@ import { pauseTemplates } from './pausedTemplates/story';
 import {
   createRefundsPipeline,
   createRequestPipeline,
+  patchConfigMap,
   readExample,
   savePolicy,
   type Edit,
@@ -27,6 +31,8 @@ import { watchPlans } from './priceBaseline/story';
 import { trackPullRequests } from './pullRequests/story';
 import { createRequests, failWebhook } from './requests';
 import { drawSpotChecks } from './spotChecks/story';
+import { submitForms } from './submitForms';
+import { watchTexts } from './textBaseline/story';
 
 const APPROVERS = 'group:default/approvers';
 const PLATFORM = 'group:default/platform';
@@ -235,12 +241,12 @@ async function askInTemplate(
   await petra.untilAsked('approvals');
 }
 
-/** Makes everything that people can store. */
+/** Makes everything that people can store. Returns the requests that the tests can't rebuild. */
 export async function tellStories(
   people: People,
   cluster: EmbeddedApi,
-  { shop, version }: { shop: string; version: string },
-): Promise<void> {
+  { appUrl, shop, version }: Record<'appUrl' | 'shop' | 'version', string>,
+): Promise<{ sentSchedule: SentSchedule }> {
   await makePipelines(people, cluster);
   await changePolicy(people);
   await makeSchedules(people);
@@ -258,13 +264,20 @@ export async function tellStories(
       trackPullRequests,
       pauseTemplates,
       shareStepName,
+      startConnectedRuns,
       ...(version === LAST_BEFORE_OPA ? [usePolicies] : []),
     ].map(tell => tell(people, cluster)),
     ...Object.entries(STORIES).map(([name, tell]) => tell(people, name)),
   ]);
+  const sentSchedule = await submitForms(people, appUrl);
+  await patchConfigMap(cluster, 'agent-workloads-environment', {
+    allowed_hosts: [shop, SITE_URL].map(url => new URL(url).host).join(','),
+  });
   await Promise.all([
-    watchPlans(people, cluster, shop),
+    watchPlans(people),
+    watchTexts(people),
     makeReport(people, shop),
   ]);
   await failWebhook(people);
+  return { sentSchedule };
 }

@@ -4,8 +4,11 @@ import { isWaiting, refOf, type People, type Person } from '../Person';
 import { readAnswers } from './answers';
 import { describeBatches } from './batches/describeBatches';
 import { describeBudget } from './budget/describeBudget';
+import { describeConnectedRuns } from './connectedRuns/describeConnectedRuns';
 import { describeEmergencyStop } from './emergencyStop/describeEmergencyStop';
 import { expectSameAnswers } from './expectSameAnswers';
+import { describeFormSchedule } from './formSchedule/describeFormSchedule';
+import { describeGeneratedPipeline } from './generatedPipeline/describeGeneratedPipeline';
 import { describeHeldApproval } from './heldApproval/describeHeldApproval';
 import { isEnded, PIPELINE } from './launch';
 import { describeParallelSteps } from './parallelSteps/describeParallelSteps';
@@ -15,6 +18,15 @@ import { LAST_BEFORE_OPA } from './policies/story';
 import { describePriceBaseline } from './priceBaseline/describePriceBaseline';
 import { UPGRADED_RELEASES } from './product';
 import { describePullRequests } from './pullRequests/describePullRequests';
+import { readLog } from './readLog';
+import {
+  BEFORE_0_3,
+  BEFORE_0_4,
+  FIRST,
+  WITHOUT_REQUESTS,
+  WITHOUT_STOPS,
+  WITHOUT_STORED_DEFAULTS,
+} from './releases';
 import {
   requestRefunds,
   RULE_PIPELINE,
@@ -23,14 +35,9 @@ import {
 } from './requests';
 import { describeSpotChecks } from './spotChecks/describeSpotChecks';
 import { startOnRecording, type Product } from './startOnRecording';
+import { describeTextBaseline } from './textBaseline/describeTextBaseline';
 
 const RECORDINGS = UPGRADED_RELEASES.map(release => `${release}.tar.br`);
-const FIRST = '0a21568.tar.br';
-const WITHOUT_REQUESTS = [FIRST, 'c36184e4.tar.br'];
-const WITHOUT_STORED_DEFAULTS = '15110028.tar.br';
-/** They also have no batches, budgets or spot checks. */
-const WITHOUT_STOPS = [...WITHOUT_REQUESTS, WITHOUT_STORED_DEFAULTS];
-const BEFORE_0_3 = [...WITHOUT_STOPS, '4aff8503.tar.br'];
 const FIRST_ONLY = { excluded: ['T-2', 'T-3', 'T-4', 'T-5'] };
 const answers = { voucher: false };
 /** What people decide in the stories that only later recordings have. */
@@ -41,13 +48,15 @@ const SELECTIONS: Record<string, Selection> = {
   unsure: FIRST_ONLY,
 };
 
+interface Task {
+  id: string;
+  spec: { templateInfo: { entityRef: string } };
+}
+
 /** What the last step says that it paid. */
-async function paidIn({ client }: Person, name: string, attempt: number) {
-  const workload = refOf(name);
-  const { nodes } = await client.getAttempt(workload, attempt);
-  const nodeId = nodes.find(node => node.displayName === 'pay')?.id ?? '';
-  const log = await client.downloadLog({ workload, attempt, nodeId });
-  return (await log.text()).match(/(?<=^Paid ).*/gm);
+async function paidIn(person: Person, name: string, attempt: number) {
+  const log = await readLog(person, refOf(name), 'pay', attempt);
+  return log.match(/(?<=^Paid ).*/gm);
 }
 
 /** An exclusion in a concurrent test flags the same refund here. The gate then asks the person to look again. */
@@ -191,8 +200,10 @@ describe.each(RECORDINGS)('the data of %s', file => {
         await petra.decide(name, { decision: 'approve' });
         await petra.until(name, isEnded);
         const own = '/scaffolder/v2/tasks?createdBy=user:default/rita';
-        const tasks = await (await rita.ask(own)).json();
-        const [{ id }] = tasks.tasks;
+        const { tasks }: { tasks: Task[] } = await (await rita.ask(own)).json();
+        const id = tasks.find(({ spec }) =>
+          spec.templateInfo.entityRef.endsWith('/approval-one-person'),
+        )?.id;
         const retried = await rita.ask(`/scaffolder/v2/tasks/${id}/retry`, {});
         expect(retried.status, await retried.text()).toBe(201);
         const statusOf = async () =>
@@ -319,6 +330,12 @@ describe.each(RECORDINGS)('the data of %s', file => {
     describePriceBaseline(() => product);
     describePullRequests(() => product);
   }
+  if (!BEFORE_0_4.includes(file)) {
+    describeTextBaseline(() => product);
+    describeConnectedRuns(getPeople);
+    describeFormSchedule(() => product);
+    describeGeneratedPipeline(getPeople);
+  }
   if (file.startsWith(LAST_BEFORE_OPA)) describePolicies(getPeople);
   if (file === FIRST)
     it.concurrent("the example policy needs its owner's review", async () => {
@@ -345,8 +362,12 @@ describe.each(RECORDINGS)('the data of %s', file => {
   it('no record looks forged', async () => {
     const { client } = product.people.adam;
     const { items } = await client.listWorkloads({ limit: 100 });
-    for (const { name } of items) {
-      const { conditions } = await client.getWorkload(refOf(name));
+    for (const { cluster, namespace, name } of items) {
+      const { conditions } = await client.getWorkload({
+        cluster,
+        namespace,
+        name,
+      });
       const types = conditions.map(({ type }) => type);
       expect.soft(types, name).not.toContain('GateTampered');
     }

@@ -5,7 +5,14 @@ const fs = require('node:fs');
 const { join } = require('node:path');
 const { inRoot } = require('../lib/settings');
 
-const RELEASES = ['0a21568', 'c36184e4', '15110028', '4aff8503', '47d01907'];
+const RELEASES = [
+  '0a21568',
+  'c36184e4',
+  '15110028',
+  '4aff8503',
+  '47d01907',
+  '0723820a',
+];
 /** The releases that tests upgrade from. CI takes only the oldest and the newest, so that releases don't slow it down. */
 const UPGRADED_RELEASES = process.env.AGENT_WORKLOADS_FEWER_VARIANTS
   ? RELEASES.filter((_, index) => index === 0 || index === RELEASES.length - 1)

@@ -1,0 +1,7 @@
+export const FIRST = '0a21568.tar.br';
+export const WITHOUT_REQUESTS = [FIRST, 'c36184e4.tar.br'];
+export const WITHOUT_STORED_DEFAULTS = '15110028.tar.br';
+/** They also have no batches, budgets or spot checks. */
+export const WITHOUT_STOPS = [...WITHOUT_REQUESTS, WITHOUT_STORED_DEFAULTS];
+export const BEFORE_0_3 = [...WITHOUT_STOPS, '4aff8503.tar.br'];
+export const BEFORE_0_4 = [...BEFORE_0_3, '47d01907.tar.br'];
