@@ -5,5 +5,5 @@ runs:
   steps:
     - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
       with: { node-version: 24, package-manager-cache: false }
-    - run: node scripts/install.js
+    - run: .ci/install
       shell: bash
