@@ -87,6 +87,8 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           disable(reason);
           return;
         }
+        // OPA starts in its own thread, while this one migrates the database and builds the routes.
+        if (policy instanceof RegoPolicyEvaluator) void policy.compile();
         if (!database.migrations?.skip) await migrate(db);
         const keyFingerprint = new HmacSealer(config.integrityKey).fingerprint;
         const edges = openEdges(config, { policy, keyFingerprint, logger });

@@ -68,7 +68,10 @@ let opaModule: Promise<unknown> | undefined;
 
 function loadOpa(): Promise<unknown> {
   opaModule ??= readFile(resolveRegoFile('opa.wasm.br'))
-    .then(promisify(brotliDecompress))
+    // Each chunk waits for the event loop, which is busy while Backstage starts.
+    .then(bytes =>
+      promisify(brotliDecompress)(bytes, { chunkSize: 16 * 1024 ** 2 }),
+    )
     .then(bytes => WebAssembly.compile(bytes))
     .catch(error => {
       opaModule = undefined;

@@ -35,12 +35,17 @@ export class RegoPolicyEvaluator implements PolicyEngine {
     this.#rego = new RegoEngine(options);
   }
 
-  /**
-   * Subjects an own file to the upgrade check, and compiles the policy. That takes a second, which a health check would
-   * mistake for an outage. Never rejects, because the health check reports what is wrong.
-   */
+  /** Subjects an own file to the upgrade check, and waits until the policy is compiled. */
   async start(upgrade: PolicyUpgrade): Promise<void> {
     if (this.#file !== SHIPPED_POLICY) this.#upgrade = upgrade;
+    await this.compile();
+  }
+
+  /**
+   * The first time takes a second, which a health check would mistake for an outage. Never rejects, because the health
+   * check reports what is wrong.
+   */
+  async compile(): Promise<void> {
     await this.probe({ signal: new AbortController().signal }).catch(() => {});
   }
 
