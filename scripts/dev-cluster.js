@@ -9,7 +9,7 @@ const { join } = require('node:path');
 const { createInterface } = require('node:readline');
 const { localEnv } = require('./lib/localEnv');
 const { NO_BROWSER, embeddedEnv } = require('./lib/product');
-const { inRoot, readSettings } = require('./lib/settings');
+const { WITH_TYPESCRIPT, inRoot, readSettings } = require('./lib/settings');
 const { onStopSignals } = require('./lib/signals');
 const { prepareCluster } = require('./lib/toolchain');
 
@@ -42,7 +42,7 @@ async function main() {
   const { dataDir } = settings;
   const cluster = spawn(
     node,
-    ['--import', 'tsx', inRoot('packages/dev-cluster/src/main.ts')],
+    [...WITH_TYPESCRIPT, inRoot('packages/dev-cluster/src/main.ts')],
     {
       cwd: settings.root,
       env: { ...localEnv(env), AGENT_WORKLOADS_DATA_DIR: dataDir },

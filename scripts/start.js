@@ -23,7 +23,7 @@ const {
 const { bold, dim, red, seconds } = require('./lib/progress');
 const { inRoot, readSettings } = require('./lib/settings');
 const { onStopSignals } = require('./lib/signals');
-const { prepare } = require('./lib/toolchain');
+const { prepareStart } = require('./lib/toolchain');
 
 function printReady(
   { portalPort, kubeconfig, namespace, logsDir, dataDir },
@@ -117,7 +117,7 @@ async function main() {
 
   try {
     await claimPlace(settings);
-    const tools = await prepare(settings, abort.signal);
+    const tools = await prepareStart(settings, abort.signal);
     product = await start({
       tools,
       settings,
@@ -132,6 +132,8 @@ async function main() {
       },
     });
   } catch (error) {
+    // The pages may still be building.
+    abort.abort(error);
     removeStarter(settings);
     if (stopping) process.exit(stopping.code);
     throw error;

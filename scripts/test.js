@@ -8,6 +8,7 @@
  *   --only STAGE     run only this stage; can be repeated
  */
 const { listChangedFiles } = require('./lib/changedFiles');
+const { describeMissingPrograms } = require('./lib/prerequisites');
 const { bold, durations, green, red, seconds } = require('./lib/progress');
 const { counted, formatSlowestFiles } = require('./lib/reports');
 const { describeSelection, selectTests } = require('./lib/selectTests');
@@ -34,6 +35,7 @@ async function main() {
   const since = Date.now();
   const options = readTestOptions(process.argv.slice(2), Object.keys(STAGES));
   const { stages: names, leftOut, changedFiles } = chooseTests(options);
+  for (const line of describeMissingPrograms(names)) console.warn(bold(line));
   const settings = readSettings();
   const abort = new AbortController();
   let product;

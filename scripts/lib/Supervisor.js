@@ -28,7 +28,7 @@ class Supervisor {
       cwd,
       env,
       detached: true,
-      stdio: ['ignore', log, log],
+      stdio: ['pipe', log, log],
     });
     fs.closeSync(log);
     const record = join(pidsDir, `${name}.json`);
@@ -42,7 +42,9 @@ class Supervisor {
       killGroup(child.pid);
       end(signal ? `was ended by ${signal}` : `ended with code ${code}`);
     });
-    return { logFile };
+    // Writing fails if the child has ended, which `onDeath` reports.
+    child.stdin.on('error', () => {});
+    return { logFile, stdin: child.stdin };
   }
 
   failure(name, how, logFile) {

@@ -7,7 +7,7 @@ const { delimiter, dirname, join, resolve } = require('node:path');
 const { run } = require('./commands');
 const { answers, runPortal, startParts, untilStarted } = require('./product');
 const { bold, dim, red, step } = require('./progress');
-const { inRoot, readSettings } = require('./settings');
+const { WITH_TYPESCRIPT, inRoot, readSettings } = require('./settings');
 
 /** Returns the file from --kubeconfig, from $KUBECONFIG, or kubectl's default. */
 function findKubeconfig({ kubeconfig, env = process.env, home = homedir() }) {
@@ -100,7 +100,7 @@ async function inspect({ tools, settings, cluster, signal }) {
   const question = JSON.stringify({ kubeconfig, context, namespaces, kubectl });
   const output = await run(
     tools.node,
-    ['--import', 'tsx', inRoot('scripts/check-cluster.ts'), question],
+    [...WITH_TYPESCRIPT, inRoot('scripts/check-cluster.ts'), question],
     {
       env: tools.env,
       logFile: join(settings.logsDir, 'check-cluster.log'),
@@ -170,7 +170,7 @@ async function startDatabase(
     const { logFile } = supervisor.start(
       'database',
       tools.node,
-      ['--import', 'tsx', inRoot('packages/dev-cluster/src/runDatabase.ts')],
+      [...WITH_TYPESCRIPT, inRoot('packages/dev-cluster/src/runDatabase.ts')],
       {
         ...tools.env,
         AGENT_WORKLOADS_PORT_BASE: String(settings.base),

@@ -17,7 +17,7 @@ const {
   removeStarter,
 } = require('./processes');
 const { note, step } = require('./progress');
-const { inRoot } = require('./settings');
+const { WITH_TYPESCRIPT, inRoot } = require('./settings');
 const { Supervisor } = require('./Supervisor');
 
 /** For tests, which nobody watches. `npm start` waits until the user stops it. */
@@ -52,7 +52,7 @@ async function until(what, ask, { timeoutMs, signal }) {
     if (Date.now() > deadline) {
       throw new Error(`${what} was not ready within ${timeoutMs / 1000} s.`);
     }
-    await sleep(300, undefined, { signal });
+    await sleep(150, undefined, { signal });
   }
 }
 
@@ -123,7 +123,11 @@ function startCluster(
     const { logFile } = supervisor.start(
       'cluster',
       node,
-      ['--import', 'tsx', program, ...(model ? [`--model=${model.name}`] : [])],
+      [
+        ...WITH_TYPESCRIPT,
+        program,
+        ...(model ? [`--model=${model.name}`] : []),
+      ],
       // Without this variable, fetch ignores HTTPS_PROXY on its way to the model.
       {
         ...(model && { NODE_USE_ENV_PROXY: '1' }),
@@ -142,40 +146,49 @@ function startCluster(
   });
 }
 
-/** Starts the portal and waits until it serves. Later config files override earlier ones. */
-function runPortal(
+/**
+ * Starts the portal and waits until it serves. Later config files override earlier ones. Until the pages are built and
+ * the promise `laterEnv` has more variables for it, the portal only loads its code.
+ */
+async function runPortal(
   supervisor,
-  { tools, settings, env, configs, timeoutMs = START_TIMEOUT_MS, signal },
+  {
+    tools,
+    settings,
+    env,
+    laterEnv = {},
+    configs,
+    timeoutMs = START_TIMEOUT_MS,
+    signal,
+  },
 ) {
   const { dataDir, portalPort } = settings;
-  const backend = inRoot('packages/backend');
   const portal = `http://127.0.0.1:${portalPort}`;
   const parts = [`${portal}/.backstage/health/v1/readiness`, `${portal}/`];
+  // `backstage-cli start` keeps running after the backend has ended. Start the backend directly, so that we see its end.
+  const { logFile, stdin } = supervisor.start(
+    'portal',
+    tools.node,
+    [
+      ...WITH_TYPESCRIPT,
+      inRoot('scripts/lib/portalMain.js'),
+      ...configs.flatMap(file => ['--config', file]),
+    ],
+    {
+      ...env,
+      NODE_ENV: 'development',
+      BROWSER: 'none',
+      AGENT_WORKLOADS_DATA_DIR: dataDir,
+      AGENT_WORKLOADS_PORTAL_PORT: String(portalPort),
+    },
+    inRoot('packages/backend'),
+  );
+  const [variables] = await Promise.all([laterEnv, tools.pagesBuilt]);
   // The catalog warns about a missing file, and only the embedded cluster writes this one.
   fs.mkdirSync(join(dataDir, 'repositories'), { recursive: true });
   fs.appendFileSync(join(dataDir, 'repositories/catalog-info.yaml'), '');
-  return step('starting the portal', async () => {
-    // `backstage-cli start` keeps running after the backend has ended. Start the backend directly, so that we see its
-    // end.
-    const { logFile } = supervisor.start(
-      'portal',
-      tools.node,
-      [
-        '--enable-source-maps',
-        '--require',
-        inRoot('node_modules/@backstage/cli/config/nodeTransform.cjs'),
-        join(backend, 'src/index.ts'),
-        ...configs.flatMap(file => ['--config', file]),
-      ],
-      {
-        ...env,
-        NODE_ENV: 'development',
-        BROWSER: 'none',
-        AGENT_WORKLOADS_DATA_DIR: dataDir,
-        AGENT_WORKLOADS_PORTAL_PORT: String(portalPort),
-      },
-      backend,
-    );
+  await step('starting the portal', async () => {
+    stdin.end(JSON.stringify(variables));
     for (const url of parts) {
       await untilStarted('The portal', () => answers(url), {
         logFile,
@@ -349,7 +362,7 @@ const startProduct = ({
   ...options
 }) =>
   startParts({ settings, ...options }, async (supervisor, signal) => {
-    const cluster = await startCluster(supervisor, {
+    const clusterStarted = startCluster(supervisor, {
       tools,
       settings,
       model,
@@ -359,12 +372,13 @@ const startProduct = ({
     await runPortal(supervisor, {
       tools,
       settings,
-      env: {
+      env: localEnv(tools.env),
+      laterEnv: clusterStarted.then(async cluster => ({
         ...embeddedEnv(tools.env, settings, cluster),
         ...((await isSampleNamespaceTaken(cluster.endpoints.kubernetes)) && {
           APP_CONFIG_agentWorkloads_connectedNamespaces: '[]',
         }),
-      },
+      })),
       configs: [
         inRoot('app-config.yaml'),
         inRoot('app-config.embedded.yaml'),
@@ -373,6 +387,7 @@ const startProduct = ({
       timeoutMs,
       signal,
     });
+    const cluster = await clusterStarted;
     if (example) await launchExamples(cluster, settings, signal);
     const isUrlPatched = await isModelUrlPatched(cluster, settings);
     return {

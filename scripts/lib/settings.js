@@ -63,4 +63,22 @@ const inRoot = (...parts) => join(root, ...parts);
 /** Checks a path below the root of the project. */
 const exists = (...parts) => existsSync(inRoot(...parts));
 
-module.exports = { root, readSettings, inRoot, exists };
+/** The arguments with which Node.js runs the product's TypeScript. */
+const WITH_TYPESCRIPT = [
+  '--require',
+  inRoot('scripts/lib/registerTypeScript.js'),
+];
+
+/** For tools that make many objects and forget them at once. With more room for those, Node.js collects less often. */
+const NODE_OPTIONS = `${
+  process.env.NODE_OPTIONS ?? ''
+} --max-semi-space-size=64`;
+
+module.exports = {
+  NODE_OPTIONS,
+  WITH_TYPESCRIPT,
+  root,
+  readSettings,
+  inRoot,
+  exists,
+};

@@ -1,12 +1,15 @@
 'use strict';
 /** Prepares Node, the packages, the bundle of the steps and the pages. It fetches or builds only after changes. */
+const { execFileSync } = require('node:child_process');
 const { createHash } = require('node:crypto');
 const fs = require('node:fs');
+const { availableParallelism } = require('node:os');
 const { delimiter, dirname, join, resolve } = require('node:path');
 const { run } = require('./commands');
 const { claimFolder } = require('./dataFolder');
+const { assertDiskSpace } = require('./diskSpace');
 const { step } = require('./progress');
-const { exists, inRoot, root } = require('./settings');
+const { NODE_OPTIONS, exists, inRoot, root } = require('./settings');
 
 const FETCHED_NODE = '.tools/node_modules/node/bin/node';
 /** The package `node` fetches one of these with a script, and many companies let npm run no scripts. */
@@ -93,19 +96,49 @@ function packageFiles() {
     .sort();
 }
 
-/** Installs the packages of the lockfile, unless they are installed. */
-async function ensureInstalled({ node, env }, { logsDir }, signal) {
-  const stamp = inRoot('node_modules/.agent-workloads-install');
-  // Resolve links, because native modules depend on the real Node.
-  const digest = digestOf(packageFiles(), fs.realpathSync(node));
-  if (readStamp(stamp) === digest) return;
+function findYarn() {
   const releases = inRoot('.yarn/releases');
   const yarn = fs
     .readdirSync(releases)
     .find(name => /^yarn-.*\.cjs$/.test(name));
+  return join(releases, yarn);
+}
+
+/** What a first start writes. After that, most of it is there already. */
+function listDiskNeeds({ dataDir }) {
+  if (exists('node_modules')) return [];
+  const cache = execFileSync(
+    process.execPath,
+    [findYarn(), 'config', 'get', 'cacheFolder'],
+    { cwd: root, encoding: 'utf8' },
+  ).trim();
+  // Whatever is in the cache may be ours, and a guess must not refuse an installation that fits.
+  const cached = filesUnder(cache).reduce(
+    (sum, file) => sum + fs.statSync(file).size / 1e9,
+    0,
+  );
+  return [
+    { folder: root, gigabytes: 2.6 },
+    { folder: dataDir, gigabytes: 0.3 },
+    { folder: cache, gigabytes: 1.4 - cached },
+  ].filter(need => need.gigabytes > 0);
+}
+
+/** Installs the packages of the lockfile, unless they are installed. */
+async function ensureInstalled({ node, env }, { logsDir }, signal) {
+  const stamp = inRoot('node_modules/.agent-workloads-install');
+  // Nothing is compiled, so the packages fit every Node of this system.
+  const digest = digestOf(packageFiles(), SYSTEM);
+  if (readStamp(stamp) === digest) return;
   await step('installing packages', say =>
-    run(node, [join(releases, yarn), 'install', '--immutable'], {
-      env: { ...env, CI: '' },
+    run(node, [findYarn(), 'install', '--immutable'], {
+      env: {
+        // Yarn's main thread is the bottleneck, so the threads that write its files must leave it a core.
+        UV_THREADPOOL_SIZE: availableParallelism() > 2 ? '4' : '1',
+        ...env,
+        NODE_OPTIONS,
+        CI: '',
+      },
       logFile: join(logsDir, 'install.log'),
       onLine: line => say(line.slice(0, 60)),
       signal,
@@ -118,7 +151,10 @@ async function ensureInstalled({ node, env }, { logsDir }, signal) {
 async function ensureBuilt(what, { folder, sources, command }, context) {
   const { tools, logsDir, signal } = context;
   const stamp = join(folder, 'dist/.digest');
-  const digest = digestOf([...sources, inRoot('yarn.lock')]);
+  const digest = digestOf([
+    ...sources.filter(file => !/\.test\.tsx?$/.test(file)),
+    inRoot('yarn.lock'),
+  ]);
   if (readStamp(stamp) === digest) return;
   await step(`building ${what}`, () =>
     run(tools.node, command, {
@@ -182,24 +218,45 @@ async function ensurePages(context) {
 /** Prepares Node and the packages. This is enough to compile and to pack. */
 async function install(settings, signal) {
   claimFolder(settings);
+  assertDiskSpace(listDiskNeeds(settings));
   const tools = await ensureNode(settings, signal);
   await ensureInstalled(tools, settings, signal);
   return tools;
 }
 
+async function ensureAllSteps(context) {
+  for (const name of ['agent-steps', 'change-steps'])
+    await ensureSteps(name, context);
+}
+
 /** Prepares what the embedded cluster needs. */
 async function prepareCluster(settings, signal) {
   const tools = await install(settings, signal);
-  for (const name of ['agent-steps', 'change-steps'])
-    await ensureSteps(name, { tools, logsDir: settings.logsDir, signal });
+  await ensureAllSteps({ tools, logsDir: settings.logsDir, signal });
   return tools;
+}
+
+/** Returns while the pages are still being built, so that the cluster can start meanwhile. Await `pagesBuilt` for them. */
+async function prepareStart(settings, signal) {
+  const tools = await install(settings, signal);
+  const context = { tools, logsDir: settings.logsDir, signal };
+  const pagesBuilt = ensurePages(context);
+  // The build may fail before anybody awaits it.
+  const pagesEnded = pagesBuilt.catch(() => {});
+  try {
+    await ensureAllSteps(context);
+  } catch (error) {
+    await pagesEnded;
+    throw error;
+  }
+  return { ...tools, pagesBuilt };
 }
 
 /** Prepares everything that the product and its tests need. */
 async function prepare(settings, signal) {
-  const tools = await prepareCluster(settings, signal);
-  await ensurePages({ tools, logsDir: settings.logsDir, signal });
+  const { pagesBuilt, ...tools } = await prepareStart(settings, signal);
+  await pagesBuilt;
   return tools;
 }
 
-module.exports = { install, prepare, prepareCluster };
+module.exports = { install, prepare, prepareCluster, prepareStart };

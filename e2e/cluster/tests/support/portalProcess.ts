@@ -123,9 +123,8 @@ function spawnBackend(
   const child = spawn(
     process.execPath,
     [
-      '--enable-source-maps',
       '--require',
-      join(ROOT, 'node_modules/@backstage/cli/config/nodeTransform.cjs'),
+      join(ROOT, 'scripts/lib/registerTypeScript.js'),
       join(folder, 'src/index.ts'),
       ...configs.flatMap(file => ['--config', file]),
     ],
@@ -135,8 +134,6 @@ function spawnBackend(
         ...process.env,
         NODE_ENV: 'development',
         BROWSER: 'none',
-        // The suite starts the same code about twenty times.
-        NODE_COMPILE_CACHE: join(portalFolder(), 'compiled'),
         ...env,
       },
       stdio: ['ignore', 'pipe', 'pipe'],
