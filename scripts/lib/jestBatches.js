@@ -54,14 +54,39 @@ function batchProject(project) {
   return { ...project, roots: [rootDir, dir], testMatch: [`${dir}/*.test.js`] };
 }
 
+/** By default, SWC rewrites private fields and other syntax that Node.js runs faster itself. */
+function withCurrentSyntax(transformer) {
+  if (!Array.isArray(transformer)) return transformer;
+  const [path, options] = transformer;
+  return [path, { ...options, jsc: { ...options.jsc, target: 'es2022' } }];
+}
+
+const tuneProject = project => ({
+  ...project,
+  testEnvironment: require.resolve('./jestEnvironment'),
+  testEnvironmentOptions: {
+    ...project.testEnvironmentOptions,
+    base: project.testEnvironment,
+  },
+  transform: Object.fromEntries([
+    ['/node_modules/.*\\.[cm]?js$', require.resolve('./jestLibraryTransform')],
+    ...Object.entries(project.transform).map(([pattern, transformer]) => [
+      pattern,
+      withCurrentSyntax(transformer),
+    ]),
+  ]),
+});
+
 module.exports = async () => {
   const config = await require('@backstage/cli/config/jest');
   return {
     ...config,
-    projects: config.projects.map(project =>
-      project.rootDir.startsWith(inRoot('plugins'))
-        ? batchProject(project)
-        : project,
-    ),
+    projects: config.projects
+      .map(tuneProject)
+      .map(project =>
+        project.rootDir.startsWith(inRoot('plugins'))
+          ? batchProject(project)
+          : project,
+      ),
   };
 };

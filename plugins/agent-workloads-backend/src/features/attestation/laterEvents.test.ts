@@ -1,13 +1,13 @@
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { mockCredentials, TestDatabases } from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
 import { buildRequestContent } from '../../core/domain/request/requestContent';
 import { backUp } from '../../core/storage/restore/__testUtils__/restorableDatabase';
 import { startPipeline } from '../../core/wiring/__testUtils__/startPipeline';
 import { openRecord } from '../../testUtils/openRecord';
 import { generatePrivateKey, Signer } from './Signer';
+import { openTestDatabase } from '../../testUtils/openTestDatabase';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const signer = new Signer(generatePrivateKey());
 const ID = 'approval-0123456789abcdef';
 const WORKLOAD = `/workloads/embedded/demo/${ID}`;
@@ -20,7 +20,7 @@ const MAIL = { id: 'mail', title: 'The client sends a mail' };
 
 let portal: Awaited<ReturnType<typeof startPipeline>>;
 beforeEach(async () => {
-  portal = await startPipeline(await databases.init('SQLITE_3'), { signer });
+  portal = await startPipeline(openTestDatabase(), { signer });
 });
 afterEach(() => portal.api.stop());
 

@@ -1,4 +1,3 @@
-import { TestDatabases } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import {
   MERGED,
@@ -15,13 +14,12 @@ import {
   startBatches,
 } from './__testUtils__/startBatches';
 import { BatchStore } from './BatchStore';
-
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
+import { openTestDatabase } from '../../testUtils/openTestDatabase';
 
 let portal: Awaited<ReturnType<typeof startBatches>>;
 let git: Awaited<ReturnType<typeof startGitServer>>;
 beforeEach(async () => {
-  portal = await startBatches(await databases.init('SQLITE_3'));
+  portal = await startBatches(openTestDatabase());
   git = await startGitServer(portal.clock);
 });
 afterEach(() => Promise.all([git.stop(), portal.stop()]));

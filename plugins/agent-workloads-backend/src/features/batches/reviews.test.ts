@@ -1,17 +1,16 @@
 import { gunzipSync } from 'node:zlib';
-import { TestDatabases } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { isSameFile } from '../../core/domain/contract/isSameFile';
 import { buildReviewsFile } from '../../core/domain/seals/buildReviewsFile';
 import { startBatches } from './__testUtils__/startBatches';
+import { openTestDatabase } from '../../testUtils/openTestDatabase';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const targets = ['component:default/c0'];
 
 let portal: Awaited<ReturnType<typeof startBatches>>;
 let id: string;
 beforeEach(async () => {
-  portal = await startBatches(await databases.init('SQLITE_3'), {
+  portal = await startBatches(openTestDatabase(), {
     hasDiffs: true,
   });
   ({ id } = await portal.create({ targets }));

@@ -2,22 +2,21 @@ import {
   LABELS,
   type Batch,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { TestDatabases } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import {
   listRefs,
   PULL_REQUEST,
   startBatches,
 } from './__testUtils__/startBatches';
+import { openTestDatabase } from '../../testUtils/openTestDatabase';
 
 jest.setTimeout(120_000);
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const repeat = (state: string, count: number) => Array(count).fill(state);
 
 let portal: Awaited<ReturnType<typeof startBatches>>;
 beforeEach(async () => {
-  portal = await startBatches(await databases.init('SQLITE_3'));
+  portal = await startBatches(openTestDatabase());
 });
 afterEach(() => portal.stop());
 

@@ -4,13 +4,12 @@ import {
   ANNOTATIONS,
   type DecisionRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { mockCredentials, TestDatabases } from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import { ConflictError } from '@backstage/errors';
 import request from 'supertest';
 import { parse } from 'yaml';
 import { toKubeTimestamp } from '../../core/domain/time';
 import { reconcile } from '../../core/reconciler/reconcile';
-import { migrate } from '../../core/storage/history/migrate';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aTemplate, aWorkload, FakeClock } from '../../testUtils';
 import { advanceWorkflow } from '../../testUtils/advanceWorkflow';
@@ -20,6 +19,7 @@ import { CHECK_INTERVAL_MS } from './createBudgetController';
 import { UsageStore } from '../../core/storage/usage/UsageStore';
 import { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { initBudgets } from './feature';
+import { openTestDatabase } from '../../testUtils/openTestDatabase';
 
 const DAY_MS = 86_400_000;
 const PIPELINE = aTemplate().metadata.name;
@@ -29,7 +29,6 @@ const APPROVALS = parse(
     'utf8',
   ),
 );
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 let stop = async () => {};
 afterEach(() => stop());
 
@@ -38,8 +37,7 @@ async function start({
   owner = 'group:default/risk',
   hasApprovals = true,
 } = {}) {
-  const db = await databases.init('SQLITE_3');
-  await migrate(db);
+  const db = openTestDatabase();
   const clock = new FakeClock('2026-11-10T00:00:00Z');
   const settings = {
     ...SETTINGS,

@@ -1,4 +1,3 @@
-import { TestDatabases } from '@backstage/backend-test-utils';
 import fc from 'fast-check';
 import { TEST_SEALER } from '../../testUtils';
 import { StopRegistry } from '../../core/kube/StopRegistry';
@@ -8,10 +7,10 @@ import {
   REVIEW,
   startStops,
 } from './__testUtils__/startStops';
+import { openTestDatabase } from '../../testUtils/openTestDatabase';
 
 // Pulls the stop between any two calls that the controller, the API and the action runner make to the cluster.
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const RUNS = Number(process.env.STOP_SEQUENCES ?? 15);
 const SEED = Number(process.env.STOP_SEED ?? 54);
 const TASKS = [
@@ -37,7 +36,7 @@ const scenario = fc.record({
 type Scenario = typeof scenario extends fc.Arbitrary<infer T> ? T : never;
 
 async function play({ policy, steps, moment }: Scenario, seen: Set<string>) {
-  const portal = await startStops(await databases.init('SQLITE_3'));
+  const portal = await startStops(openTestDatabase());
   const { store, note, invoke, clock } = portal;
   if (policy === 'allow') portal.policy.verdict = 'allow';
   if (policy === 'early')

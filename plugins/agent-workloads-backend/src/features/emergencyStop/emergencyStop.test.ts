@@ -1,4 +1,4 @@
-import { mockCredentials, TestDatabases } from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import { ForwardedError } from '@backstage/errors';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { agentWorkloadEmergencyStopPermission as PERMISSION } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -15,13 +15,13 @@ import {
   SLOW,
   startStops,
 } from './__testUtils__/startStops';
+import { openTestDatabase } from '../../testUtils/openTestDatabase';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const DAY = 86_400_000;
 const MESSAGE =
   'Emergency stop: user:default/ada stopped all workloads (“Runaway refunds”)';
 const DEMO = { cluster: 'embedded', namespace: 'demo' };
-const start = async () => startStops(await databases.init('SQLITE_3'));
+const start = async () => startStops(openTestDatabase());
 
 it('terminates runs, drains until their pods are gone, and restarts nothing', async () => {
   const portal = await start();

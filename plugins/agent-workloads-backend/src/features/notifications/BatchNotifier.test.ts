@@ -1,15 +1,14 @@
-import { TestDatabases } from '@backstage/backend-test-utils';
 import type { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import { listRefs, startBatches } from '../batches/__testUtils__/startBatches';
+import { openTestDatabase } from '../../testUtils/openTestDatabase';
 
 jest.setTimeout(60_000);
 
 const HOUR_MS = 60 * 60_000;
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 
 let portal: Awaited<ReturnType<typeof startBatches>>;
 beforeEach(async () => {
-  portal = await startBatches(await databases.init('SQLITE_3'));
+  portal = await startBatches(openTestDatabase());
 });
 afterEach(() => portal.stop());
 

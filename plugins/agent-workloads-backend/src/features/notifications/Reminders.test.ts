@@ -1,6 +1,5 @@
-import { mockCredentials, TestDatabases } from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
-import { migrate } from '../../core/storage/history/migrate';
 import {
   putLaunched,
   putWaiting,
@@ -9,12 +8,10 @@ import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aGate } from '../../testUtils';
 import { getGateNotificationScope } from './gateNotifications';
 import { NotificationStore } from './NotificationStore';
-
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
+import { openTestDatabase } from '../../testUtils/openTestDatabase';
 
 async function startWithWaitingGate() {
-  const db = await databases.init('SQLITE_3');
-  await migrate(db);
+  const db = openTestDatabase();
   const api = await startApi({ db });
   const { metadata, status } = putWaiting(api.store);
   putLaunched(api.store, metadata.name, {

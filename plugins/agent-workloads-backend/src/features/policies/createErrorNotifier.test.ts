@@ -1,6 +1,5 @@
-import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
+import { mockServices } from '@backstage/backend-test-utils';
 import { toErrorReason } from '../../core/domain/gate/policyErrors';
-import { DatabaseHistory } from '../../core/storage/history';
 import {
   aGate,
   aWorkload,
@@ -8,12 +7,10 @@ import {
   InMemoryClusterStore,
 } from '../../testUtils';
 import { createErrorNotifier } from './createErrorNotifier';
-
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
+import { openTestDatabase } from '../../testUtils/openTestDatabase';
 
 it('tells the owners of each policy once, also after a restart, and quotes no values', async () => {
-  const db = await databases.init('SQLITE_3');
-  await DatabaseHistory.create(mockServices.database({ knex: db }));
+  const db = openTestDatabase();
   const group = 'group:default/platform';
   const store = new InMemoryClusterStore();
   const send = jest.fn();

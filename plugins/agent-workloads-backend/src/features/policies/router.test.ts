@@ -5,14 +5,12 @@ import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-worklo
 import {
   createMockDirectory,
   mockCredentials,
-  mockServices,
-  TestDatabases,
 } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
-import { DatabaseHistory } from '../../core/storage/history';
 import { RegoEngine } from '../../core/policy/RegoEngine';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
+import { openTestDatabase } from '../../testUtils/openTestDatabase';
 
 // A busy machine may need seconds to start a thread.
 
@@ -38,13 +36,11 @@ const TESTS = `package agent_workloads.gate_test
 test_large if data.agent_workloads.gate.decision.verdict == "review" with input as {"actions": [{"parameters": {"amount": 900}}]}
 `;
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const rego = new RegoEngine({ timeoutMs: 30_000 });
 afterAll(() => rego.stop());
 
 async function start() {
-  const knex = await databases.init('SQLITE_3');
-  await DatabaseHistory.create(mockServices.database({ knex }));
+  const knex = openTestDatabase();
   const started = await startApi({
     db: knex,
     openRegoEngine: () => rego,

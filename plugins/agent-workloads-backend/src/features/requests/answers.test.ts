@@ -1,5 +1,5 @@
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { mockCredentials, TestDatabases } from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { buildRequestContent } from '../../core/domain/request/requestContent';
 import { until } from '../../testUtils/until';
@@ -10,8 +10,8 @@ import {
 } from '../emergencyStop/__testUtils__/startStops';
 import { withdrawRequest } from './answers';
 import { LongPolls } from './LongPolls';
+import { openTestDatabase } from '../../testUtils/openTestDatabase';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const ID = 'approval-0123456789abcdef';
 const MAIL = { id: 'mail', title: 'The client sends a mail' };
 const REFUND = { id: 'refund', title: 'Refund', use: 'shop:refund' };
@@ -21,7 +21,7 @@ const HELD = { isHeld: true, mayProceed: false, isEnded: false, actions: [] };
 
 let portal: Awaited<ReturnType<typeof startStops>>;
 beforeEach(async () => {
-  portal = await startStops(await databases.init('SQLITE_3'));
+  portal = await startStops(openTestDatabase());
 });
 afterEach(() => portal.api.stop());
 

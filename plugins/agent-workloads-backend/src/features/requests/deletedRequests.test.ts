@@ -1,12 +1,11 @@
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { TestDatabases } from '@backstage/backend-test-utils';
 import type { Knex } from 'knex';
 import { backUp } from '../../core/storage/restore/__testUtils__/restorableDatabase';
 import { buildRequestContent } from '../../core/domain/request/requestContent';
 import { startPipeline } from '../../core/wiring/__testUtils__/startPipeline';
 import { RequestStore } from '../../core/storage/RequestStore';
+import { openTestDatabase } from '../../testUtils/openTestDatabase';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const ID = 'approval-0123456789abcdef';
 const TASKS = [
   { name: 'propose', proposes: true },
@@ -21,7 +20,7 @@ let portal: Awaited<ReturnType<typeof startPipeline>>;
 let requests: RequestStore;
 let knex: Knex;
 beforeEach(async () => {
-  knex = await databases.init('SQLITE_3');
+  knex = openTestDatabase();
   portal = await startPipeline(knex);
   requests = new RequestStore(knex);
 });

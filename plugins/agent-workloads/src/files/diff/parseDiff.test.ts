@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,36 +17,41 @@ printf b > no-newline; printf 'a\r\nb\r\n' > crlf; rm link CODEOWNERS; ln -s /et
 : > 'x b'; printf '\0\1' > logo.png; printf 'caf\351\n' > latin1; echo z > "$(printf 'a\342\200\256b')"
 git add -A; git diff --cached --binary --full-index -M $base`;
 
-it('reads what Git writes', () => {
-  const cwd = mkdtempSync(join(tmpdir(), 'diff-'));
-  const env = { ...process.env, GIT_CONFIG_GLOBAL: '/dev/null' };
-  const bytes = execFileSync('sh', ['-ec', CHANGES], { cwd, env });
-  rmSync(cwd, { recursive: true });
-  const files = parseDiff(decodeBytes(bytes)).map(file =>
-    [
-      [...new Set([file.oldPath, file.newPath])].join(' → '),
-      file.status,
-      `+${getLines(file, 'added').length} -${getLines(file, 'removed').length}`,
-      ...findFlags(file),
-    ]
-      .filter(Boolean)
-      .join(', '),
-  );
-  expect(files).toEqual([
-    'CODEOWNERS, deleted, +0 -1, codeOwners',
-    'a b.txt, +1 -1',
-    'a\u202eb, added, +1 -0, invisible',
-    'crlf, +2 -2, lineEndings',
-    'latin1, added, +1 -0, invisible',
-    'link, +1 -1, symlink',
-    'logo.png, added, +0 -0, binary',
-    'no-newline, +1 -1',
-    'Jenkinsfile → notes, renamed, +0 -0, ci',
-    'query.sql, +1 -1',
-    'run.sh, +0 -0, executable',
-    'x b, added, +0 -0',
-    'ü old → ü "new", renamed, +0 -0',
-  ]);
+const hasGit = spawnSync('git', ['--version']).status === 0;
+(hasGit ? describe : describe.skip)('Git, if it is installed', () => {
+  it('reads what Git writes', () => {
+    const cwd = mkdtempSync(join(tmpdir(), 'diff-'));
+    const env = { ...process.env, GIT_CONFIG_GLOBAL: '/dev/null' };
+    const bytes = execFileSync('sh', ['-ec', CHANGES], { cwd, env });
+    rmSync(cwd, { recursive: true });
+    const files = parseDiff(decodeBytes(bytes)).map(file =>
+      [
+        [...new Set([file.oldPath, file.newPath])].join(' → '),
+        file.status,
+        `+${getLines(file, 'added').length} -${
+          getLines(file, 'removed').length
+        }`,
+        ...findFlags(file),
+      ]
+        .filter(Boolean)
+        .join(', '),
+    );
+    expect(files).toEqual([
+      'CODEOWNERS, deleted, +0 -1, codeOwners',
+      'a b.txt, +1 -1',
+      'a\u202eb, added, +1 -0, invisible',
+      'crlf, +2 -2, lineEndings',
+      'latin1, added, +1 -0, invisible',
+      'link, +1 -1, symlink',
+      'logo.png, added, +0 -0, binary',
+      'no-newline, +1 -1',
+      'Jenkinsfile → notes, renamed, +0 -0, ci',
+      'query.sql, +1 -1',
+      'run.sh, +0 -0, executable',
+      'x b, added, +0 -0',
+      'ü old → ü "new", renamed, +0 -0',
+    ]);
+  });
 });
 
 it('numbers lines, and keeps those that it does not understand', () => {

@@ -1,8 +1,7 @@
-import { TestDatabases } from '@backstage/backend-test-utils';
 import { reconcile } from '../../reconciler/reconcile';
 import { startPipeline } from '../../wiring/__testUtils__/startPipeline';
+import { openTestDatabase } from '../../../testUtils/openTestDatabase';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3'] });
 const TASKS = [
   { name: 'propose', proposes: true },
   { name: 'gate', gate: true, after: ['propose'] },
@@ -10,7 +9,7 @@ const TASKS = [
 
 let portal: Awaited<ReturnType<typeof startPipeline>>;
 beforeEach(async () => {
-  portal = await startPipeline(await databases.init('SQLITE_3'));
+  portal = await startPipeline(openTestDatabase());
   portal.policy.verdict = 'allow';
   portal.policy.actions = [{ id: 'flagged', verdict: 'review', reasons: [] }];
   portal.policy.autoApprovalLimits = { amountPerDay: { EUR: 500 } };
