@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 
 /**
@@ -5,7 +6,7 @@ import { defineConfig } from '@playwright/test';
  * PORTAL_URL and CHROME_PATH. If you started it with `npm start`, set them yourself.
  */
 export default defineConfig({
-  // The examples take long and hardly use the processor. So they start first, beside the journeys.
+  // The pages need the examples, so these start first, beside the journeys.
   projects: [
     { name: 'examples', testDir: '../pages', testMatch: 'examples.spec.ts' },
     { name: 'journeys', testDir: '.' },
@@ -19,8 +20,8 @@ export default defineConfig({
   fullyParallel: true,
   timeout: 180_000,
   expect: { timeout: 30_000 },
-  // Journeys often wait for the product, so three of them keep two cores busy.
-  workers: 3,
+  // Each worker's Chrome keeps a core busy. More than three would only wait for the one portal.
+  workers: Math.min(3, availableParallelism()),
   retries: 0,
   forbidOnly: true,
   // `list` prints the errors last, where a shortened log still has them.

@@ -108,8 +108,11 @@ export async function launchAll(portal: string): Promise<void> {
   const launch = (request: LaunchRequest & { name: string }) =>
     rita.client.launch(request, { idempotencyKey: `launch-${request.name}` });
 
-  await launch({ ...WEB_ANALYSIS, name: RUNS.waiting });
-  await launch({ ...WEB_ANALYSIS, name: RUNS.completed });
+  // One at a time, because the embedded cluster starts every step at once, and an analysis keeps two cores busy.
+  for (const name of [RUNS.waiting, RUNS.completed]) {
+    await launch({ ...WEB_ANALYSIS, name });
+    await rita.until(name, run => isWaiting(run) || hasEnded(run));
+  }
   await launch({
     ...priceWatch('Propose our prices for spring.', { confidence: '0.7' }),
     name: RUNS.rejected,
@@ -176,7 +179,7 @@ export async function launchAll(portal: string): Promise<void> {
     comment: 'Looks complete.',
   });
   await adam.decide(RUNS.approvedRefunds, { decision: 'approve' });
-  for (const name of [RUNS.waiting, RUNS.longNames, RUNS.wide, RUNS.refunds]) {
+  for (const name of [RUNS.longNames, RUNS.wide, RUNS.refunds]) {
     await rita.until(name, run => isWaiting(run) || hasEnded(run));
   }
   for (const name of [RUNS.rejected, RUNS.completed, RUNS.approvedRefunds]) {

@@ -4,19 +4,16 @@
  * `skipped` tests.
  */
 const fs = require('node:fs');
+const { availableParallelism } = require('node:os');
 const { join } = require('node:path');
 const { run } = require('./commands');
 const { claimPlace, startProduct } = require('./product');
 const { playwrightCounts, testCounts, withReport } = require('./reports');
-const { inRoot, readSettings } = require('./settings');
+const { NODE_OPTIONS, inRoot, readSettings } = require('./settings');
 
+const WORKERS = Math.min(2, availableParallelism());
 const ONE_PASSED = { passed: 1, failed: 0 };
 const bin = name => inRoot('node_modules/.bin', name);
-
-/** Checks read many files and forget them at once. With more room for young objects, Node.js collects them less often. */
-const NODE_OPTIONS = `${
-  process.env.NODE_OPTIONS ?? ''
-} --max-semi-space-size=64`;
 
 /** The arguments of Node.js that start the sweep. */
 const SWEEP = ['--import', 'tsx', inRoot('e2e/sweep/start.ts')];
@@ -61,7 +58,12 @@ const vitest = (name, projects) => context =>
     context,
     (report, runCommand) =>
       runCommand(bin('vitest'), [
-        ...['run', '--maxWorkers=2', '--reporter=default', '--reporter=json'],
+        ...[
+          'run',
+          `--maxWorkers=${WORKERS}`,
+          '--reporter=default',
+          '--reporter=json',
+        ],
         `--outputFile.json=${report}`,
         ...[...projects, ...context.leftOut.map(project => `!${project}`)].map(
           project => `--project=${project}`,
@@ -76,15 +78,21 @@ const jest = context =>
     'plugins',
     context,
     (report, runCommand) =>
-      runCommand(bin('backstage-cli'), [
-        ...['repo', 'test', '--maxWorkers=2', '--silent'],
-        ...['--config', inRoot('scripts/lib/jestBatches.js')],
-        ...['--json', `--outputFile=${report}`],
-        ...context.leftOut.map(
-          folder =>
-            `--ignoreProjects=${require(inRoot(folder, 'package.json')).name}`,
-        ),
-      ]),
+      runCommand(
+        bin('backstage-cli'),
+        [
+          ...['repo', 'test', `--maxWorkers=${WORKERS}`, '--silent'],
+          ...['--config', inRoot('scripts/lib/jestBatches.js')],
+          ...['--json', `--outputFile=${report}`],
+          ...context.leftOut.map(
+            folder =>
+              `--ignoreProjects=${
+                require(inRoot(folder, 'package.json')).name
+              }`,
+          ),
+        ],
+        { NODE_OPTIONS },
+      ),
     testCounts,
   );
 
@@ -193,7 +201,11 @@ async function compatibility({ run: runCommand, tools }) {
 
 /** A random sample of `npm run test:sweep`. Its output has the seed, and the command that repeats each failure. */
 async function sweep({ tools, run: runCommand }) {
-  const output = await runCommand(tools.node, [...SWEEP, '--sample']);
+  const output = await runCommand(tools.node, [
+    ...SWEEP,
+    '--sample',
+    `--workers=${WORKERS}`,
+  ]);
   console.log(/^A sample with .*$/m.exec(output)?.[0]);
   return { passed: Number(/^(\d+) passed/m.exec(output)?.[1]), failed: 0 };
 }
@@ -232,19 +244,16 @@ const STAGES = {
   browser,
 };
 
-/** Jest comes first, because most changes concern it. The other two often wait, so they run beside the checks. */
-const SUITES = ['plugins', 'upgrade', 'tests'];
+/** Each of these keeps two cores busy, and has tests that time out if they must share them. */
+const SUITES = ['plugins', 'sweep', 'tests', 'journey', 'browser'];
+const CHECKS = Object.keys(STAGES).filter(
+  name => ![...SUITES, 'upgrade'].includes(name),
+);
 
-/**
- * The order of the stages. The lists of one row run at the same time. The stage `browser` runs alone, because its three
- * workers already keep two cores busy.
- */
+/** The order of the stages. The lists of one row run at the same time. A check needs one core, and so does `upgrade`. */
 const PLAN = [
-  [
-    SUITES,
-    Object.keys(STAGES).filter(name => ![...SUITES, 'browser'].includes(name)),
-  ],
-  [['browser']],
+  WORKERS > 1 ? [CHECKS, ['upgrade']] : [[...CHECKS, 'upgrade']],
+  [SUITES],
 ];
 
 /** The context of a stage. Its `run` writes the output of commands to `logs/test-<stage>.log`, and `leftOut` names the projects that it skips. */

@@ -148,8 +148,8 @@ export function describeRuns(argo: () => ArgoCluster): void {
       namespace,
       name: pod?.metadata?.name ?? '',
       // Like an eviction. If the pod is killed without a grace period, the executor may not report its end, and Argo
-      // waits for this report.
-      gracePeriodSeconds: 5,
+      // waits for this report. A busy node may need all of Kubernetes' default.
+      gracePeriodSeconds: 30,
     });
     const done = await argo().untilEnded('preempted');
     expect(done.status?.phase).toBe('Succeeded');
