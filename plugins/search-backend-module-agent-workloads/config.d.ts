@@ -1,4 +1,13 @@
-import type { SchedulerServiceTaskScheduleDefinitionConfig } from '@backstage/backend-plugin-api';
+import type { HumanDuration } from '@backstage/types';
+
+// Backstage's type of this name. Importing it would make a backend that runs from source parse the types of Express, Knex
+// and Node.js at every start.
+export interface SchedulerServiceTaskScheduleDefinitionConfig {
+  frequency: { cron: string } | string | HumanDuration | { trigger: 'manual' };
+  timeout: string | HumanDuration;
+  initialDelay?: string | HumanDuration;
+  scope?: 'global' | 'local';
+}
 
 export interface Config {
   search?: {

@@ -65,6 +65,8 @@ const exists = (...parts) => existsSync(inRoot(...parts));
 
 /** The arguments with which Node.js runs the product's TypeScript. */
 const WITH_TYPESCRIPT = [
+  // V8 would start with little room for new objects, and keep collecting them while the code loads.
+  '--min-semi-space-size=32',
   '--require',
   inRoot('scripts/lib/registerTypeScript.js'),
 ];

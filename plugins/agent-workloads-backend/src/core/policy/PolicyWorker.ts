@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises';
+import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { brotliDecompress } from 'node:zlib';
@@ -67,11 +67,11 @@ const resolveRegoFile = (name: string): string =>
 let opaModule: Promise<unknown> | undefined;
 
 function loadOpa(): Promise<unknown> {
-  opaModule ??= readFile(resolveRegoFile('opa.wasm.br'))
-    // Each chunk waits for the event loop, which is busy while Backstage starts.
-    .then(bytes =>
-      promisify(brotliDecompress)(bytes, { chunkSize: 16 * 1024 ** 2 }),
-    )
+  // In one piece, because each chunk would wait for the event loop, which is busy while Backstage starts.
+  opaModule ??= promisify(brotliDecompress)(
+    readFileSync(resolveRegoFile('opa.wasm.br')),
+    { chunkSize: 48 * 1024 ** 2 },
+  )
     .then(bytes => WebAssembly.compile(bytes))
     .catch(error => {
       opaModule = undefined;
