@@ -168,11 +168,11 @@ describe('RegoPolicyEvaluator', () => {
   });
 
   it('stops a policy that does not end, and answers again after that', async () => {
-    const evaluator = open({ file });
+    const evaluator = open({ file, timeoutMs: 3_000 });
     write(`n := numbers.range(1, 10000)
 decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`);
     await expect(evaluator.evaluate(cases.input, { signal })).rejects.toThrow(
-      'did not answer within 10000 ms',
+      'did not answer within 3000 ms',
     );
     write('decision := {"verdict": "review"}');
     expect(await evaluator.evaluate(cases.input, { signal })).toMatchObject({

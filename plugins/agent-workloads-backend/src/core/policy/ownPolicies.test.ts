@@ -75,7 +75,7 @@ decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`;
     policyChanges: { getLatest: async () => undefined },
     store,
     orphanedPolicies: { findPossiblePredecessors: async () => [] },
-    openEngine: () => new RegoEngine({ timeoutMs: 10_000 }),
+    openEngine: () => new RegoEngine({ timeoutMs: 3_000 }),
     clock: new FakeClock(),
   });
   const { input } = aCase(20, 'Approved');
@@ -84,7 +84,7 @@ decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`;
   const bad = ask('bad').catch((error: Error) => error.message);
   expect(await ask('good')).toMatchObject({ verdict: 'allow' });
   expect(await ask('none')).toBeUndefined();
-  expect(await bad).toContain('did not answer within 10000 ms');
+  expect(await bad).toContain('did not answer within 3000 ms');
   await policies.stop();
 });
 

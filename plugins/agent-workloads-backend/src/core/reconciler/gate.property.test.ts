@@ -300,6 +300,7 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
   if (!opened) throw new Error('there is no gate');
   return {
     clock,
+    db,
     gate,
     node: () => store.workflows.get(RUN)?.status?.nodes?.[NODE_IDS.gate],
     pass,
@@ -476,6 +477,7 @@ it('resolves a gate once, by its terms, and counts every decision that it acknow
           early: [],
           lost: [],
         });
+        await at.db.destroy();
       },
     ),
     {

@@ -12,6 +12,7 @@ import { InMemoryObjects } from '../../features/provisioning/__testUtils__/InMem
 import { FakeClock, InMemoryClusterStore } from '../../testUtils';
 import type { TestBackendOptions } from '../../testUtils/createTestBackend';
 import { InMemoryLeaseNote } from '../../testUtils/InMemoryLeaseNote';
+import { readTables } from '../../testUtils/openTestDatabase';
 import { serveTestBackend } from '../../testUtils/serveTestBackend';
 import { LISTED_SERVICE, REQUIRED_CLAIM, type Policy } from './callers';
 import type { Operation } from './listOperations';
@@ -125,11 +126,8 @@ export async function startPortal(namespace: string, engines: Engines) {
     },
     /** Everything that a call could change. */
     async readState() {
-      const tables: string[] = await db('sqlite_master')
-        .where({ type: 'table' })
-        .pluck('name');
       return JSON.stringify({
-        database: await Promise.all(tables.map(table => db(table))),
+        database: await readTables(db),
         cluster: [store.writes, store.events, [...store.policies]],
         provisioned: [...objects.stored],
         files: [...bucket.objects.keys()],

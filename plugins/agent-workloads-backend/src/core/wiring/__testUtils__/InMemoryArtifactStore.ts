@@ -9,6 +9,10 @@ import type {
   ListedArtifact,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 
+/** Without a copy, because some tests store large files again and again. */
+const toBuffer = (content: Buffer | string): Buffer =>
+  typeof content === 'string' ? Buffer.from(content) : content;
+
 /** Stores objects by `bucket/key`. */
 export class InMemoryArtifactStore implements ArtifactStore {
   readonly objects = new Map<string, Buffer>();
@@ -16,7 +20,7 @@ export class InMemoryArtifactStore implements ArtifactStore {
   readonly reads: string[] = [];
 
   put(bucket: string, key: string, content: Buffer | string): void {
-    this.objects.set(`${bucket}/${key}`, Buffer.from(content));
+    this.objects.set(`${bucket}/${key}`, toBuffer(content));
   }
 
   /** Stores a step's files and their file list. */
@@ -32,7 +36,7 @@ export class InMemoryArtifactStore implements ArtifactStore {
   ): void {
     const artifacts = files.map(({ content, path, ...entry }) => {
       this.put(bucket, `${folder}/${path}`, content);
-      const bytes = Buffer.from(content);
+      const bytes = toBuffer(content);
       const sha256 = createHash('sha256').update(bytes).digest('hex');
       return { ...entry, bytes: bytes.length, sha256 };
     });
@@ -47,7 +51,7 @@ export class InMemoryArtifactStore implements ArtifactStore {
     const found = [...this.objects].flatMap(([path, content]) => {
       const name = path.slice(bucket.length + 1);
       const { length: bytes } = content;
-      const version = content.toString('base64').slice(0, 64);
+      const version = content.toString('base64', 0, 48);
       return name === key || name.startsWith(`${key}/`)
         ? [{ key: name, bytes, version }]
         : [];
