@@ -13,6 +13,7 @@ const LINUX_ONLY = [
   'scripts/lib/machineState.js',
   'scripts/test/machineState.test.js',
   'e2e/cluster/',
+  'CONTRIBUTING.md', // only where it sets up a minimal Debian
   '.ci/run', // only where it builds the real cluster
 ];
 
