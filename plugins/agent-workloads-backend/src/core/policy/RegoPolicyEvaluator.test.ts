@@ -42,7 +42,9 @@ function inputOf(patch: object): PolicyInput {
 // A busy machine may need seconds to start a thread.
 
 const opened: RegoPolicyEvaluator[] = [];
-function open(options: { file?: string; settings?: object } = {}) {
+function open(
+  options: { file?: string; settings?: object; timeoutMs?: number } = {},
+) {
   const evaluator = new RegoPolicyEvaluator({ timeoutMs: 10_000, ...options });
   opened.push(evaluator);
   return evaluator;
