@@ -12,6 +12,7 @@ import {
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parse } from 'yaml';
+import { localEnv } from '../scripts/lib/localEnv';
 import {
   claimPlace,
   embeddedEnv,
@@ -251,7 +252,8 @@ async function main() {
       await runPortal(new Supervisor(settings, () => {}), {
         tools,
         settings,
-        env: embeddedEnv(tools.env, settings, product.cluster),
+        env: localEnv(tools.env),
+        laterEnv: embeddedEnv(settings, product.cluster),
         configs: [inRoot('app-config.yaml')],
         signal,
       });

@@ -56,7 +56,7 @@ async function main() {
   for await (const line of createInterface({ input: cluster.stdout })) {
     const file = join(dataDir, 'backstage.yaml');
     const ready = JSON.parse(line);
-    const values = embeddedEnv({}, settings, ready);
+    const values = embeddedEnv(settings, ready);
     const config = portalConfig({
       ...values,
       AGENT_WORKLOADS_DATA_DIR: dataDir,

@@ -60,6 +60,10 @@ function run(command, args, { env, cwd = root, logFile, onLine, signal }) {
   fs.mkdirSync(dirname(logFile), { recursive: true });
   const log = fs.createWriteStream(logFile);
   let output = '';
+  // On a full disk, the command fails too, and its error needs this cause.
+  log.on('error', error => {
+    output += `\nFailed to write ${logFile}: ${error.message}\n`;
+  });
   return new Promise((resolve, reject) => {
     const child = spawn(command, args, {
       cwd,

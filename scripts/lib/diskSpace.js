@@ -49,9 +49,9 @@ function assertDiskSpace(needs) {
   if (shortages.length === 0) return;
   throw new Error(
     [
-      'There is not enough disk space for the installation.',
+      'There is not enough disk space.',
       ...shortages,
-      "Free some space, or use another disk. YARN_GLOBAL_FOLDER moves Yarn's cache.",
+      "Free some space, or use another disk: AGENT_WORKLOADS_DATA_DIR moves the data, YARN_GLOBAL_FOLDER Yarn's cache, and TMPDIR the temporary files.",
     ].join('\n'),
   );
 }

@@ -85,13 +85,12 @@ const clusterEnv = (env, { base, dataDir }) => ({
 });
 
 /** The variables for app-config.yaml. */
-function embeddedEnv(env, settings, cluster) {
+function embeddedEnv(settings, cluster) {
   const { base, dataDir } = settings;
   const credentials = JSON.parse(
     fs.readFileSync(join(dataDir, 'secrets/credentials.json'), 'utf8'),
   );
   return {
-    ...localEnv(env),
     AGENT_WORKLOADS_POSTGRES_PORT: String(base + 3),
     AGENT_WORKLOADS_POSTGRES_PASSWORD: credentials.postgresPassword,
     AGENT_WORKLOADS_S3_ENDPOINT: cluster.endpoints.s3,
@@ -374,7 +373,7 @@ const startProduct = ({
       settings,
       env: localEnv(tools.env),
       laterEnv: clusterStarted.then(async cluster => ({
-        ...embeddedEnv(tools.env, settings, cluster),
+        ...embeddedEnv(settings, cluster),
         ...((await isSampleNamespaceTaken(cluster.endpoints.kubernetes)) && {
           APP_CONFIG_agentWorkloads_connectedNamespaces: '[]',
         }),

@@ -47,14 +47,25 @@ function writeEntry(file, text) {
 
 /** @type {(source: string, filename: string) => string} */
 function transpile(source, filename) {
+  const { transformSync } = require('@swc/core');
+  try {
+    return transformSync(source, { ...OPTIONS, filename }).code;
+  } catch (cause) {
+    // SWC names the line, but its own stack would push that out of the log's end, which `npm start` prints.
+    const message = String(cause).replace(/\s*Caused by:.*/s, '');
+    throw Object.assign(new SyntaxError(message), { stack: message });
+  }
+}
+
+/** @type {(source: string, filename: string) => string} */
+function transpileIfChanged(source, filename) {
   // One entry for each path, so that edits don't grow the cache.
   const file = join(CACHE_DIR, hash('sha1', filename));
   // The digest comes last, so that a truncated entry doesn't match.
   const digest = hash('sha1', version + JSON.stringify(OPTIONS) + source);
   const entry = readEntry(file);
   if (entry?.endsWith(digest)) return entry.slice(0, -digest.length);
-  const { transformSync } = require('@swc/core');
-  const { code } = transformSync(source, { ...OPTIONS, filename });
+  const code = transpile(source, filename);
   writeEntry(file, code + digest);
   return code;
 }
@@ -62,4 +73,4 @@ function transpile(source, filename) {
 enableCompileCache(CACHE_DIR);
 // Reading the source maps of all libraries would take seconds.
 setSourceMapsSupport(true, { nodeModules: false });
-addHook(transpile, { extensions: ['.ts'] });
+addHook(transpileIfChanged, { extensions: ['.ts'] });

@@ -1,9 +1,9 @@
 'use strict';
 /** Prepares Node, the packages, the bundle of the steps and the pages. It fetches or builds only after changes. */
-const { execFileSync } = require('node:child_process');
+const { spawnSync } = require('node:child_process');
 const { createHash } = require('node:crypto');
 const fs = require('node:fs');
-const { availableParallelism } = require('node:os');
+const { availableParallelism, tmpdir } = require('node:os');
 const { delimiter, dirname, join, resolve } = require('node:path');
 const { run } = require('./commands');
 const { claimFolder } = require('./dataFolder');
@@ -104,25 +104,40 @@ function findYarn() {
   return join(releases, yarn);
 }
 
-/** What a first start writes. After that, most of it is there already. */
-function listDiskNeeds({ dataDir }) {
-  if (exists('node_modules')) return [];
-  const cache = execFileSync(
+function findYarnCache() {
+  const { status, stdout, stderr } = spawnSync(
     process.execPath,
     [findYarn(), 'config', 'get', 'cacheFolder'],
     { cwd: root, encoding: 'utf8' },
-  ).trim();
+  );
+  if (status === 0) return stdout.trim();
+  const [reason] = `${stdout}${stderr}`.trim().split('\n');
+  throw new Error(
+    `Yarn can't read its settings. Check ~/.yarnrc.yml and the YARN_ variables.\n${reason}`,
+  );
+}
+
+/** What the first installation writes. For a later one, most of it is there already. */
+function listInstallNeeds() {
+  if (exists('node_modules')) return [];
+  const cache = findYarnCache();
   // Whatever is in the cache may be ours, and a guess must not refuse an installation that fits.
   const cached = filesUnder(cache).reduce(
     (sum, file) => sum + fs.statSync(file).size / 1e9,
     0,
   );
+  const downloads = 1.4 - cached;
   return [
     { folder: root, gigabytes: 2.6 },
-    { folder: dataDir, gigabytes: 0.3 },
-    { folder: cache, gigabytes: 1.4 - cached },
+    { folder: cache, gigabytes: downloads },
+    { folder: tmpdir(), gigabytes: Math.min(0.1, downloads) },
   ].filter(need => need.gigabytes > 0);
 }
+
+const listDataNeeds = ({ dataDir }) =>
+  fs.existsSync(join(dataDir, 'postgres'))
+    ? []
+    : [{ folder: dataDir, gigabytes: 0.3 }];
 
 /** Installs the packages of the lockfile, unless they are installed. */
 async function ensureInstalled({ node, env }, { logsDir }, signal) {
@@ -218,7 +233,7 @@ async function ensurePages(context) {
 /** Prepares Node and the packages. This is enough to compile and to pack. */
 async function install(settings, signal) {
   claimFolder(settings);
-  assertDiskSpace(listDiskNeeds(settings));
+  assertDiskSpace([...listInstallNeeds(), ...listDataNeeds(settings)]);
   const tools = await ensureNode(settings, signal);
   await ensureInstalled(tools, settings, signal);
   return tools;

@@ -6,6 +6,7 @@ const fs = require('node:fs');
 const { tmpdir } = require('node:os');
 const { join } = require('node:path');
 const { after, it } = require('node:test');
+const { lastWords } = require('../lib/commands');
 const { WITH_TYPESCRIPT, inRoot } = require('../lib/settings');
 
 const folder = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'typescript-')));
@@ -40,6 +41,13 @@ it('names the lines of the source in a stack trace, also from the cache', () => 
     'interface A {\n  a: 1;\n}\n\n\n\nconsole.log(new Error().stack);';
   assert.match(run(source).stdout, /main\.ts:7:13/);
   assert.match(run(source).stdout, /main\.ts:7:13/);
+});
+
+it('names the line of a syntax error in what a failed start prints', () => {
+  const { stderr } = run(
+    `${'f();\n'.repeat(9)}const x: = ;${'\nf();'.repeat(9)}`,
+  );
+  assert.match(lastWords(stderr), /main\.ts.*:10:/);
 });
 
 it('ignores a cache entry that a crash has truncated', () => {
