@@ -29,6 +29,10 @@ const ENDS = [
     'A shared library is missing on this machine; its name is above. Install the package that holds it (Debian: `apt-file search NAME`).',
   ],
   [
+    /MODULE_NOT_FOUND/,
+    'A module is missing, and the full output names it. If it is a package, delete node_modules and try again.',
+  ],
+  [
     /Migration table is already locked/,
     'An earlier start was interrupted during a migration. If no other portal is starting, run `UPDATE knex_migrations_lock SET is_locked = 0` in the database of the plugin named above. If that was its first start, drop the database instead.',
   ],

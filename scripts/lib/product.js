@@ -1,6 +1,7 @@
 'use strict';
 /** Starts the whole product: embedded cluster, portal and example workload. `npm start` and the journeys use it. */
 const { spawnSync } = require('node:child_process');
+const { once } = require('node:events');
 const fs = require('node:fs');
 const { join } = require('node:path');
 const { setTimeout: sleep } = require('node:timers/promises');
@@ -182,7 +183,10 @@ async function runPortal(
     },
     inRoot('packages/backend'),
   );
-  const [variables] = await Promise.all([laterEnv, tools.pagesBuilt]);
+  const [variables] = await Promise.race([
+    Promise.all([laterEnv, tools.pagesBuilt]),
+    once(signal, 'abort').then(() => signal.throwIfAborted()),
+  ]);
   // The catalog warns about a missing file, and only the embedded cluster writes this one.
   fs.mkdirSync(join(dataDir, 'repositories'), { recursive: true });
   fs.appendFileSync(join(dataDir, 'repositories/catalog-info.yaml'), '');

@@ -5,10 +5,10 @@
  */
 const SAME_MS = 1000;
 
-// If the reader ends (`npm start | head`), this process must survive to stop its children.
+// If the reader ends (`npm start | head`) or the terminal closes, this process must survive to stop its children.
 for (const stream of [process.stdout, process.stderr]) {
   stream.on('error', error => {
-    if (error.code !== 'EPIPE') throw error;
+    if (!['EPIPE', 'EIO'].includes(error.code)) throw error;
   });
 }
 

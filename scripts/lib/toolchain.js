@@ -65,12 +65,13 @@ async function ensureNode({ logsDir }, signal) {
   return { node, env: environmentFor(node) };
 }
 
+/** Leaves out links that lead nowhere, such as an editor's lock files. */
 function filesUnder(folder) {
   if (!fs.existsSync(folder)) return [];
   return fs
     .readdirSync(folder, { recursive: true })
     .map(name => join(folder, name))
-    .filter(path => fs.statSync(path).isFile())
+    .filter(path => fs.statSync(path, { throwIfNoEntry: false })?.isFile())
     .sort();
 }
 
