@@ -204,7 +204,7 @@ async function sweep({ tools, run: runCommand }) {
   const output = await runCommand(tools.node, [
     ...SWEEP,
     '--sample',
-    `--workers=${WORKERS}`,
+    `--workers=${availableParallelism() > 2 ? 2 : 1}`,
   ]);
   console.log(/^A sample with .*$/m.exec(output)?.[0]);
   return { passed: Number(/^(\d+) passed/m.exec(output)?.[1]), failed: 0 };
@@ -245,15 +245,17 @@ const STAGES = {
 };
 
 /** Each of these keeps two cores busy, and has tests that time out if they must share them. */
-const SUITES = ['plugins', 'sweep', 'tests', 'journey', 'browser'];
+const BUSY_SUITES = ['plugins', 'journey', 'browser'];
+/** These often wait for a server, which leaves time for one check. */
+const WAITING_SUITES = ['upgrade', 'tests'];
 const CHECKS = Object.keys(STAGES).filter(
-  name => ![...SUITES, 'upgrade'].includes(name),
+  name => ![...BUSY_SUITES, ...WAITING_SUITES].includes(name),
 );
 
-/** The order of the stages. The lists of one row run at the same time. A check needs one core, and so does `upgrade`. */
+/** The order of the stages. The lists of one row run at the same time. */
 const PLAN = [
-  WORKERS > 1 ? [CHECKS, ['upgrade']] : [[...CHECKS, 'upgrade']],
-  [SUITES],
+  WORKERS > 1 ? [CHECKS, WAITING_SUITES] : [[...CHECKS, ...WAITING_SUITES]],
+  [BUSY_SUITES],
 ];
 
 /** The context of a stage. Its `run` writes the output of commands to `logs/test-<stage>.log`, and `leftOut` names the projects that it skips. */
