@@ -44,7 +44,9 @@ function describeShortages(needs) {
 /** @type {(needs: Need[]) => void} */
 function assertDiskSpace(needs) {
   const shortages = describeShortages(
-    needs.map(need => ({ ...need, ...readDisk(need.folder) })),
+    needs
+      .filter(need => need.gigabytes > 0)
+      .map(need => ({ ...need, ...readDisk(need.folder) })),
   );
   if (shortages.length === 0) return;
   throw new Error(

@@ -118,27 +118,26 @@ function findYarnCache() {
   );
 }
 
-/** What the first installation writes. For a later one, most of it is there already. */
-function listInstallNeeds() {
-  if (exists('node_modules')) return [];
-  const cache = findYarnCache();
+/** Checks the space for a first start. For a later one, most of the files are there already. */
+function checkDisks({ dataDir }) {
+  const hasData = fs.existsSync(join(dataDir, 'postgres'));
+  const data = { folder: dataDir, gigabytes: hasData ? 0 : 0.3 };
+  if (exists('node_modules')) {
+    assertDiskSpace([data]);
+    return;
+  }
+  const folder = findYarnCache();
   // Whatever is in the cache may be ours, and a guess must not refuse an installation that fits.
-  const cached = filesUnder(cache).reduce(
+  const cached = filesUnder(folder).reduce(
     (sum, file) => sum + fs.statSync(file).size / 1e9,
     0,
   );
-  const downloads = 1.4 - cached;
-  return [
-    { folder: root, gigabytes: 2.6 },
-    { folder: cache, gigabytes: downloads },
-    { folder: tmpdir(), gigabytes: Math.min(0.1, downloads) },
-  ].filter(need => need.gigabytes > 0);
+  const cache = { folder, gigabytes: 1.4 - cached };
+  // Yarn keeps a copy of each download until it ends. Chrome, the pages and the data come after that.
+  const copies = { ...cache, folder: tmpdir() };
+  assertDiskSpace([{ folder: root, gigabytes: 2.3 }, cache, copies]);
+  assertDiskSpace([{ folder: root, gigabytes: 2.6 }, cache, data]);
 }
-
-const listDataNeeds = ({ dataDir }) =>
-  fs.existsSync(join(dataDir, 'postgres'))
-    ? []
-    : [{ folder: dataDir, gigabytes: 0.3 }];
 
 /** Installs the packages of the lockfile, unless they are installed. */
 async function ensureInstalled({ node, env }, { logsDir }, signal) {
@@ -234,7 +233,7 @@ async function ensurePages(context) {
 /** Prepares Node and the packages. This is enough to compile and to pack. */
 async function install(settings, signal) {
   claimFolder(settings);
-  assertDiskSpace([...listInstallNeeds(), ...listDataNeeds(settings)]);
+  checkDisks(settings);
   const tools = await ensureNode(settings, signal);
   await ensureInstalled(tools, settings, signal);
   return tools;

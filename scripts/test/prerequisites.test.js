@@ -21,7 +21,7 @@ it('adds up the space of folders only if they share a disk', () => {
 
 it("checks the disk of a folder that doesn't exist yet", () => {
   const folder = inRoot('not/there');
-  assertDiskSpace([{ folder, gigabytes: 0 }]);
+  assertDiskSpace([{ folder, gigabytes: 0.001 }]);
   assert.throws(
     () => assertDiskSpace([{ folder, gigabytes: 1e9 }]),
     /not enough disk space/,
