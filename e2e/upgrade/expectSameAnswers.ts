@@ -26,7 +26,7 @@ const listSampleNamespaces = (file: string): string[] => [
 ];
 
 /** The recordings whose default policy isn't today's. Add the later ones when it changes. */
-const WITH_OLD_DEFAULT_POLICY = BEFORE_0_4;
+const WITH_OLD_DEFAULT_POLICY = [...BEFORE_0_4, '0723820a.tar.br'];
 
 /** The pipelines and teams in Insights that have only requests. These run no pod, but 4aff8503 took their cost for unknown. */
 const ONLY_REQUESTS = [
@@ -74,7 +74,7 @@ const REWORDED_REASONS: Array<[string, string]> = [
   ],
 ];
 
-/** What an update changes on purpose: a new default policy approves no gate that waits, and the embedded cluster installs the new example pipeline. */
+/** What an update changes on purpose: a new default policy has other titles and approves no gate that waits, and the embedded cluster installs the new example pipeline. */
 const updated = (file: string, answer: unknown) =>
   JSON.parse(JSON.stringify(answer ?? null), (_, value) => {
     if (
@@ -87,6 +87,12 @@ const updated = (file: string, answer: unknown) =>
         ...value,
         policy: { ...value.policy, verdict: 'review', reasons },
       };
+    }
+    if (value?.source === 'platform' && value.title) {
+      const title = value.title
+        .replace(/at least 99%$/, '$& and meets the threshold')
+        .replace('that visits a site', 'with a target URL');
+      return { ...value, title };
     }
     if (value?.runs && ONLY_REQUESTS.includes(value.pipeline ?? value.owner))
       return { ...value, isCostLowerBound: undefined };

@@ -578,8 +578,9 @@ export interface Config {
       settings?: {
         /**
          * The hosts that a workload's target URLs may point to, such as `shop.example` or
-         * `*.shop.example`. The default policy denies other workloads at their gates. Default: all
-         * hosts.
+         * `*.shop.example`. The default policy denies other workloads, but checks this only at the
+         * gate, after the steps before it have run. Only a proxy or firewall limits the public hosts
+         * that a step visits. Default: all hosts.
          */
         allowed_domains?: string[];
         /**
@@ -597,8 +598,9 @@ export interface Config {
           /**
            * The total amount of money that auto-approval rules can approve per pipeline and
            * calendar day in `policy.timeZone`, by currency, such as `EUR: 500`. People decide about
-           * an action that would exceed the total, or whose currency isn't listed. If unset, the
-           * rules approve no amounts.
+           * an action that would exceed the total, or whose currency isn't listed. If the
+           * pipeline's policy states a cost above an action's amount, that cost counts. If unset,
+           * the rules approve no amounts.
            */
           amountPerDay?: { [currency: string]: number };
           /**

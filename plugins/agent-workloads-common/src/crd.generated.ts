@@ -75,7 +75,7 @@ parameters?: {
 }
 }
 /**
- * The lowest confidence that the agent must report for the policy to approve without asking people. It is a string with two decimals, from `0.00` to `1.00`. Backstage's config or the pipeline can enforce a higher one. With the default policy, destructive actions need `0.99`, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. Nothing is auto-approved in connected namespaces. Default: `0.95`.
+ * The lowest confidence that the agent must report for the policy to approve without asking people. It is a string with two decimals, from `0.00` to `1.00`. Backstage's config or the pipeline can enforce a higher one. With the default policy, destructive actions need at least `0.99`, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. Nothing is auto-approved in connected namespaces. Default: `0.95`.
  */
 autoApproveThreshold?: string
 /**

@@ -6,15 +6,16 @@
 #   A reason's `message` is for approvers. Its `wouldPass` tells developers what would change the verdict.
 #
 #   Settings are in data.agent_workloads.settings:
-#     allowed_domains: hosts that workloads may visit, `shop.example` or `*.shop.example`; absent or empty = all
+#     allowed_domains: hosts that target URLs may name, `shop.example` or `*.shop.example`; absent or empty = all.
+#       Checked only at the gate, after steps have run. Only a proxy or firewall limits the public hosts that a step visits.
 #     teams_may_overrule: the reasons that team rules may overrule, and their daily limits; absent = none
 package agent_workloads.gate
 
 # Auto-approve nothing if a function fails.
 strict_errors := true
 
-# The confidence that a destructive action needs to be auto-approved, whatever threshold the workload asks for.
-destructive_threshold := 0.99
+# The confidence that a destructive action needs to be auto-approved: this, or the gate's threshold if that is higher.
+min_destructive_threshold := 0.99
 
 # A run is rejected if more than this percentage of one step's pages failed.
 hopeless_failed_percent := 80
@@ -58,6 +59,10 @@ approvals contains {"code": "nothing-proposed", "message": "Nothing was proposed
 # --- Confidence -------------------------------------------------------------------------------------------------
 
 threshold := share(input.gate.terms.threshold)
+
+destructive_threshold := threshold if {
+	threshold > min_destructive_threshold
+} else := min_destructive_threshold
 
 confidence := input.confidence if is_share(input.confidence)
 
@@ -123,7 +128,7 @@ actions := [{"id": action.id, "verdict": "review", "reasons": [reason]} |
 ]
 
 # METADATA
-# title: Require approval for an action that can't be undone, unless its confidence is at least 99%
+# title: Require approval for an action that can't be undone, unless its confidence is at least 99% and meets the threshold
 objection(action) := {
 	"code": "destructive-action",
 	"message": concat("", ["This can't be undone. ", too_low(action, destructive_threshold)]),
@@ -135,7 +140,7 @@ objection(action) := {
 
 # The strict policy treats an action without the field "destructive" as destructive.
 # METADATA
-# title: At strict gates, require approval for an action that may not be reversible, unless its confidence is at least 99%
+# title: At strict gates, require approval for an action that may not be reversible, unless its confidence is at least 99% and meets the threshold
 objection(action) := {
 	"code": "destructive-unknown",
 	"message": concat("", ["This may not be reversible. ", too_low(action, destructive_threshold)]),
@@ -202,10 +207,10 @@ certainty(_) := 0 if not confidence
 
 default allowed_domains := []
 
-allowed_domains := data.agent_workloads.settings.allowed_domains # Checked at a gate, and only against the target URLs.
+allowed_domains := data.agent_workloads.settings.allowed_domains
 
 # METADATA
-# title: Reject a run that visits a site outside the allowed domains, if any are set
+# title: Reject a run with a target URL outside the allowed domains, if any are set
 denials contains {
 	"code": "domain-not-allowed",
 	"message": concat("", ["The host \"", substring(host, 0, 120), "\" is not on the list of allowed domains."]),

@@ -5,4 +5,4 @@
  * with the hash recorded on an environment to tell whether that environment is out of date.
  * @public
  */
-export const TEMPLATE_VERSION = 'f428049a';
+export const TEMPLATE_VERSION = '21a4572b';
