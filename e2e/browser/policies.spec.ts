@@ -49,7 +49,7 @@ test('a person changes the limit of a policy, sees the effect on past gates, and
       petra.getByText('1 of 1 gate would have been auto-approved.'),
     ).toBeVisible({ timeout: 5_000 });
   }).toPass();
-  await expect(petra.getByText('All 5 tests passed.')).toBeVisible();
+  await expect(petra.getByText('All 7 tests passed.')).toBeVisible();
   await expect(petra.getByRole('link', { name: strict })).toBeVisible();
   await save(petra);
 

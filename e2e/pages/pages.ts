@@ -504,7 +504,7 @@ export const PAGES: Shown[] = [
     name: 'policy',
     ...POLICY,
     act: tryExample,
-    says: 'All 5 tests passed.',
+    says: 'All 7 tests passed.',
     inDocs: 'policy.png',
   },
 ];

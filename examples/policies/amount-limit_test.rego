@@ -29,3 +29,15 @@ test_people_decide_if_the_amount_is_no_number if {
 		decision.actions[0].verdict == "review" with input as proposed(amount, "EUR")
 	}
 }
+
+ordered(quantity) := {"actions": [object.union(proposed(1, "EUR").actions[0], {"parameters": {"quantity": quantity}})]}
+
+test_the_daily_limit_counts_the_quantity if {
+	decision.autoApprovalLimits.costs.a == {"value": 3, "currency": "EUR"} with input as ordered(3)
+}
+
+test_people_decide_about_a_large_or_unclear_quantity if {
+	every quantity in [100000, "2", null, 0, -1] {
+		decision.actions[0].verdict == "review" with input as ordered(quantity)
+	}
+}

@@ -13,3 +13,13 @@ test_the_others_are_denied if {
 }
 
 test_an_action_without_an_address_is_denied if decision.actions[0].verdict == "deny" with input as proposed({})
+
+test_a_copy_to_a_known_domain_passes if {
+	count(decision.actions) == 0 with input as proposed({"to": "kim@shop.example", "cc": ["lee@partner.example"], "bcc": null})
+}
+
+test_a_copy_to_another_domain_is_denied if {
+	every copy in [{"cc": "lee@evil.example"}, {"bcc": ["lee@shop.example", "lee@evil.example"]}] {
+		decision.actions[0].verdict == "deny" with input as proposed(object.union({"to": "kim@shop.example"}, copy))
+	}
+}
