@@ -234,6 +234,13 @@ export {
   listPipelineManagers,
 } from './domain/pipeline/findPipelineManager';
 export {
+  HANDED_OVER_ANNOTATION,
+  isHandedOver,
+  isHandover,
+} from './domain/pipeline/handover';
+export {
+  isOnlyAuthor,
+  isPipelineAuthor,
   listEditableManagers,
   mayEditPipeline,
   type PipelineEditor,
@@ -249,6 +256,11 @@ export {
   listStepRequirements,
 } from './domain/pipeline/lint/listStepRequirements';
 export { listStepsAfterGate } from './domain/pipeline/lint/parts';
+export {
+  findAddedSecret,
+  type TemplateManifest,
+} from './domain/pipeline/lint/findAddedSecret';
+export { readSafeSecrets } from './domain/pipeline/lint/secretsBeforeGate';
 export { findSecretReferences } from './domain/pipeline/lint/secrets';
 export {
   type Pipeline,
@@ -344,6 +356,7 @@ export type {
   Workflow,
   WorkflowTemplate,
 } from './domain/run/argo';
+export { listTimedWaits } from './domain/suspend/listTimedWaits';
 export { INSTANCE_ID_LABEL } from './domain/run/buildWorkflow';
 export { buildRunEvents } from './domain/run/buildRunEvents';
 export { hasTruncatedOutput } from './domain/run/buildStepGraph';

@@ -8,6 +8,8 @@ import type {
 export interface Task {
   name: string;
   after?: string[];
+  /** All gates share one template, and so this duration. */
+  duration?: string;
   gate?: boolean;
   /** Its condition is false. */
   isSkipped?: boolean;
@@ -24,6 +26,7 @@ export function aDagSpec(tasks: readonly Task[]): Partial<ArgoWorkflowSpec> {
     ...tasks.filter(({ gate }) => gate).map(({ name }) => `approved-${name}`),
     'previous',
   ];
+  const duration = tasks.find(task => task.duration)?.duration;
   const sources = files.map(name => ({
     configMap: { name: `{{workflow.name}}-${name}`, optional: true },
   }));
@@ -38,7 +41,7 @@ export function aDagSpec(tasks: readonly Task[]): Partial<ArgoWorkflowSpec> {
     templates: [
       { name: 'main', dag: { tasks: dagTasks } },
       { name: 'step', container: { image: 'agent' } },
-      { name: 'gate', suspend: {} },
+      { name: 'gate', suspend: duration ? { duration } : {} },
     ],
   };
 }
@@ -77,6 +80,7 @@ export function advanceWorkflow(
       displayName: task.name,
       startedAt: now,
       ...state,
+      ...(task.duration && { templateName: 'gate' }),
       ...(task.proposes &&
         state.phase === 'Succeeded' && {
           outputs: {

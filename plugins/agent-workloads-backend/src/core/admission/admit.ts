@@ -91,12 +91,14 @@ async function checkWaitedApprovals(
   request: AdmissionRequest,
 ): Promise<Denial | undefined> {
   const { operation, target } = request;
-  const waited = ('approvals' in request ? request.approvals : []).filter(
-    ({ gate: { resolution } }) =>
-      resolution?.state === 'Approved' &&
-      (operation === 'continue' ||
-        mayHaveHeld(stops.list(), target, resolution.at)),
-  );
+  const approvals = 'approvals' in request ? request.approvals : [];
+  const waited = approvals.flatMap(({ gate, actionRecords }) => {
+    if (gate.resolution?.state !== 'Approved') return [];
+    const wasHeld = mayHaveHeld(stops.list(), target, gate.resolution.at);
+    return wasHeld || operation === 'continue'
+      ? { gate, actionRecords, wasHeld }
+      : [];
+  });
   if (waited.length === 0) return undefined;
   for (const approval of waited) {
     const denial = await recheckApproval(policies, target, approval);

@@ -40,6 +40,13 @@ async function approve(actions: ProposedAction[], decision = {}) {
   return run;
 }
 
+async function autoApprove() {
+  const run = portal.launch([PROPOSE, REVIEW], [MAIL]);
+  await portal.settle();
+  expect(run.gate('review')?.resolution?.by).toEqual(['policy']);
+  return run;
+}
+
 async function stopAndRelease() {
   const { body: stop } = await portal.pull();
   await portal.wait();
@@ -82,8 +89,7 @@ describe('after a release', () => {
   it('holds only an auto-approval after an error in a strict policy', async () => {
     const reviewed = await approve([MAIL]);
     portal.policy.verdict = 'allow';
-    const unseen = portal.launch([PROPOSE, REVIEW], [MAIL]);
-    await portal.settle();
+    const unseen = await autoApprove();
     await stopAndRelease();
     spyOnPolicy().mockResolvedValue({
       verdict: 'review',
@@ -91,6 +97,79 @@ describe('after a release', () => {
     });
     expect(await unseen.answer()).toMatchObject(heldFor('Line 7 failed.'));
     expect(await reviewed.answer()).toMatchObject({ mayProceed: true });
+  });
+
+  it('holds only an auto-approval while the policy asks for a person', async () => {
+    const reviewed = await approve([MAIL]);
+    portal.policy.verdict = 'allow';
+    const unseen = await autoApprove();
+    portal.policy.actions = [
+      { id: 'mail', verdict: 'review', reasons: FREEZE },
+    ];
+    expect(await unseen.answer()).toMatchObject({ mayProceed: true });
+    await stopAndRelease();
+    expect(await unseen.answer()).toMatchObject(
+      heldFor('Change freeze. To go on, make a new request'),
+    );
+    expect(await reviewed.answer()).toMatchObject({ mayProceed: true });
+    portal.policy.actions = [];
+    portal.policy.autoApprovalLimits = { actionsPerDay: 0 };
+    expect(await unseen.answer()).toMatchObject({ mayProceed: true });
+  });
+
+  it("frees an auto-approval only if one of today's rules covers it, even at the rule's daily limit", async () => {
+    spyOnPolicy().mockResolvedValue({
+      verdict: 'review',
+      reasons: FREEZE,
+      teamsMayOverrule: { reasons: ['freeze'], actionsPerDay: 1 },
+    });
+    const saveRule = (actions: string[], since: string) =>
+      jest.spyOn(portal.ports.pipelinePolicies, 'evaluate').mockResolvedValue({
+        verdict: 'allow',
+        reasons: [],
+        rules: [
+          {
+            name: 'mails',
+            actions,
+            actionsPerDay: 1,
+            origin: { people: [], since },
+          },
+        ],
+      });
+    saveRule(['mail'], '2026-01-01T00:00:00Z');
+    const run = await autoApprove();
+    await stopAndRelease();
+    const now = portal.clock.now().toISOString();
+    saveRule([], now);
+    expect(await run.answer()).toMatchObject(heldFor('asks for a person'));
+    saveRule(['mail'], now);
+    expect(await run.answer()).toMatchObject({ mayProceed: true });
+  });
+
+  it.each([
+    ['gone', undefined],
+    ['being deleted', { deletionTimestamp: '2027-01-01T00:00:00Z' }],
+    ['created again', { creationTimestamp: '2027-01-01T00:00:00Z' }],
+  ])('holds an approval whose namespace is %s', async (_name, change) => {
+    const run = await approve([MAIL]);
+    const { network } = portal.store;
+    const before = await network.readNamespace('demo');
+    network.readNamespace = async () =>
+      before && change && { metadata: { ...before.metadata, ...change } };
+    expect(await run.answer()).toMatchObject({ mayProceed: true });
+    await stopAndRelease();
+    expect(await run.answer()).toMatchObject(
+      heldFor('The environment demo was removed'),
+    );
+  });
+
+  it('holds an approval whose pipeline is gone', async () => {
+    const run = await approve([MAIL]);
+    await stopAndRelease();
+    jest.spyOn(portal.store.templates, 'get').mockReturnValue(undefined);
+    expect(await run.answer()).toMatchObject(
+      heldFor('The pipeline visual-analysis-template was removed'),
+    );
   });
 
   it('keeps the input of a gate whose ending was not recorded, and holds one without any', async () => {

@@ -4,7 +4,10 @@ import type {
   PolicyReason,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { GateLink } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  GateLink,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
 import { toStorableRow } from '../storage/history/storable';
 import type { PipelineKey } from './findPolicy';
@@ -75,6 +78,9 @@ export interface GateEvaluationRow {
   record: string;
 }
 
+/** The `rule` of a gate without a recorded verdict. It counts as decided, but no policy can be tried on it. */
+export const NO_VERDICT_CODE = 'no-verdict';
+
 /** Limits the evaluations per page, so that large proposals do not exhaust memory. */
 const PAGE_SIZE = 200;
 
@@ -134,6 +140,19 @@ export class GateEvaluationStore {
       .where({ workflow_uid: gate.workflowUid, node_id: gate.nodeId })
       .first('record');
     return row && JSON.parse(row.record).input;
+  }
+
+  /** True if the end of this gate is recorded, and not only that of its try before an `argo retry`. */
+  async hasEnded(gate: WorkloadGate): Promise<boolean> {
+    const row = await this.#db<GateEvaluationRow>('gate_cases')
+      .where({
+        workflow_uid: gate.workflowUid,
+        node_id: gate.nodeId,
+        opened_at: gate.openedAt,
+      })
+      .whereNot('outcome', 'Open')
+      .first('node_id');
+    return row !== undefined;
   }
 
   /** Idempotent. */
@@ -204,7 +223,7 @@ export class GateEvaluationStore {
     { namespace, pipeline }: PipelineKey,
     gate: Pick<GateEvaluation, 'workflowUid' | 'nodeId'>,
   ): Promise<GateEvaluation | undefined> {
-    const row = await this.#db<GateEvaluationRow>('gate_cases')
+    const row = await this.#withVerdict()
       .where({ workflow_uid: gate.workflowUid, node_id: gate.nodeId })
       .where({ cluster_uid: clusterUid, namespace, pipeline })
       .first('record');
@@ -284,7 +303,7 @@ export class GateEvaluationStore {
   ): AsyncGenerator<GateEvaluation[]> {
     let last: GateEvaluationRow | undefined;
     for (let remaining = limit; remaining > 0; remaining -= PAGE_SIZE) {
-      const page = this.#db<GateEvaluationRow>('gate_cases')
+      const page = this.#withVerdict()
         .where({ cluster_uid: clusterUid, namespace, pipeline })
         .orderBy(NEWEST_FIRST)
         .limit(Math.min(remaining, PAGE_SIZE));
@@ -304,8 +323,8 @@ export class GateEvaluationStore {
 
   /** The newest evaluations of all pipelines. */
   async listNewest(limit: number, before: string): Promise<GateEvaluation[]> {
-    const records: string[] = await this.#db('gate_cases')
-      .whereNot({ outcome: 'Open' })
+    const records: string[] = await this.#withVerdict()
+      .whereNot('outcome', 'Open')
       .where('at', '<', before)
       .orderBy('at', 'desc')
       .limit(limit)
@@ -316,5 +335,12 @@ export class GateEvaluationStore {
   async prune(before: Date): Promise<void> {
     for (const table of ['gate_cases', 'page_approvals'])
       await this.#db(table).where('at', '<', before.toISOString()).delete();
+  }
+
+  #withVerdict(): Knex.QueryBuilder<GateEvaluationRow> {
+    return this.#db<GateEvaluationRow>('gate_cases').whereNot(
+      'rule',
+      NO_VERDICT_CODE,
+    );
   }
 }

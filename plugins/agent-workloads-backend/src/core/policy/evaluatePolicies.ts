@@ -1,9 +1,8 @@
 import type {
   PolicyEvaluator,
   PolicyInput,
-  PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { combinePolicyVerdicts } from '../domain/gate/joinVerdicts';
+import type { PolicyVerdicts } from '../admission/recheckApproval';
 import type { PipelineKey } from './findPolicy';
 import type { PipelinePolicies } from './PipelinePolicies';
 
@@ -16,12 +15,12 @@ interface Services {
   }>;
 }
 
-/** The joint verdict of the platform's and the pipeline's policy, without auto-approval rules and limits. */
+/** Asks the platform's and the pipeline's policy, as they are now. */
 export async function evaluatePolicies(
   { policy, policyTimeoutMs, connections }: Services,
   { cluster, ...key }: PipelineKey & { cluster: string },
   input: PolicyInput,
-): Promise<PolicyVerdict> {
+): Promise<PolicyVerdicts> {
   const connection = connections.find(({ store }) => store.name === cluster);
   if (!connection) throw new Error(`The config has no cluster "${cluster}"`);
   const signal = AbortSignal.timeout(policyTimeoutMs);
@@ -29,5 +28,5 @@ export async function evaluatePolicies(
     policy.evaluate(input, { signal }),
     connection.pipelinePolicies.evaluate(key, input, { signal }),
   ]);
-  return combinePolicyVerdicts(input, { platform, pipelineVerdict });
+  return { platform, pipelineVerdict };
 }

@@ -28,6 +28,7 @@ import { findEarliestTime } from '../domain/gate/planGateActions';
 import { admitWrite, assertStopsCurrent } from './admitWrite';
 import { POLICY_ACTOR } from '../domain/gate/evaluateGate';
 import { recordObservations } from './recordObservations';
+import { recordUnevaluatedGates } from './recordUnevaluatedGates';
 import { evaluateGates } from './evaluateGates';
 import { reserveLimits } from './reserveLimits';
 import { assessGate } from '../domain/gate/assessGate';
@@ -68,6 +69,7 @@ export async function reconcile(
   const next = buildWorkloadStatus(observed);
   const { actions: effects, requeueAt } = planReconcile(observed, next);
   await recordPolicyInputs(ports, observed, next);
+  await recordUnevaluatedGates(ports, observed, next);
   const denial = await admitOutcomes(ports, observed);
   if (denial) throw new ServiceUnavailableError(denial.message);
   let problem: EffectProblem | undefined;

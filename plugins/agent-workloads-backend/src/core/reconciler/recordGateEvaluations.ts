@@ -64,13 +64,15 @@ export async function recordGateEvaluations(
     if (gate.state !== 'waiting') continue;
     const { nodeId, verdict, decisions } = gate;
     const record = status.gates?.find(candidate => candidate.nodeId === nodeId);
-    if (!record || verdict?.kind !== 'verdict' || !verdict.evaluation) continue;
-    const outcome = record.resolution;
+    const outcome = record?.resolution;
     if (!outcome) continue;
     const { workflowUid, openedAt } = record;
-    const { input, platform, forPeople } = verdict.evaluation;
     try {
-      if (verdict.autoApprovals && outcome.state !== 'Approved')
+      if (
+        verdict?.kind === 'verdict' &&
+        verdict.autoApprovals &&
+        outcome.state !== 'Approved'
+      )
         await ports.autoApprovals.release(record);
       const objected = [...new Set(decisions.flatMap(listObjectedIds))];
       const byPolicy = outcome.by.includes(POLICY_ACTOR);
@@ -83,6 +85,8 @@ export async function recordGateEvaluations(
               outcome.state === 'Rejected' || objected.includes(id),
           },
         );
+      if (verdict?.kind !== 'verdict' || !verdict.evaluation) continue;
+      const { input, platform, forPeople } = verdict.evaluation;
       const gateWithDecisions = { ...record, decisions };
       await clearObjections(ports, observed, gateWithDecisions, [
         ...input.actions,

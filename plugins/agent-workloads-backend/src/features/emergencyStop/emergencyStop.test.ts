@@ -15,6 +15,7 @@ import {
   SLOW,
   startStops,
 } from './__testUtils__/startStops';
+import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { openTestDatabase } from '../../testUtils/openTestDatabase';
 
 const DAY = 86_400_000;
@@ -61,6 +62,68 @@ it('terminates runs, drains until their pods are gone, and restarts nothing', as
   expect(
     portal.api.auditor.createEvent.mock.calls.map(([{ eventId }]) => eventId),
   ).toEqual(['emergency-stop', 'emergency-stop', 'emergency-stop-release']);
+});
+
+describe.each(['45', '{{=sprig.int(workflow.parameters.soak) * 60}}'])(
+  'a gate with the duration %s',
+  duration => {
+    async function startTimed() {
+      const portal = await start();
+      portal.store.connections.set(
+        'demo',
+        aConnectedNamespace({
+          templates: [{ name: 'visual-analysis-template', parameters: [] }],
+          timedGates: ['review'],
+          unknownRequester: 'allow',
+          owner: 'group:default/market-research',
+        }),
+      );
+      const run = portal.launch([{ name: 'review', gate: true, duration }], []);
+      // A team's own workflow takes none of an agent's inputs.
+      const { store } = portal;
+      for (const { spec, ...template } of store.templates.list())
+        store.put({ ...template, spec: { ...spec, arguments: {} } });
+      for (const { spec, ...workload } of store.workloads.list())
+        store.put({ ...workload, spec: { ...spec, targetUrls: undefined } });
+      await portal.settle();
+      expect(run.status()).toMatchObject({ state: 'Suspended' });
+      return { ...portal, run };
+    }
+
+    it('is terminated without waiting for the controller', async () => {
+      const { pull, store } = await startTimed();
+      expect((await pull()).body.state).toBe('Draining');
+      expect(store.workflows.list()[0]?.spec.shutdown).toBe('Terminate');
+    });
+
+    it('is terminated by the controller if that fails', async () => {
+      const { pull, store, wait, run } = await startTimed();
+      jest
+        .spyOn(store, 'patchWorkflow')
+        .mockRejectedValueOnce(new Error('down'));
+      await pull();
+      await wait();
+      expect(run.status()).toMatchObject({
+        state: 'Stopped',
+        message: MESSAGE,
+      });
+    });
+  },
+);
+
+it('lists a rejection under a stop as decided, and tries no policy on it', async () => {
+  const portal = await start();
+  const run = portal.launch([PROPOSE, REVIEW], REFUNDS);
+  await portal.settle();
+  await portal.pull();
+  await portal.wait();
+  await run.decide('review', { decision: 'reject', comment: 'No' });
+  await portal.wait();
+  expect((await portal.call('get', '/gates/decided')).body.items).toMatchObject(
+    [{ name: run.name, outcome: 'Rejected', by: ['user:default/grace'] }],
+  );
+  const { gateEvaluations } = portal.api.services;
+  expect(await gateEvaluations.listNewest(10, '9999')).toEqual([]);
 });
 
 it('moves a deadline by the time under stops, and counts overlapping stops once', async () => {

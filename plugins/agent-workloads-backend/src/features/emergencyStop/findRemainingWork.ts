@@ -17,6 +17,7 @@ import {
   truncate,
   type WorkloadResource,
 } from '../../core';
+import { isProgressing } from './isProgressing';
 
 export type RemainingWorkOptions = Pick<
   CoreServices,
@@ -123,11 +124,11 @@ export async function findRemainingWork(
     },
   ]);
   const notStopped = [...unknown, ...actions];
-  const hasRuns = workloads.some(
-    ({ state, stopping, workflow }) =>
-      state === 'Running' ||
-      (stopping ? state === 'Suspended' : state === 'Pending' && workflow),
-  );
+  const hasRuns =
+    workloads.some(isProgressing) ||
+    workloads.some(({ state, stopping, workflow }) =>
+      stopping ? state === 'Suspended' : state === 'Pending' && workflow,
+    );
   return {
     isDraining: hasRuns || remaining.length + notStopped.length > 0,
     ...(unknown.length === 0 && {

@@ -116,19 +116,22 @@ describe.each(databases.eachSupportedId())('held approvals on %p', database => {
       });
   });
 
-  it("revokes nothing outside the stop's scope", async () => {
-    const run = await decided('1');
-    await portal.ports.stops.save({
-      id: 'other',
-      scope: { cluster: 'embedded', namespace: 'demo', pipeline: 'other' },
-      reason: 'A drill',
-      by: 'user:default/ada',
-      at: portal.clock.now().toISOString(),
-    });
-    const { body } = await withStop('other').revoke({
-      ids: [run.name],
-      allNotReceived: true,
-    });
-    expect(body).toEqual({ revoked: 0, notHeld: [run.name] });
-  });
+  it.each([{ namespace: 'other' }, { namespace: 'demo', pipeline: 'other' }])(
+    'revokes nothing outside the scope %j',
+    async scope => {
+      const run = await decided('1');
+      await portal.ports.stops.save({
+        id: 'other',
+        scope: { cluster: 'embedded', ...scope },
+        reason: 'A drill',
+        by: 'user:default/ada',
+        at: portal.clock.now().toISOString(),
+      });
+      const { body } = await withStop('other').revoke({
+        ids: [run.name],
+        allNotReceived: true,
+      });
+      expect(body).toEqual({ revoked: 0, notHeld: [run.name] });
+    },
+  );
 });

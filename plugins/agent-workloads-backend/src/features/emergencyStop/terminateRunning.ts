@@ -4,6 +4,7 @@ import {
   type LiveWorkload,
   mapLimited,
 } from '../../core';
+import { isProgressing } from './isProgressing';
 
 const CONCURRENCY = 32;
 
@@ -15,11 +16,10 @@ export async function terminateRunning(
   workloads: readonly LiveWorkload[],
 ): Promise<void> {
   await mapLimited(
-    workloads.filter(live => !isExternalRun(live)),
+    workloads.filter(live => !isExternalRun(live) && isProgressing(live)),
     CONCURRENCY,
-    async ({ state, store, workflow }) => {
-      if (state !== 'Running' || !workflow || workflow.status?.finishedAt)
-        return;
+    async ({ store, workflow }) => {
+      if (!workflow || workflow.status?.finishedAt) return;
       const { metadata } = workflow;
       const isSame = { op: 'test', path: '/metadata/uid', value: metadata.uid };
       await store

@@ -354,6 +354,29 @@ it.each([
 );
 
 it.each([true, false])(
+  'records a rejection that the duration overtakes (sealed: %s)',
+  async isSealed => {
+    const run = await start({
+      gate: { suspend: { duration: '1h' } },
+      connection: { timedGates: ['approve'] },
+    });
+    await run.vote(REJECT);
+    if (isSealed) await run.pass();
+    await run.argo({
+      node: { phase: 'Succeeded', finishedAt: '2026-11-23T13:00:00Z' },
+    });
+    expect(run.gate()).toMatchObject({
+      state: 'Bypassed',
+      reason:
+        "Argo continued when the step's duration had passed, although user:default/grace had rejected it",
+    });
+    expect((await run.call('get', '/gates/decided')).body.items).toMatchObject([
+      { outcome: 'Rejected', by: ['user:default/grace'] },
+    ]);
+  },
+);
+
+it.each([true, false])(
   'needs a new decision after a retry (saw the run end: %s)',
   async sawEnd => {
     const run = await start();

@@ -84,6 +84,16 @@ it('asks the approvers, and tells only the requester how they decided', async ()
   ]);
 });
 
+it('tells an approver that Argo went on despite their rejection', async () => {
+  const cluster = await waitingCluster();
+  await cluster.decide({ by: 'user:default/grace', decision: 'reject' });
+  cluster.argo('succeeded');
+  await cluster.settle();
+  notify(cluster);
+  await sees('grace', 'Rejection had no effect');
+  expect(await titles('linus')).toEqual([]);
+});
+
 it('reminds once of those who have not decided', async () => {
   const cluster = await waitingCluster(
     launched({

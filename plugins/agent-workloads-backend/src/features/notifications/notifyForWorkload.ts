@@ -14,6 +14,7 @@ import {
   notifyIndividuals,
   notifyPausedActions,
 } from './notifyForGates';
+import { notifyOvertakenRejections } from './notifyOvertakenRejections';
 import { sendStepNotifications } from './sendStepNotifications';
 
 /** Sends the notifications that are due for a workload. Returns the times at which to reconcile again. */
@@ -63,6 +64,7 @@ async function notifyForAttempt(
       await recordSent(context, run, { ...last, content: 'over', people: [] });
   }
   await notifyIndividuals(context, run, sent, signal);
+  await notifyOvertakenRejections(context, run, gates, sent, signal);
   const { history, execution } = context.options;
   const approved = gates.filter(({ state }) => state === 'Approved');
   // Early actions have run, however the gate ended.

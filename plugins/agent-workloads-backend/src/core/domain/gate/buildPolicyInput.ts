@@ -19,20 +19,22 @@ import { REQUEST_STEP_NAME } from '../request/requestKey';
 import type { ObservedWorkload } from '../workload/observed';
 import { collectOutputs, type Run } from '../run/readWorkflow';
 
+type WorkloadFacts = Pick<
+  ObservedWorkload,
+  | 'workload'
+  | 'spec'
+  | 'cluster'
+  | 'now'
+  | 'settings'
+  | 'environment'
+  | 'connection'
+  | 'target'
+  | 'usage'
+>;
+
 /** Builds what the policy sees at a gate: the evidence that approvers see, and the gate's terms. */
 export function buildPolicyInput(options: {
-  observed: Pick<
-    ObservedWorkload,
-    | 'workload'
-    | 'spec'
-    | 'cluster'
-    | 'now'
-    | 'settings'
-    | 'environment'
-    | 'connection'
-    | 'target'
-    | 'usage'
-  >;
+  observed: WorkloadFacts;
   run: Run;
   gate: WorkloadGate;
   evidence: Evidence;
@@ -52,8 +54,7 @@ export function buildPolicyInput(options: {
     descriptors = {},
     requestOutputs,
   } = options;
-  const { metadata } = observed.workload;
-  const { spec } = observed;
+  const base = buildInputWithoutEvidence(observed, gate);
   const bucket =
     observed.connection?.artifacts?.bucket ??
     observed.environment?.bucket ??
@@ -63,20 +64,8 @@ export function buildPolicyInput(options: {
       ? applyActionDescriptors(evidence.proposal.proposal, descriptors)
       : undefined;
   return {
-    workload: {
-      namespace: metadata.namespace,
-      name: metadata.name,
-      objective: spec.objective,
-      ...(spec.owner !== undefined && { owner: spec.owner }),
-      jobId: spec.jobId ?? metadata.name,
-      targetUrls: spec.targetUrls ?? [],
-    },
-    pipeline: {
-      name: spec.orchestration.workflowTemplateRef.name,
-      approvedBefore: options.approvedBefore,
-    },
-    ...(observed.target && { target: observed.target }),
-    gate: { name: gate.name, attempt: gate.attempt, terms: gate.terms },
+    ...base,
+    pipeline: { ...base.pipeline, approvedBefore: options.approvedBefore },
     steps: {
       ...(evidence.values
         ? collectWholeOutputs(run, gate.nodeId)
@@ -111,13 +100,42 @@ export function buildPolicyInput(options: {
     ...(proposal?.confidenceBasis && {
       confidenceBasis: proposal.confidenceBasis,
     }),
+    modelReadsInternet:
+      options.isolationProblem !== undefined ||
+      canModelReadInternet(run, gate.nodeId),
+  };
+}
+
+/** The part of the input that says which gate this is. It needs neither the run nor its files. */
+export function buildInputWithoutEvidence(
+  observed: WorkloadFacts,
+  gate: WorkloadGate,
+): PolicyInput {
+  const { metadata } = observed.workload;
+  const { spec } = observed;
+  return {
+    workload: {
+      namespace: metadata.namespace,
+      name: metadata.name,
+      objective: spec.objective,
+      ...(spec.owner !== undefined && { owner: spec.owner }),
+      jobId: spec.jobId ?? metadata.name,
+      targetUrls: spec.targetUrls ?? [],
+    },
+    pipeline: {
+      name: spec.orchestration.workflowTemplateRef.name,
+      approvedBefore: false,
+    },
+    ...(observed.target && { target: observed.target }),
+    gate: { name: gate.name, attempt: gate.attempt, terms: gate.terms },
+    steps: {},
+    artifacts: [],
+    actions: [],
     ...(gate.terms.requester !== undefined && {
       requester: gate.terms.requester,
     }),
     ...(observed.usage && { usage: observed.usage }),
-    modelReadsInternet:
-      options.isolationProblem !== undefined ||
-      canModelReadInternet(run, gate.nodeId),
+    modelReadsInternet: true,
     cluster: observed.cluster,
     now: toLocalTime(observed.now, observed.settings.timeZone),
   };

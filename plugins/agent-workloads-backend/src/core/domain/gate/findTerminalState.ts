@@ -3,6 +3,7 @@ import type { ArgoNode } from '../run/argo';
 import type { ObservedWorkload } from '../workload/observed';
 import { wasStoppedOutside } from '../workload/phase';
 import {
+  findRejection,
   getResolution,
   isApprovalFinal,
   isNodeRunning,
@@ -55,11 +56,13 @@ export function findTerminalState(
     return { state: 'Rejected', reason: formatResolution(resolution) };
   if (node.phase === 'Running')
     return observed.run?.ended ? cancelled('The run has ended') : undefined;
-  if (observed.connection) return getConnectedEnd(observed, node);
+  const rejection = findRejection(gate);
+  const despite = rejection && `, although ${rejection.by} had rejected it`;
+  if (observed.connection) return getConnectedEnd(observed, node, despite);
   if (node.phase === 'Succeeded' || !wasStopped(observed, node))
     return {
       state: 'Bypassed',
-      reason: `The gate was ended outside the portal${
+      reason: `The gate was ended outside the portal${despite ?? ''}${
         node.message ? `: ${node.message}` : ''
       }`,
     };
@@ -70,6 +73,7 @@ export function findTerminalState(
 function getConnectedEnd(
   observed: ObservedWorkload,
   node: ArgoNode,
+  despite: string | undefined,
 ): TerminalState {
   // Argo prints the user as a Go map.
   const message = node.message?.replace(
@@ -83,11 +87,14 @@ function getConnectedEnd(
     const { continuesAt = '' } = observed.run?.suspends.get(node.id) ?? {};
     const isExpired =
       Date.parse(node.finishedAt ?? '') >= Date.parse(continuesAt);
+    const expiry = despite
+      ? `Argo continued when the step's duration had passed${despite}`
+      : "Argo continued without a decision, because the step's duration had passed";
     return {
       state: 'Bypassed',
       reason: isExpired
-        ? "Argo continued without a decision, because the step's duration had passed"
-        : `The run was resumed outside Backstage${detail}`,
+        ? expiry
+        : `The run was resumed outside Backstage${despite ?? ''}${detail}`,
     };
   }
   if (wasStoppedOutside(observed))

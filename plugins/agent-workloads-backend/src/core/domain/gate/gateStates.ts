@@ -7,7 +7,11 @@ import type { ArgoNode } from '../run/argo';
 import type { EvidenceCheck, EvidenceReadResult } from './evidence';
 import type { ActionRecord } from '../actions/actionRecords';
 import type { OtherGate } from './sharedActions';
-import type { GateOutcome, PolicyEvaluationResult } from './evaluateGate';
+import {
+  getEffectiveVotes,
+  type GateOutcome,
+  type PolicyEvaluationResult,
+} from './evaluateGate';
 import type { Run } from '../run/readWorkflow';
 
 /**
@@ -123,6 +127,13 @@ export function getResolution(
   gate: ObservedGate,
 ): RecordedResolution | undefined {
   return 'resolution' in gate ? gate.resolution : undefined;
+}
+
+/** The vote that rejects a gate or sends it back, even if the controller hasn't acted on it. */
+export function findRejection(gate: ObservedGate): GateDecision | undefined {
+  return gate.state === 'opening' || gate.state === 'forged'
+    ? undefined
+    : getEffectiveVotes({ ...gate.record, decisions: gate.decisions }).veto;
 }
 
 /** True if actions may have run, so that nothing withdraws the approval any more. */

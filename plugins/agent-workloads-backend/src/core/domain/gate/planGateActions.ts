@@ -356,10 +356,13 @@ function buildNodeEffect(
 ): Omit<ResolveGateEffect, 'files'> {
   const { state, answers } = resolution;
   const approved = state === 'Approved' || state === 'Answered';
-  const { next, continuesAt } = run.suspends.get(nodeId) ?? {};
+  const { next } = run.suspends.get(nodeId) ?? {};
   const hasRollback = Boolean(next?.afterReject.length);
   // While the rollback is held, the step's duration could pass, and Argo would continue as if it were approved.
-  const cannotWait = hasRollback && continuesAt && observed.stops.blocker;
+  const cannotWait =
+    hasRollback &&
+    observed.stops.blocker &&
+    run.listTimedWaits().some(({ id }) => id === nodeId);
   const keepRunning =
     !approved && !cannotWait && !doesRejectionStopRun(run, nodeId);
   const startsSteps = approved || (keepRunning && hasRollback);

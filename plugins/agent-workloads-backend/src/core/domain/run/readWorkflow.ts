@@ -22,6 +22,7 @@ import {
   describeSuspendNodes,
   type SuspendDetails,
 } from '../suspend/describeSuspendNodes';
+import { listTimedWaits } from '../suspend/listTimedWaits';
 import { getRunDeadline } from './effectiveSpec';
 import { correctStepGraph } from './correctStepGraph';
 import { listRunArtifacts } from './listRunArtifacts';
@@ -59,6 +60,7 @@ export interface Run {
   gates: ArgoNode[];
   /** All suspend nodes, by ID. */
   suspends: ReadonlyMap<string, SuspendDetails>;
+  listTimedWaits(): ArgoNode[];
   /** When Argo fails the run because of `activeDeadlineSeconds`. */
   deadline?: string;
   /** True if Argo retries all templates, because of the pipeline or Argo's own config. */
@@ -148,6 +150,7 @@ export function readWorkflow(
     ...('problem' in reading && { nodesProblem: reading.problem }),
     gates,
     suspends,
+    listTimedWaits: () => listTimedWaits(workflow, nodes),
     deadline: getRunDeadline(workflow),
     repeats:
       (status?.storedWorkflowTemplateSpec?.retryStrategy ??

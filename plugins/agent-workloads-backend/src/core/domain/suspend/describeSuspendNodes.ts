@@ -44,11 +44,7 @@ function describeSuspendNode(
     name: node.templateName ?? '',
     outputs: node.outputs,
   };
-  const duration = resolveDuration(
-    template.suspend?.duration ?? spec.templateDefaults?.suspend?.duration,
-    node,
-    spec,
-  );
+  const duration = resolveDuration(location.template, node, spec);
   const isGate =
     !connection ||
     isGateStep(connection, {

@@ -1,4 +1,4 @@
-import type { ArgoNode, ArgoWorkflowSpec } from '../run/argo';
+import type { ArgoNode, ArgoTemplate, ArgoWorkflowSpec } from '../run/argo';
 
 const SECONDS_BY_UNIT: Record<string, number> = {
   h: 3600,
@@ -11,10 +11,12 @@ const PART = /(\d{1,12}(?:\.\d+)?)(ms|h|m|s)/gy;
 
 /** Fills in the parameters of a step's duration. If that leaves it empty, Argo waits indefinitely. */
 export function resolveDuration(
-  duration: string | undefined,
+  template: ArgoTemplate | undefined,
   { inputs }: ArgoNode,
   spec: ArgoWorkflowSpec,
 ): string {
+  const duration =
+    template?.suspend?.duration ?? spec.templateDefaults?.suspend?.duration;
   return String(duration ?? '').replace(PARAMETER, (tag, scope, name) => {
     const { parameters = [] } =
       (scope === 'inputs' ? inputs : spec.arguments) ?? {};

@@ -52,7 +52,7 @@ function findEndingPeriod(
   );
 }
 
-/** When each thing began that the attempt does besides waiting at gates. */
+/** When each thing began that the attempt does besides waiting for a decision. */
 function listWorkStartTimes(observed: ObservedWorkload): string[] {
   const { stage, run, gates, workload, attempt, requests } = observed;
   const now = observed.now.toISOString();
@@ -74,6 +74,10 @@ function listWorkStartTimes(observed: ObservedWorkload): string[] {
       // In a connected namespace, a gate or its group can have a retryStrategy.
       .filter(({ type }) => !(observed.connection && type === 'Retry'))
       .map(({ startedAt }) => startedAt ?? now),
+    // A timer that has outlasted a stop started nothing under it, so only a stop in force ends its run.
+    ...run
+      .listTimedWaits()
+      .map(({ startedAt = now }) => (run.shutdown ? startedAt : now)),
     ...gates
       .filter(isNodeRunning)
       .flatMap(gate => getResolution(gate) ?? [])
