@@ -183,7 +183,7 @@ beforeAll(async () => {
             name => !['plain', 'own-values'].includes(name),
           ),
         ],
-        timedGates: ['timed/approve'],
+        timedGates: ['timed/approve', 'canary/approve'],
         artifacts: { bucket: team.name },
       },
     ],
@@ -279,6 +279,23 @@ describe.concurrent('the templates of a connected namespace', () => {
       'prefix=scratch/2024',
       'tag=v2',
     ]);
+  });
+
+  it('ends a run at a timed gate under an emergency stop', async () => {
+    const run = await launch('canary');
+    await untilOpen(run);
+    const { client } = people.petra;
+    const stop = await client.createEmergencyStop({
+      scope: { ...place, pipeline: 'canary' },
+      reason: 'A drill',
+    });
+    try {
+      const phases = await finish(run);
+      expect(phases).toMatchObject({ approve: 'Failed', run: 'Failed' });
+      expect(phases.apply).not.toBe('Succeeded');
+    } finally {
+      await client.releaseEmergencyStop(stop.id);
+    }
   });
 
   it('refuses what the connection or the template does not allow', async () => {
