@@ -3,6 +3,7 @@ import {
   createBackendModule,
 } from '@backstage/backend-plugin-api';
 import { catalogServiceRef } from '@backstage/plugin-catalog-node';
+import { eventsServiceRef } from '@backstage/plugin-events-node';
 import {
   scaffolderActionsExtensionPoint,
   scaffolderServiceRef,
@@ -22,6 +23,7 @@ import {
 } from './actions';
 import { keepsFiles, readEarlierRuns, repeatsSteps } from './approval';
 import { readSharedServices } from './environment/sharedServices';
+import { recheckApprovalsOnResume } from './resume/recheckApprovalsOnResume';
 
 /**
  * Adds scaffolder actions that request approvals, launch workloads, and manage pipelines and their environments.
@@ -39,17 +41,17 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
         config: coreServices.rootConfig,
         database: coreServices.database,
         discovery: coreServices.discovery,
+        events: eventsServiceRef,
+        httpAuth: coreServices.httpAuth,
+        httpRouter: coreServices.httpRouter,
+        logger: coreServices.logger,
         scaffolder: scaffolderServiceRef,
+        scheduler: coreServices.scheduler,
       },
-      async init({
-        actions,
-        auth,
-        catalog,
-        config,
-        database,
-        discovery,
-        scaffolder,
-      }) {
+      async init({ actions, ...services }) {
+        const { auth, catalog, config, database, discovery, scaffolder } =
+          services;
+        if (!repeatsSteps(config)) await recheckApprovalsOnResume(services);
         const api = new AgentWorkloadsClient({ discoveryApi: discovery });
         const backend = { api, auth };
         const shared = readSharedServices(config);

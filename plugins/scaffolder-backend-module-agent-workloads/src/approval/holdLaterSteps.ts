@@ -1,13 +1,11 @@
-import type { DiscoveryService } from '@backstage/backend-plugin-api';
-import { ResponseError, stringifyError } from '@backstage/errors';
+import { stringifyError } from '@backstage/errors';
 import type { ActionContext } from '@backstage/plugin-scaffolder-node';
 import { poll } from '../support';
+import { cancelTask, type CancelOptions } from '../support/cancelTask';
 import { listStepsAfter, readSteps, type TaskReader } from './readSteps';
 
 /** What the step needs to cancel its own task. */
-export interface HoldOptions extends TaskReader {
-  discovery: Pick<DiscoveryService, 'getBaseUrl'>;
-}
+export type HoldOptions = TaskReader & CancelOptions;
 
 type Context = Pick<ActionContext<{}>, 'task' | 'step' | 'logger' | 'signal'>;
 
@@ -26,7 +24,8 @@ export async function holdLaterSteps(
   // A task that can't be read may have such steps.
   if (!(await hasLaterStatusCheck(options, ctx).catch(() => true))) return;
   try {
-    await cancelTask(options, ctx);
+    await cancelTask(options, ctx.task.id);
+    await waitForCancellation(ctx);
     ctx.logger.info(
       "Cancelled this task, so that steps with always() or failure() don't run now",
     );
@@ -49,26 +48,8 @@ async function hasLaterStatusCheck(
   return steps.some(later => STATUS_CHECK.test(String(later.if)));
 }
 
-/** Calls as the scaffolder itself, because many permission policies don't let users cancel tasks. */
-async function cancelTask(
-  { auth, discovery }: HoldOptions,
-  { task, logger, signal }: Context,
-): Promise<void> {
-  const { token } = await auth.getPluginRequestToken({
-    onBehalfOf: await auth.getOwnServiceCredentials(),
-    targetPluginId: 'scaffolder',
-  });
-  const baseUrl = await discovery.getBaseUrl('scaffolder');
-  const response = await fetch(
-    `${baseUrl}/v2/tasks/${encodeURIComponent(task.id)}/cancel`,
-    {
-      method: 'POST',
-      headers: { Authorization: `Bearer ${token}` },
-      signal: AbortSignal.timeout(TIMEOUT_SECONDS * 1000),
-    },
-  );
-  if (!response.ok) throw await ResponseError.fromResponse(response);
-  // The task's worker polls for the cancellation.
+/** The task's worker polls for the cancellation. */
+async function waitForCancellation({ logger, signal }: Context): Promise<void> {
   const isCancelled = await poll(
     async () => signal?.aborted || undefined,
     { logger },
