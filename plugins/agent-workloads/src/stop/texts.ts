@@ -16,8 +16,8 @@ export const stopMessages = {
   reason: 'Reason',
   reasonHelp: 'Shown to everyone who is affected.',
   effect:
-    'Unfinished runs are terminated immediately. Nothing can launch, be approved or execute until the stop is released. Runs at a gate keep waiting and can still be rejected. Clients are told to wait, even if their request is approved.',
-  argo: 'Actions and template tasks that have already started are not stopped. Runs that started outside Backstage aren’t ended either: the stop holds their approvals, but they can still be resumed in Argo.',
+    'Unfinished runs are terminated immediately. Nothing can launch, be approved or execute until the stop is released. Runs at a gate keep waiting and can still be rejected, unless the gate has a duration. Clients are told to wait, even if their request is approved.',
+  argo: 'Actions and template tasks that are already running are not stopped. Cancel such tasks on their own pages: Retry then checks their approval steps again. Runs that started outside Backstage aren’t ended either: the stop holds their approvals, but they can still be resumed in Argo.',
   scope: {
     everything: 'all workloads',
     environment: 'environment {{namespace}} ({{cluster}})',
@@ -43,15 +43,15 @@ export const stopMessages = {
   held: {
     notReceived: {
       title: 'Held approvals',
-      help: 'No client has received these yet. They become usable at the release, unless the policy denies them.',
+      help: 'No client has received these yet. They become usable at the release, unless the policy denies them, or now requires a person for an auto-approval.',
       effect:
         'Clients are told that the request failed, and must ask again. This can’t be undone.',
     },
     received: {
       title: 'Already received by a client',
-      help: 'Clients got these approvals before the stop, and may have acted on them.',
+      help: 'Clients got these approvals before the stop, and may have acted on them. A template task that is still running continues until you cancel it.',
       effect:
-        'A client notices this only if it reads its request again, and whatever it has done stays done. This can’t be undone.',
+        'A client notices this only if it reads its request again, as a template task does at Retry. Whatever it has done stays done. This can’t be undone.',
     },
     empty: 'No approval is waiting to reach its client.',
     hidden: 'You don’t have permission to view {{number}} of them.',
@@ -70,9 +70,9 @@ export const stopMessages = {
     revokeTitle_one: 'Revoke {{count}} approval?',
     revokeTitle_other: 'Revoke {{count}} approvals?',
     frees_one:
-      '{{count}} held approval will reach its client, unless the policy now denies it.',
+      '{{count}} held approval will reach its client, unless the policy now denies it, or requires a person for an auto-approval.',
     frees_other:
-      '{{count}} held approvals will reach their clients, unless the policy now denies them.',
+      '{{count}} held approvals will reach their clients, unless the policy now denies them, or requires a person for an auto-approval.',
     revokeFirst_one: 'Revoke it first',
     revokeFirst_other: 'Revoke all {{count}} first',
     keeps_one:
