@@ -133,14 +133,8 @@ async function readRecord() {
   return openRecord(body, signer.keys[0]?.publicKey ?? '')?.predicate;
 }
 
-beforeEach(async () => {
-  api = await startApi({ signer });
-  api.store.connections.set('demo', connection);
-  api.artifactStore.put(
-    'team',
-    'ours/a.tgz',
-    aTarball({ 'plan.txt': `3 to destroy with ${SECRET}` }),
-  );
+async function openGate(plan: string): Promise<void> {
+  api.artifactStore.put('team', 'ours/a.tgz', aTarball({ 'plan.txt': plan }));
   api.artifactStore.put('team', 'ours/main.log', 'stored');
   api.store.put(aRun('waiting'));
   const run = readWorkflow(aRun('waiting'), { prefix: '', connection });
@@ -156,6 +150,12 @@ beforeEach(async () => {
     pipelineDigest: run.pipelineDigest,
   });
   putGates([gate]);
+}
+
+beforeEach(async () => {
+  api = await startApi({ signer });
+  api.store.connections.set('demo', connection);
+  await openGate(`3 to destroy with ${SECRET}`);
 });
 afterEach(() => api.stop());
 
@@ -198,6 +198,18 @@ it('shows the masked values and files, live and from the archive', async () => {
   await archive({ state: 'Bypassed' });
   expect((await get(GATE)).body.context).toEqual(body.context);
   expect(api.artifactStore.reads).toEqual(['team/ours/a.tgz']);
+});
+
+it('shows both ends of a long file, masked', async () => {
+  await openGate(`Start\n${`Reading ${SECRET}\n`.repeat(30_000)}1 to destroy`);
+  const [{ text, problem }] = (await get(GATE)).body.context.files;
+  expect([...new Set(text.split('\n'))]).toEqual([
+    'Start',
+    'Reading ***',
+    expect.stringMatching(/^\[Cut here\. \d+ characters are left out\.\]$/),
+    '1 to destroy',
+  ]);
+  expect(problem).toMatch(/Only the start and the end/);
 });
 
 it.each([

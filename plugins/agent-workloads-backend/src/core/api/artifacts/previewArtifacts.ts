@@ -19,14 +19,15 @@ import {
 import type { RunFiles } from '../../storage/runFiles/RunFiles';
 import type { TextMask } from '../masking/maskValues';
 import { NOT_IN_BUCKET } from './describeUnreadArtifact';
+import { keepBothEnds } from './keepBothEnds';
 import { ILLEGAL_NAME } from './listBrowsableFiles';
 import type { GateContext } from './showGateValues';
 
 const MAX_TEXT_LENGTH = 256 * 1024;
 /** For all files of a gate together. */
 const BUDGET = { reads: 40, bytes: 32 * 1024 * 1024, text: 512 * 1024 };
-/** Masks beyond the cut, so that a secret at the cut is found too. */
-const LOOKAHEAD_LENGTH = 4096;
+/** For the file that uses up the budget. */
+const MIN_TEXT_LENGTH = 4096;
 const NO_ROOM =
   'The gate has too many files to show this one. Download it to read it.';
 const CHANGED = "It was changed after the step stored it, so it isn't shown.";
@@ -107,19 +108,20 @@ function fit(
   budget: typeof BUDGET,
 ): FilePreview {
   if (text === undefined) return { problem };
-  const limit = Math.min(MAX_TEXT_LENGTH, budget.text);
-  if (limit <= 0) return { problem: NO_ROOM };
-  budget.text -= Math.min(text.length, limit);
-  if (text.length <= limit + LOOKAHEAD_LENGTH)
-    return { text: mask(text), problem };
+  if (budget.text <= 0) return { problem: NO_ROOM };
+  const limit = Math.max(
+    MIN_TEXT_LENGTH,
+    Math.min(MAX_TEXT_LENGTH, budget.text),
+  );
+  // The mask comes first, because it can't recognize a secret that is cut.
+  const masked = mask(text);
+  budget.text -= Math.min(Math.max(text.length, masked.length), limit);
+  if (masked.length <= limit) return { text: masked, problem };
   return {
-    text: mask(text.slice(0, limit + LOOKAHEAD_LENGTH)).slice(
-      0,
-      -LOOKAHEAD_LENGTH,
-    ),
-    problem: `Only the start of its ${
+    text: keepBothEnds(masked, limit),
+    problem: `Only the start and the end of its ${
       text.length
-    } characters is shown. Download it to read the rest. ${
+    } characters are shown. Download it to read the rest. ${
       problem ?? ''
     }`.trim(),
   };

@@ -2,6 +2,7 @@ import type { GateDossier } from '@agent-workloads/backstage-plugin-agent-worklo
 import { formatNodeTitle } from '../../domain/run/formatNodeTitle';
 import { listStepsBefore, type TracedValues } from '../../domain/run/runTrace';
 import { sortNearestFirst } from '../../storage/runFiles/listNearestFiles';
+import { trimAfterCut, trimBeforeCut } from '../masking/cutEdges';
 import type { TextMask } from '../masking/maskValues';
 import type { AttemptSnapshot } from '../workloads/AttemptReader';
 
@@ -12,8 +13,6 @@ export type GateValues = Pick<
 >;
 
 export const MAX_GATE_STEPS = 100;
-/** The mask can't recognize the first half of a secret, so the end of a cut value is dropped. */
-const CUT_MARGIN = 1024;
 
 /** The masked values that led to a gate. */
 export function showGateValues(
@@ -33,17 +32,10 @@ export function showGateValues(
         : "The values can't be shown, because the run was archived without them.",
     };
   const show = (values: TracedValues | undefined) =>
-    (values?.items ?? []).map(({ name, value, fullLength }) => {
-      const text = value && mask(value);
-      if (!fullLength) return { name, value: text };
-      return {
-        name,
-        value: `${text?.slice(
-          0,
-          -CUT_MARGIN,
-        )}\n[Cut here. The whole value has ${fullLength} characters.]`,
-      };
-    });
+    (values?.items ?? []).map(item => ({
+      name: item.name,
+      value: showValue(item, mask),
+    }));
   const steps = listStepsBefore(trace, nodeId)
     .map(step => ({ ...step, nodeId: step.id }))
     .filter(({ outputs, result }) => outputs ?? result);
@@ -64,4 +56,18 @@ export function showGateValues(
       problem: `Only the outputs of the nearest ${MAX_GATE_STEPS} of ${steps.length} steps are shown.`,
     }),
   };
+}
+
+export function showValue(
+  { value, end = '', fullLength }: TracedValues['items'][number],
+  mask: TextMask,
+): string | undefined {
+  if (!value || !fullLength) return value && mask(value);
+  return [
+    trimBeforeCut(mask(value)),
+    `[Cut here. The whole value has ${fullLength} characters.]`,
+    trimAfterCut(mask(end)),
+  ]
+    .filter(Boolean)
+    .join('\n');
 }

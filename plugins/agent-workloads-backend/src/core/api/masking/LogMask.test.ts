@@ -46,7 +46,21 @@ it.each([
     'postgres://ada:***@db:5432/x',
   ],
   ['a named password', '{"password": "hunter22"}', '{"password": "***"}'],
-  ['a private key', `a\n${KEY.join('\n')}\nb`, 'a\n***\nb'],
+  [
+    'a private key',
+    `a\n${KEY.join('\n')}\nb`,
+    'a\n*** [portal: 3 lines are masked as a private key]\nb',
+  ],
+  [
+    'a private key without its end',
+    `${KEY[0]}\n${KEY[1]}\n1 to destroy`,
+    `${KEY[0]}\n***\n1 to destroy`,
+  ],
+  [
+    'a private key without its start',
+    `${'Ab1/'.repeat(16)}\n${KEY[1]}\n${KEY[2]}\nb`,
+    `***\n***\n${KEY[2]}\nb`,
+  ],
   ['a private key in JSON', `"${KEY.join('\\n')}" b`, '"***" b'],
   [
     'a value that the portal knows',
@@ -76,23 +90,27 @@ it.each([
   expect(await masked(bytesOf(log), ['short'])).toBe(log);
 });
 
-it('goes on after a private key that never ends', async () => {
-  const lines = `${'x'.repeat(99)}\n`.repeat(1000);
-  const log = await masked([`${KEY[0]}\n${lines}last\n`]);
-  expect(log).toMatch(/^\*\*\*x*\n[^]*last\n$/);
+it('holds back only so much after a private key that never ends', () => {
+  const log = `${KEY[0]}\n${'one more line\n'.repeat(2000)}`;
+  const mask = new LogMask([]);
+  mask.write(log);
+  expect(String(mask.read())).toBe(log);
 });
 
-it('cuts a line of 5 MB, and says so', async () => {
-  const part = 'x'.repeat(64 * 1024);
-  const log = await masked(['a\n', ...Array(80).fill(part), '\nb\n']);
-  const [a, long = '', b] = log.split('\n');
-  expect([a, b]).toEqual(['a', 'b']);
-  expect(long.length).toBeLessThan(270_000);
-  expect(long).toMatch(/x \[portal: the line goes on for 4980736 bytes\]$/);
+it('shows both ends of a line of 5 MB, and says so', async () => {
+  const part = 'x '.repeat(32 * 1024);
+  const log = await masked(['a\nfirst ', ...Array(80).fill(part), 'last\nb\n']);
+  expect(log.length).toBeLessThan(270_000);
+  expect(log.replaceAll('x ', '')).toBe(
+    'a\nfirst ... [portal: the middle of this line of 5242890 bytes is left out] last\nb\n',
+  );
 });
 
-it('masks a secret at the cut', async () => {
-  const start = 'x'.repeat(256 * 1024 - 10);
-  const log = await masked([`${start} ${JWT} ${'y'.repeat(9000)}\n`]);
-  expect(log).not.toContain('eyJ');
-});
+it.each(['sk-', 'password=', 'eyJ0123456789.'])(
+  'masks 8 MiB after %s',
+  start => {
+    expect(new LogMask([]).maskText(start.padEnd(2 ** 23, 'a'))).toMatch(
+      /^(password=)?\*{3}$/,
+    );
+  },
+);

@@ -1,19 +1,20 @@
 /** Shorter values, e.g. `admin`, are ordinary words. */
 const MIN_SECRET_LENGTH = 8;
 
-/** Tokens that are secret wherever they are. */
+/** Also matches a header alone. A failed match would start again at each `-eyJ` in it, which takes quadratic time. */
+const JSON_WEB_TOKEN = /\beyJ[\w-]{10}[\w-]*(\.[\w-]{10}[\w-]*(?:\.[\w-]*)?)?/g;
+
+/** Tokens that are secret wherever they are. Unlike `x{20}x*`, `x{20,}` overflows V8's stack on megabytes. */
 const TOKEN_PATTERNS = [
-  // JSON Web Tokens
-  String.raw`\beyJ[\w-]{10,}\.[\w-]{10,}(?:\.[\w-]*)?`,
   // GitHub, GitLab, Slack, npm, Hugging Face
-  String.raw`\bgh[oprsu]_[A-Za-z0-9]{20,}`,
-  String.raw`\bgithub_pat_\w{20,}`,
-  String.raw`\bglpat-[\w-]{16,}`,
-  String.raw`\bxox[abeoprs]-[\w-]{10,}`,
-  String.raw`\bnpm_[A-Za-z0-9]{30,}`,
-  String.raw`\bhf_[A-Za-z0-9]{30,}`,
+  String.raw`\bgh[oprsu]_[A-Za-z0-9]{20}[A-Za-z0-9]*`,
+  String.raw`\bgithub_pat_\w{20}\w*`,
+  String.raw`\bglpat-[\w-]{16}[\w-]*`,
+  String.raw`\bxox[abeoprs]-[\w-]{10}[\w-]*`,
+  String.raw`\bnpm_[A-Za-z0-9]{30}[A-Za-z0-9]*`,
+  String.raw`\bhf_[A-Za-z0-9]{30}[A-Za-z0-9]*`,
   // OpenAI, Anthropic and others
-  String.raw`\bsk-[\w-]{20,}`,
+  String.raw`\bsk-[\w-]{20}[\w-]*`,
   // AWS and Google
   String.raw`\b(?:AKIA|ASIA)[A-Z0-9]{16}\b`,
   String.raw`\bAIza[\w-]{35}`,
@@ -30,7 +31,7 @@ const SECRET_PREFIX_PATTERNS = [
 const SECRET_PATTERN = new RegExp(
   `${TOKEN_PATTERNS.join('|')}|(${SECRET_PREFIX_PATTERNS.join(
     '|',
-  )})[^\\s"'&,;]{4,}`,
+  )})[^\\s"'&,;]{4}[^\\s"'&,;]*`,
   'g',
 );
 /** A user's password in a URL. */
@@ -44,6 +45,9 @@ export function createSecretMask(
   return text => {
     const unknown = knownSecrets ? text.replace(knownSecrets, '***') : text;
     return unknown
+      .replace(JSON_WEB_TOKEN, (match, payload: string | undefined) =>
+        payload ? '***' : match,
+      )
       .replace(
         SECRET_PATTERN,
         (_, name: string | undefined) => `${name ?? ''}***`,

@@ -2,6 +2,8 @@ import {
   withoutTerminalCodes,
   type NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isTruncatedValue } from '../../domain/run/buildStepGraph';
+import { trimBeforeCut } from './cutEdges';
 import { LogMask } from './LogMask';
 
 type SuspendDetails = NonNullable<NodeView['suspend']>;
@@ -32,13 +34,22 @@ export function maskSuspend(
 
 export function maskNodeValues(node: NodeView, mask: TextMask): NodeView {
   const maskAll = (values: NodeView['inputs']) =>
-    values?.map(({ name, value }) => ({ name, value: value && mask(value) }));
+    values?.map(({ name, value }) => ({
+      name,
+      value: value && maskValue(value, mask),
+    }));
   return {
     ...node,
     inputs: maskAll(node.inputs),
     outputs: maskAll(node.outputs),
     suspend: node.suspend && maskSuspend(node.suspend, mask),
   };
+}
+
+function maskValue(value: string, mask: TextMask): string {
+  return isTruncatedValue(value)
+    ? `${trimBeforeCut(mask(value))}…`
+    : mask(value);
 }
 
 export function withoutNodeValues({

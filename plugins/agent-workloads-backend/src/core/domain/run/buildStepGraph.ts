@@ -259,10 +259,11 @@ function describeMissingOutput(message: string): string | undefined {
 
 /** True if a step's view has only the start of an output. */
 export function hasTruncatedOutput({ outputs = [] }: NodeView): boolean {
-  return outputs.some(
-    ({ value = '' }) =>
-      value.endsWith('…') && Array.from(value).length === MAX_VALUE_LENGTH,
-  );
+  return outputs.some(({ value = '' }) => isTruncatedValue(value));
+}
+
+export function isTruncatedValue(value: string): boolean {
+  return value.endsWith('…') && Array.from(value).length === MAX_VALUE_LENGTH;
 }
 
 function toParameterViews(list: readonly ArgoParameter[] | undefined) {

@@ -10,11 +10,19 @@ const MAX_VALUE_LENGTH = 256 * 1024;
 const MAX_TOTAL_LENGTH = 1024 * 1024;
 /** More than the evidence quotes of an output, so that the digest doesn't depend on other branches. */
 const MIN_VALUE_LENGTH = 9000;
+/** Kept in addition, because plans and test reports end with their summary. */
+const END_LENGTH = 4096;
 
 export interface TracedValues {
   /** Covers the whole values, also those that are cut. */
   digest: string;
-  items: Array<{ name: string; value?: string; fullLength?: number }>;
+  items: Array<{
+    name: string;
+    value?: string;
+    fullLength?: number;
+    /** The end of a value that is cut. Absent in older records. */
+    end?: string;
+  }>;
 }
 
 export interface TracedStep
@@ -143,8 +151,13 @@ function createValueTracer(): (
         Math.min(MAX_VALUE_LENGTH, remaining),
       );
       remaining -= Math.min(text.length, limit);
-      return text.length > limit
-        ? { name, value: text.slice(0, limit), fullLength: text.length }
+      return text.length > limit + END_LENGTH
+        ? {
+            name,
+            value: text.slice(0, limit),
+            end: text.slice(-END_LENGTH),
+            fullLength: text.length,
+          }
         : { name, value: text };
     });
     return { digest: `sha256:${sha256Hex(JSON.stringify(covered))}`, items };
