@@ -12,6 +12,8 @@ import { useText } from '../shared/hooks/useText';
 
 /** Browsers are slow with more cells. The download has all. */
 const MAX_ROWS = 1000;
+/** Totals are at the end. */
+const LAST_ROWS = 100;
 const MAX_COLUMNS = 50;
 
 const useStyles = makeStyles(theme => ({
@@ -31,7 +33,14 @@ export const CsvTable = ({ text }: { text: string }) => {
   const t = useText();
   const classes = useStyles();
   const { head, rows } = useMemo(() => readCsv(text), [text]);
-  const shown = rows.slice(0, MAX_ROWS);
+  const shown =
+    rows.length > MAX_ROWS
+      ? [
+          ...rows.slice(0, MAX_ROWS - LAST_ROWS),
+          ['…'],
+          ...rows.slice(-LAST_ROWS),
+        ]
+      : rows;
   const width = Math.max(...[head ?? [], ...shown].map(row => row.length));
   const renderCells = (row: string[]) =>
     Array.from({ length: Math.min(width, MAX_COLUMNS) }, (_, column) => (

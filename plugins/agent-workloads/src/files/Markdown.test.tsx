@@ -43,9 +43,12 @@ it('strikes through what stands between two tildes', () => {
 it.each([
   ['a comment', 'a <!-- b -->c', 'a c'],
   ['HTML that it knows', 'a <u>b</u>', 'a b'],
-  ['a script', 'a <script>b</script>', 'a '],
 ])('does not show the tags of %s', (_, markdown, text) => {
   expect(renderText(markdown)).toBe(text);
+});
+
+it('shows a script as text', () => {
+  expect(renderText('a <script>b</script>')).toBe('a <script>b</script>');
 });
 
 it('colours a diff like a file with a diff, and no other code', async () => {

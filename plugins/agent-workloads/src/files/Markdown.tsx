@@ -8,6 +8,7 @@ import { DiffView } from './diff/DiffView';
 import { keepLead, type MarkdownNode, getNodeText } from './keepLead';
 import { ReportLink } from './ReportLink';
 import { ReportImage } from './ReportImage';
+import { showHiddenHtml, showHiddenMarkdown } from './showHiddenText';
 
 const useStyles = makeStyles(theme => ({
   markdown: {
@@ -59,11 +60,12 @@ const REMARK: NonNullable<Options['remarkPlugins']> = [
   () => showAllCells,
 ];
 
+const REMARK_WHOLE = [...REMARK, () => showHiddenMarkdown];
 const REMARK_LEAD = [...REMARK, () => keepLead];
 
 const { attributes } = defaultSchema;
 const REHYPE: Options['rehypePlugins'] = [
-  () => showPlaceholders,
+  () => showHiddenHtml,
   [rehypeRaw, { tagfilter: true }],
   [
     rehypeSanitize,
@@ -124,7 +126,7 @@ export const Markdown = ({
 }) => (
   <article className={useStyles().markdown}>
     <ReactMarkdown
-      remarkPlugins={onlyLead ? REMARK_LEAD : REMARK}
+      remarkPlugins={onlyLead ? REMARK_LEAD : REMARK_WHOLE}
       rehypePlugins={REHYPE}
       components={COMPONENTS}
       // The sanitizer checks links.
@@ -144,18 +146,4 @@ function showAllCells(part: MarkdownNode & { align?: unknown[] }): void {
   const lengths = new Set(part.children?.map(row => row.children?.length));
   if (part.type === 'table' && lengths.size > 1) delete part.align;
   part.children?.forEach(showAllCells);
-}
-
-/** Turns tags that HTML does not have into text, e.g. `<name>`. The sanitizer would remove them. */
-function showPlaceholders(part: MarkdownNode): void {
-  const [, tag] = /^<\/?([a-z][\w-]*)/i.exec(part.value ?? '') ?? [];
-  if (part.type === 'raw' && tag && isUnknown(tag)) part.type = 'text';
-  part.children?.forEach(showPlaceholders);
-}
-
-function isUnknown(tag: string): boolean {
-  return (
-    tag.includes('-') ||
-    document.createElement(tag) instanceof HTMLUnknownElement
-  );
 }

@@ -60,7 +60,10 @@ function UnknownFile(props: { artifact: Artifact }) {
   const { data, error } = useArtifactText(artifact);
   const isLoading = data === undefined && !error;
   const isText =
-    data && !CONTROL_CHARACTER.test(data.text.replaceAll(ESCAPE, ''));
+    data &&
+    !CONTROL_CHARACTER.test(
+      withoutTerminalCodes(data.text).replaceAll(ESCAPE, ''),
+    );
   return isText || isLoading ? (
     <StoredText {...props} errorTitle={t('workload.artifacts.viewFailed')}>
       {text => <LongText isCode text={withoutTerminalCodes(text)} />}

@@ -5,6 +5,7 @@ import {
   type LogRecord,
   readRecord,
   readSpans,
+  shortenLine,
   splitAtMatches,
 } from './logRecord';
 import { toneColor, toneTint } from '../../shared/theme/toneColors';
@@ -12,8 +13,6 @@ import { useText } from '../../shared/hooks/useText';
 
 /** The smallest size that WCAG allows for a link, which each line's number is. */
 export const LINE_HEIGHT = 24;
-/** Longer lines are slow to render, so they are truncated. The download has them in full. */
-const MAX_SHOWN = 5_000;
 
 const useStyles = makeStyles(theme => ({
   line: {
@@ -76,7 +75,7 @@ export const LogLine = memo(
     const classes = useStyles();
     const theme = useTheme();
     const record = readRecord(text);
-    const spans = record ? [] : readSpans(text.slice(0, MAX_SHOWN));
+    const spans = record ? [] : readSpans(shortenLine(text));
     return (
       <div className={`${classes.line} ${chosen ? classes.chosen : ''}`}>
         {lineUrl && (
@@ -104,7 +103,6 @@ export const LogLine = memo(
               <HighlightedText text={span.text} search={search} />
             </span>
           ))}
-          {!record && text.length > MAX_SHOWN && '…'}
         </div>
       </div>
     );

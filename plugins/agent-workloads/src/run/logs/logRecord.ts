@@ -60,6 +60,16 @@ function getLevelTone(level = ''): Tone | undefined {
   return /^warn/i.test(level) ? 'waiting' : undefined;
 }
 
+/** Longer lines are slow to render. The download has more of them. */
+const MAX_SHOWN = 5_000;
+
+/** Both ends of a long line. */
+export function shortenLine(line: string): string {
+  return line.length > MAX_SHOWN
+    ? `${line.slice(0, MAX_SHOWN / 2)} … ${line.slice(-MAX_SHOWN / 2)}`
+    : line;
+}
+
 /** Maps ANSI colors to the closest tones. */
 const TONES: Record<string, Tone> = {
   1: 'failed',

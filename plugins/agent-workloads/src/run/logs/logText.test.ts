@@ -1,3 +1,5 @@
+import fc from 'fast-check';
+import { readSpans, shortenLine } from './logRecord';
 import {
   addText,
   flushLastLine,
@@ -20,17 +22,18 @@ it('joins lines that arrive in parts', () => {
 });
 
 it.each([
-  ['a progress bar', ['  0 %\r 50 %\r100 %\r\ndone\n'], ['100 %', 'done']],
+  ['a progress bar', ['  0 %\r 50 %\r100 %\r\ndone\n'], ['… 100 %', 'done']],
   [
     'one that arrives in parts',
     ['  0 %\r', ' 50 %', '\r100 %\r', '\n'],
-    ['100 %'],
+    ['… 100 %'],
   ],
   [
     'colours',
     ['\u001b[31m1/2\u001b[0m\r\u001b[32m2/2\u001b[0m\n'],
-    ['\u001b[32m2/2\u001b[0m'],
+    ['… \u001b[32m2/2\u001b[0m'],
   ],
+  ['a line before a last code', ['done\r\u001b[0m\n'], ['done']],
   ['Windows line ends', ['a\r\n\r\nb\r\n'], ['a', '', 'b']],
 ])('shows the last state of %s', (_, parts, lines) => {
   expect(
@@ -79,4 +82,32 @@ it('keeps a pinned line with its number, and drops the newest lines instead', ()
   expect(log.blocks.map(({ first }) => first)).toEqual([600, 700, 800, 900]);
   expect(log.blocks[1]?.lines[50]).toBe('750');
   expect(addText(log, 'later\n', 300, 750)).toBe(log);
+});
+
+it('shows the end of every line, and its start or a marker', () => {
+  const noise = fc.string({
+    unit: fc.constantFrom(
+      '\r',
+      '\u001b]8;;a',
+      '\u001b\\',
+      '\u001b[2K',
+      'x'.repeat(3000),
+    ),
+  });
+  fc.assert(
+    fc.property(fc.array(noise), noises => {
+      const log = noises
+        .flatMap(text => [`start ${text}`, ' end\n'])
+        .reduce((before, text) => addText(before, text), NO_LOG);
+      const shown = getLines(log).map(line =>
+        readSpans(shortenLine(line))
+          .map(({ text }) => text)
+          .join(''),
+      );
+      expect(shown).toEqual(
+        noises.map(() => expect.stringMatching(/^(start|…) .* end$/)),
+      );
+    }),
+    { seed: 1, numRuns: 100 },
+  );
 });

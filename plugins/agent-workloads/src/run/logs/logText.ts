@@ -1,3 +1,5 @@
+import { withoutTerminalCodes } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+
 /** Lines per block. Pages render whole blocks. */
 const BLOCK_LINES = 100;
 const MAX_LINES = 100_000;
@@ -34,7 +36,7 @@ export function addText(
   if (log.isFull) return log;
   const parts = (log.open + text).split(/\r?\n/);
   // The next part can begin with the end of this line.
-  const open = (parts.pop() ?? '').replace(/^.*\r(?=.)/s, '');
+  const open = (parts.pop() ?? '').replace(/^.*(?=\r)/s, applyCarriageReturns);
   const lines = parts.map(applyCarriageReturns);
   const blocks = [...log.blocks];
   const last = blocks.at(-1);
@@ -74,9 +76,14 @@ export function addText(
   };
 }
 
-/** A progress bar goes back to the start of its line and writes it again. People need its last state. */
+/** A progress bar goes back to the start of its line and writes it again. Shows its last state, and marks that there were others. */
 function applyCarriageReturns(line: string): string {
-  return line.split('\r').filter(Boolean).pop() ?? '';
+  if (!line.includes('\r')) return line;
+  const states = line
+    .split('\r')
+    .filter(state => withoutTerminalCodes(state).trim());
+  const last = states.pop() ?? '';
+  return states.length > 0 ? `… ${last}` : last;
 }
 
 /** Adds the end of a log whose last line has no newline. */
