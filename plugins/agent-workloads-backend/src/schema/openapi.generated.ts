@@ -4887,7 +4887,7 @@ export const spec = {
           "Emergency stops"
         ],
         "summary": "Create an emergency stop",
-        "description": "Terminates the runs of one pipeline, one environment or all environments. Runs that only wait at a gate keep waiting. Once the call returns, Backstage starts and approves nothing in that scope until the stop is released. Workflows started directly in Argo are neither blocked nor terminated. If the scope is already stopped, returns the existing stop.",
+        "description": "Terminates the runs of one pipeline, one environment or all environments. Runs that only wait at a gate without a `duration` keep waiting. Once the call returns, Backstage starts and approves nothing in that scope until the stop is released. Workflows started directly in Argo are neither blocked nor terminated. If the scope is already stopped, returns the existing stop.",
         "requestBody": {
           "required": true,
           "content": {
@@ -6554,7 +6554,7 @@ export const spec = {
           },
           "threshold": {
             "type": "string",
-            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
+            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
           },
           "opaPolicy": {
             "type": "string",
@@ -7809,7 +7809,7 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "Warnings about the software templates that the actions would run, such as a value that the template's form would not show."
+            "description": "Warnings about the software templates that the actions would run, such as a value that the template's form would not show, and about the steps of a template that requests this approval."
           },
           "context": {
             "$ref": "#/components/schemas/GateContext"
@@ -8438,6 +8438,15 @@ export const spec = {
               "readsWholeOutput": {
                 "type": "boolean",
                 "description": "True if the requesting software template passes on the whole output of its approval step, instead of reading individual actions from it. Approvers then see a warning that the template may ignore their edits and exclusions."
+              },
+              "stepWarnings": {
+                "type": "array",
+                "maxItems": 20,
+                "items": {
+                  "type": "string",
+                  "maxLength": 1024
+                },
+                "description": "Warnings about steps of the requesting software template that may ignore a denial, an exclusion or an edit. Approvers see them at the gate."
               }
             }
           }
@@ -8598,7 +8607,7 @@ export const spec = {
               },
               "isHeld": {
                 "type": "boolean",
-                "description": "True while the request is on hold, so the client must wait even if it is approved. This happens when an emergency stop covers it or the backend can't check for stops. After the stop is released, it stays true while the policy denies the approval or is unavailable. Meanwhile, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty."
+                "description": "True while the request is on hold, so the client must wait even if it is approved. This happens when an emergency stop covers it or the backend can't check for stops. After the stop is released, it stays true while the policy denies the approval, asks a person about an auto-approval or is unavailable, and if the pipeline or environment was removed. Meanwhile, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty."
               },
               "metadata": {
                 "type": "object",
@@ -9203,7 +9212,7 @@ export const spec = {
           },
           "rules": {
             "type": "array",
-            "description": "The outcomes and decision times of gates, grouped by the first reason that the policy gave for its verdict, such as low confidence. The largest group comes first.",
+            "description": "The outcomes and decision times of gates, grouped by the first reason that the policy gave for its verdict, such as low confidence. Gates that ended without a verdict, as under an emergency stop, are grouped as `no-verdict`. The largest group comes first.",
             "items": {
               "$ref": "#/components/schemas/GateStatistics"
             }
@@ -9730,7 +9739,7 @@ export const spec = {
               },
               "notes": {
                 "type": "array",
-                "description": "Flaws in the sample proposal that its author should fix, but that don't prevent an approval.",
+                "description": "Remarks that don't change the verdict, such as flaws in the sample proposal that its author should fix.",
                 "items": {
                   "type": "string"
                 }
@@ -10812,7 +10821,7 @@ export const spec = {
           },
           "autoApproveThreshold": {
             "type": "string",
-            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
+            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
           },
           "opaPolicy": {
             "type": "string",
@@ -11197,7 +11206,7 @@ export const spec = {
       },
       "EmergencyStop": {
         "type": "object",
-        "description": "An emergency stop, which terminates running work in one pipeline, one environment or everywhere, and blocks launches, approvals and actions there until it is released. Runs that only wait at a gate keep waiting. Runs started directly in Argo keep running, but their gates cannot be approved.",
+        "description": "An emergency stop, which terminates running work in one pipeline, one environment or everywhere, and blocks launches, approvals and actions there until it is released. Runs that only wait at a gate without a `duration` keep waiting. Runs started directly in Argo keep running, but their gates cannot be approved.",
         "required": [
           "id",
           "scope",

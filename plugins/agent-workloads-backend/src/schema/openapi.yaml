@@ -1349,7 +1349,7 @@ paths:
       operationId: createEmergencyStop
       tags: [Emergency stops]
       summary: Create an emergency stop
-      description: Terminates the runs of one pipeline, one environment or all environments. Runs that only wait at a gate keep waiting. Once the call returns, Backstage starts and approves nothing in that scope until the stop is released. Workflows started directly in Argo are neither blocked nor terminated. If the scope is already stopped, returns the existing stop.
+      description: Terminates the runs of one pipeline, one environment or all environments. Runs that only wait at a gate without a `duration` keep waiting. Once the call returns, Backstage starts and approves nothing in that scope until the stop is released. Workflows started directly in Argo are neither blocked nor terminated. If the scope is already stopped, returns the existing stop.
       requestBody:
         required: true
         content:
@@ -1822,7 +1822,7 @@ components:
         allowSelfApproval: { type: boolean, description: "Whether the requester may approve their own run. It takes effect only if app-config allows it, and the pipeline neither forbids it nor has a `targetParameter`." }
         onTimeout: { type: string, description: "What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting until the time limit of the run, which allows 7 days at gates by default (`agentWorkloads.reconciler.longestHoldSeconds`). `Escalate`: those in `escalateTo` can decide too, until a second deadline. A launch with `Escalate` needs `escalateTo`.", enum: [Reject, Hold, Escalate] }
         escalateTo: { type: array, maxItems: 16, description: 'The entity refs of the users and groups who can also decide after the first deadline, if `onTimeout` is `Escalate`.', items: { type: string, maxLength: 253 } }
-        threshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
+        threshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
         opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%." }
     GateTerms:
       description: "The approval settings in effect at a gate: the strictest combination of app-config, the pipeline and the workload's spec."
@@ -2188,7 +2188,7 @@ components:
         confidenceBasis: { type: string, enum: [completeness], description: "Set to `completeness` if the agent's `confidence` values measure how complete its collected data is, and not how sure it is. It changes how the UI labels them." }
         incomplete: { type: string, description: 'What the agent left unfinished if it stopped early, for example because it ran out of budget. Such a proposal is never auto-approved.' }
         questions: { type: array, description: The questions that an approver must answer in order to approve., items: { $ref: '#/components/schemas/Question' } }
-        warnings: { type: array, items: { type: string }, description: "Warnings about the software templates that the actions would run, such as a value that the template's form would not show." }
+        warnings: { type: array, items: { type: string }, description: "Warnings about the software templates that the actions would run, such as a value that the template's form would not show, and about the steps of a template that requests this approval." }
         context: { $ref: '#/components/schemas/GateContext' }
         mayContinue: { type: boolean, description: 'True if approved actions that the backend runs itself, such as software templates, are paused, for example after a restart or a failure, and the caller may resume them with `continueActions`.' }
         actions:
@@ -2358,6 +2358,7 @@ components:
             parameters: { type: object, additionalProperties: true, description: The values that the user entered in the template's form. }
             requiredActions: { type: array, maxItems: 1000, items: { type: string, maxLength: 128 }, description: "The IDs of the actions that the requesting software template can carry out only exactly as proposed. Approvers can't exclude or edit them." }
             readsWholeOutput: { type: boolean, description: 'True if the requesting software template passes on the whole output of its approval step, instead of reading individual actions from it. Approvers then see a warning that the template may ignore their edits and exclusions.' }
+            stepWarnings: { type: array, maxItems: 20, items: { type: string, maxLength: 1024 }, description: 'Warnings about steps of the requesting software template that may ignore a denial, an exclusion or an edit. Approvers see them at the gate.' }
     AskedApproval:
       type: object
       description: Identifies an approval request, and links to its page.
@@ -2405,7 +2406,7 @@ components:
             mayProceed: { type: boolean, description: 'True if the client may carry out its actions exactly as it proposed them. That requires that the request is approved, no action was edited, excluded or denied, `isStopped` and `isHeld` are false, and the backend has completed every action that it runs itself (those with `use`).' }
             isStopped: { type: boolean, description: 'True if somebody withdrew the request, or stopped or deleted the workload that represents it, so the client must not act on it. Deleting the workload has no effect if the backend has already run all approved actions itself.' }
             isEnded: { type: boolean, description: 'True once the request has finished, so that you can stop polling. False while it is undecided, while `isHeld` is true, and while the backend is still running one of its actions, even if the request was stopped.' }
-            isHeld: { type: boolean, description: "True while the request is on hold, so the client must wait even if it is approved. This happens when an emergency stop covers it or the backend can't check for stops. After the stop is released, it stays true while the policy denies the approval or is unavailable. Meanwhile, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty." }
+            isHeld: { type: boolean, description: "True while the request is on hold, so the client must wait even if it is approved. This happens when an emergency stop covers it or the backend can't check for stops. After the stop is released, it stays true while the policy denies the approval, asks a person about an auto-approval or is unavailable, and if the pipeline or environment was removed. Meanwhile, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty." }
             metadata: { type: object, additionalProperties: true, description: "The client's own `metadata` from the request, returned unchanged." }
             policyReasons: { type: array, items: { type: string }, description: "Why the policy denies the request, individual actions or the approvers' changes. While `state` is `Waiting`, it also says why the request wasn't auto-approved." }
             excluded: { type: array, items: { type: string }, description: The IDs of the actions that approvers excluded from an approval or that the policy denied. }
@@ -2578,7 +2579,7 @@ components:
         all: { $ref: '#/components/schemas/GateStatistics' }
         pipelines: { type: array, description: 'The statistics for each pipeline, largest group first.', items: { $ref: '#/components/schemas/GateStatistics' } }
         approvers: { type: array, description: 'The statistics for each list of configured approvers, largest group first.', items: { $ref: '#/components/schemas/GateStatistics' } }
-        rules: { type: array, description: 'The outcomes and decision times of gates, grouped by the first reason that the policy gave for its verdict, such as low confidence. The largest group comes first.', items: { $ref: '#/components/schemas/GateStatistics' } }
+        rules: { type: array, description: 'The outcomes and decision times of gates, grouped by the first reason that the policy gave for its verdict, such as low confidence. Gates that ended without a verdict, as under an emergency stop, are grouped as `no-verdict`. The largest group comes first.', items: { $ref: '#/components/schemas/GateStatistics' } }
     LongestWait:
       type: object
       description: The gate that waited longest for a decision by approvers.
@@ -2750,7 +2751,7 @@ components:
                   code: { type: string, description: "A machine-readable identifier of the policy's reason, such as `action-confidence-low`." }
                   message: { type: string, description: "The policy's reason, as text for display." }
                   wouldPass: { type: string, description: "The policy's hint about what would have to change for an auto-approval, such as a higher confidence, as text for display." }
-            notes: { type: array, description: "Flaws in the sample proposal that its author should fix, but that don't prevent an approval.", items: { type: string } }
+            notes: { type: array, description: "Remarks that don't change the verdict, such as flaws in the sample proposal that its author should fix.", items: { type: string } }
     GateLink:
       type: object
       description: Identifies a past gate of the same pipeline, so that a client can link to it.
@@ -3037,7 +3038,7 @@ components:
             name: { type: string, maxLength: 253, description: The name of the pipeline's WorkflowTemplate or ClusterWorkflowTemplate. }
             kind: { type: string, enum: [WorkflowTemplate, ClusterWorkflowTemplate], description: Whether the pipeline is a namespaced or a cluster-wide Argo template. }
         parameters: { type: object, maxProperties: 64, additionalProperties: { type: string, maxLength: 32768 }, description: "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted." }
-        autoApproveThreshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
+        autoApproveThreshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
         opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%. A floor can enforce `strict`." }
         approval: { $ref: '#/components/schemas/ApprovalRules' }
         timeouts:
@@ -3149,7 +3150,7 @@ components:
         reason: { type: string, minLength: 1, maxLength: 500, description: Why the emergency stop is needed. It is shown to affected users. }
     EmergencyStop:
       type: object
-      description: 'An emergency stop, which terminates running work in one pipeline, one environment or everywhere, and blocks launches, approvals and actions there until it is released. Runs that only wait at a gate keep waiting. Runs started directly in Argo keep running, but their gates cannot be approved.'
+      description: 'An emergency stop, which terminates running work in one pipeline, one environment or everywhere, and blocks launches, approvals and actions there until it is released. Runs that only wait at a gate without a `duration` keep waiting. Runs started directly in Argo keep running, but their gates cannot be approved.'
       required: [id, scope, reason, by, at, state, notStopped, canRelease]
       properties:
         id: { type: string, description: 'The ID of the stop, for use in the routes under `/emergency-stops/{id}`.' }

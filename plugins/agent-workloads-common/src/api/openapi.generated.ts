@@ -1555,7 +1555,7 @@ export interface paths {
         put?: never;
         /**
          * Create an emergency stop
-         * @description Terminates the runs of one pipeline, one environment or all environments. Runs that only wait at a gate keep waiting. Once the call returns, Backstage starts and approves nothing in that scope until the stop is released. Workflows started directly in Argo are neither blocked nor terminated. If the scope is already stopped, returns the existing stop.
+         * @description Terminates the runs of one pipeline, one environment or all environments. Runs that only wait at a gate without a `duration` keep waiting. Once the call returns, Backstage starts and approves nothing in that scope until the stop is released. Workflows started directly in Argo are neither blocked nor terminated. If the scope is already stopped, returns the existing stop.
          */
         post: operations["createEmergencyStop"];
         delete?: never;
@@ -2188,7 +2188,7 @@ export interface components {
             onTimeout?: "Reject" | "Hold" | "Escalate";
             /** @description The entity refs of the users and groups who can also decide after the first deadline, if `onTimeout` is `Escalate`. */
             escalateTo?: string[];
-            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. */
+            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. */
             threshold?: string;
             /**
              * @description How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%.
@@ -2700,7 +2700,7 @@ export interface components {
             incomplete?: string;
             /** @description The questions that an approver must answer in order to approve. */
             questions: components["schemas"]["Question"][];
-            /** @description Warnings about the software templates that the actions would run, such as a value that the template's form would not show. */
+            /** @description Warnings about the software templates that the actions would run, such as a value that the template's form would not show, and about the steps of a template that requests this approval. */
             warnings?: string[];
             context?: components["schemas"]["GateContext"];
             /** @description True if approved actions that the backend runs itself, such as software templates, are paused, for example after a restart or a failure, and the caller may resume them with `continueActions`. */
@@ -2950,6 +2950,8 @@ export interface components {
                 requiredActions?: string[];
                 /** @description True if the requesting software template passes on the whole output of its approval step, instead of reading individual actions from it. Approvers then see a warning that the template may ignore their edits and exclusions. */
                 readsWholeOutput?: boolean;
+                /** @description Warnings about steps of the requesting software template that may ignore a denial, an exclusion or an edit. Approvers see them at the gate. */
+                stepWarnings?: string[];
             } | null;
         };
         /** @description Identifies an approval request, and links to its page. */
@@ -3000,7 +3002,7 @@ export interface components {
             isStopped: boolean;
             /** @description True once the request has finished, so that you can stop polling. False while it is undecided, while `isHeld` is true, and while the backend is still running one of its actions, even if the request was stopped. */
             isEnded: boolean;
-            /** @description True while the request is on hold, so the client must wait even if it is approved. This happens when an emergency stop covers it or the backend can't check for stops. After the stop is released, it stays true while the policy denies the approval or is unavailable. Meanwhile, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty. */
+            /** @description True while the request is on hold, so the client must wait even if it is approved. This happens when an emergency stop covers it or the backend can't check for stops. After the stop is released, it stays true while the policy denies the approval, asks a person about an auto-approval or is unavailable, and if the pipeline or environment was removed. Meanwhile, `message` gives the reason, `state` is unchanged, `mayProceed` and `isEnded` are false, and `actions` and `answers` are empty. */
             isHeld?: boolean;
             /** @description The client's own `metadata` from the request, returned unchanged. */
             metadata?: {
@@ -3233,7 +3235,7 @@ export interface components {
             pipelines: components["schemas"]["GateStatistics"][];
             /** @description The statistics for each list of configured approvers, largest group first. */
             approvers: components["schemas"]["GateStatistics"][];
-            /** @description The outcomes and decision times of gates, grouped by the first reason that the policy gave for its verdict, such as low confidence. The largest group comes first. */
+            /** @description The outcomes and decision times of gates, grouped by the first reason that the policy gave for its verdict, such as low confidence. Gates that ended without a verdict, as under an emergency stop, are grouped as `no-verdict`. The largest group comes first. */
             rules: components["schemas"]["GateStatistics"][];
         };
         /** @description The gate that waited longest for a decision by approvers. */
@@ -3425,7 +3427,7 @@ export interface components {
                     /** @description The policy's hint about what would have to change for an auto-approval, such as a higher confidence, as text for display. */
                     wouldPass?: string;
                 }[];
-                /** @description Flaws in the sample proposal that its author should fix, but that don't prevent an approval. */
+                /** @description Remarks that don't change the verdict, such as flaws in the sample proposal that its author should fix. */
                 notes?: string[];
             };
         };
@@ -3822,7 +3824,7 @@ export interface components {
             parameters?: {
                 [key: string]: string;
             };
-            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. */
+            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. */
             autoApproveThreshold?: string;
             /**
              * @description How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%. A floor can enforce `strict`.
@@ -3980,7 +3982,7 @@ export interface components {
             /** @description Why the emergency stop is needed. It is shown to affected users. */
             reason: string;
         };
-        /** @description An emergency stop, which terminates running work in one pipeline, one environment or everywhere, and blocks launches, approvals and actions there until it is released. Runs that only wait at a gate keep waiting. Runs started directly in Argo keep running, but their gates cannot be approved. */
+        /** @description An emergency stop, which terminates running work in one pipeline, one environment or everywhere, and blocks launches, approvals and actions there until it is released. Runs that only wait at a gate without a `duration` keep waiting. Runs started directly in Argo keep running, but their gates cannot be approved. */
         EmergencyStop: {
             /** @description The ID of the stop, for use in the routes under `/emergency-stops/{id}`. */
             id: string;

@@ -16,11 +16,12 @@ const APPLY_PIPELINE_HINT =
 export function buildRequestParameters(
   pipeline: WorkflowTemplate,
   {
-    request: { origin, files },
+    request,
     proposal,
     digest,
   }: { request: ApprovalRequest; proposal: Proposal; digest: string },
 ): Record<string, string> {
+  const { origin, files } = request;
   const userParameters = listUserParameters(pipeline);
   const { name } = pipeline.metadata;
   if (userParameters.includes(REQUEST_PARAMETERS.digest))
@@ -39,6 +40,19 @@ export function buildRequestParameters(
   // Splits by code point, because half a surrogate pair is not valid text.
   const characters = [...JSON.stringify({ ...origin, proposal })];
   const count = Math.ceil(characters.length / PART_LENGTH);
+  if (count > MAX_PARTS && origin?.stepWarnings) {
+    // Warnings are no reason to refuse a request. The task's log has them too, and the gate shows a general one.
+    const shorter = {
+      ...origin,
+      stepWarnings: undefined,
+      readsWholeOutput: true,
+    };
+    return buildRequestParameters(pipeline, {
+      request: { ...request, origin: shorter },
+      proposal,
+      digest,
+    });
+  }
   if (count > MAX_PARTS)
     throw new InputError(
       `The request has ${

@@ -198,10 +198,10 @@ describe('required actions', () => {
     const { dossier, approve } = await openGate({ requiredActions: ['1'] });
     expect(dossier.actions[0].isRequired).toBe(true);
     expect(dossier.actions[1].isRequired).toBeUndefined();
-    await approve({ excluded: ['1'] }).expect(400, /No step of the template/);
+    await approve({ excluded: ['1'] }).expect(400, /run it as proposed/);
     await approve({ edited: { 1: { days: 1 } } }).expect(
       400,
-      /No step of the template/,
+      /run it as proposed/,
     );
     await approve({ excluded: ['2'] }).expect(201);
   });
@@ -211,9 +211,15 @@ describe('required actions', () => {
     expect(dossier.warnings).toEqual([expect.stringContaining('as a whole')]);
   });
 
+  it('come with warnings about its steps, which the gate shows', async () => {
+    const stepWarnings = ['The step expose still runs'];
+    const { dossier } = await openGate({ stepWarnings });
+    expect(dossier.warnings).toEqual(stepWarnings);
+  });
+
   it('do not make the repeated call of a task from 0.3.0 another one', async () => {
     await ask({ origin: { task: 't' } }).set('Idempotency-Key', 'k');
-    const origin = { task: 't', requiredActions: ['1'] };
+    const origin = { task: 't', requiredActions: ['1'], stepWarnings: ['x'] };
     expect(
       (await ask({ origin }).set('Idempotency-Key', 'k')).body,
     ).toMatchObject({ isNew: false });

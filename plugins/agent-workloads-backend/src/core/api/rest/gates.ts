@@ -10,7 +10,7 @@ import {
 import type { Router } from 'express';
 import type { Dossier } from '../../domain/gate/dossier';
 import type { RequestContent } from '../../domain/request/requestContent';
-import { WHOLE_OUTPUT_WARNING } from '../../domain/request/requiredActions';
+import { listOriginWarnings } from '../../domain/request/requiredActions';
 import { findActionDescriptor } from '../../domain/actions/actionDescriptors';
 import {
   findCurrentAction,
@@ -138,9 +138,11 @@ function toDossierContent(
     questions = [],
   } = proposal ?? {};
   const required = new Set(request?.requiredActions);
-  const warnings = request?.readsWholeOutput
-    ? [...(dossier.warnings ?? []), WHOLE_OUTPUT_WARNING]
-    : dossier.warnings;
+  const originWarnings = request ? listOriginWarnings(request) : [];
+  const warnings =
+    originWarnings.length > 0
+      ? [...(dossier.warnings ?? []), ...originWarnings]
+      : dossier.warnings;
   return {
     isReadable: proposal !== undefined,
     ...(summary !== undefined && { summary }),

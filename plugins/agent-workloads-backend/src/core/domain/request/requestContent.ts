@@ -25,6 +25,8 @@ export interface RequestContent {
   requiredActions?: string[];
   /** True if it is unknown whether the template follows a partial approval. */
   readsWholeOutput?: true;
+  /** Which steps of the template may ignore a partial approval. */
+  stepWarnings?: string[];
 }
 
 type Origin = Partial<
@@ -108,7 +110,13 @@ export function parseChunkedRequest(text: string): RequestContent {
 function toRequestContent(
   proposal: string,
   files: ReadonlyArray<[string, Buffer]>,
-  { template = '', parameters = {}, requiredActions, readsWholeOutput }: Origin,
+  {
+    template = '',
+    parameters = {},
+    requiredActions,
+    readsWholeOutput,
+    stepWarnings,
+  }: Origin,
 ): RequestContent {
   return {
     proposal,
@@ -121,6 +129,9 @@ function toRequestContent(
       requiredActions: requiredActions.map(String),
     }),
     ...(readsWholeOutput === true && { readsWholeOutput }),
+    ...(Array.isArray(stepWarnings) && {
+      stepWarnings: stepWarnings.map(String),
+    }),
   };
 }
 

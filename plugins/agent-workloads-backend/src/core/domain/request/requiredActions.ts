@@ -1,9 +1,20 @@
 import type { Selection } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Proposal } from '../contract/proposal';
 import { canonicalJson } from '../digest';
+import type { RequestContent } from './requestContent';
 
-export const WHOLE_OUTPUT_WARNING =
+const WHOLE_OUTPUT_WARNING =
   "The template reads the approval as a whole, so Backstage can't check that it skips an excluded or denied action, or uses your edits";
+
+/** What approvers should know about the template that asks. */
+export function listOriginWarnings({
+  readsWholeOutput,
+  stepWarnings = [],
+}: RequestContent): string[] {
+  return readsWholeOutput
+    ? [WHOLE_OUTPUT_WARNING, ...stepWarnings]
+    : stepWarnings;
+}
 
 /** Says why a template couldn't follow this selection. Undefined if it can. */
 export function findRequiredActionProblem(
@@ -21,6 +32,6 @@ export function findRequiredActionProblem(
   );
   return (
     changed &&
-    `The action ${changed.id} can't be excluded or edited. No step of the template checks whether it was approved, so it would run anyway. Approve it, send the request back, or reject`
+    `The action ${changed.id} can't be excluded or edited. The template can only run it as proposed. Approve it, send the request back, or reject`
   );
 }
