@@ -2,7 +2,6 @@ import { useState } from 'react';
 import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
 import {
-  errorCause,
   isFinalPhase,
   taskPath,
   type WorkloadDetail,
@@ -36,6 +35,7 @@ import { StatusLabel } from '../../shared/components/StatusLabel';
 import { useText } from '../../shared/hooks/useText';
 import { WhenInView } from '../../shared/components/WhenInView';
 import { useApprovedGates } from './useApprovedGates';
+import { ResultMessage } from '../context/ResultMessage';
 
 /** A proposal can have a thousand actions, so the rest is collapsed. */
 const INITIAL_COUNT = 10;
@@ -183,7 +183,11 @@ function OutcomeItem({ outcome }: { outcome: Outcome }) {
             })}
           </Muted>
         )}
-        {message && <Muted dir="auto">{errorCause(message) ?? message}</Muted>}
+        {message && (
+          <Muted as="div">
+            <ResultMessage text={message} />
+          </Muted>
+        )}
         {outcome.url && (
           <Link to={outcome.url} underline="always" noTrack>
             {outcome.url}

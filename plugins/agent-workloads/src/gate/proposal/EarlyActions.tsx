@@ -1,6 +1,5 @@
 import { Link } from '@backstage/core-components';
 import {
-  errorCause,
   type GateView,
   taskPath,
   withoutTerminalCodes,
@@ -20,6 +19,7 @@ import {
   mustStayVisible,
   needsReview,
 } from './proposal';
+import { ResultMessage } from '../context/ResultMessage';
 
 /** A proposal can have a thousand actions, so the rest is collapsed. */
 const INITIAL_COUNT = 10;
@@ -77,7 +77,7 @@ function List({ actions }: { actions: readonly EvaluatedAction[] }) {
             <ButtonRow gap={12}>
               <EarlyState action={action} />
               <span dir="auto">{action.title}</span>
-              {text && <span dir="auto">{errorCause(text) ?? text}</span>}
+              {text && <ResultMessage text={text} />}
               {task && (
                 <Link to={taskPath(task)} underline="always">
                   {t('gate.portal.task')}
