@@ -173,7 +173,6 @@ it('goes on at once if the policy approves', async () => {
         template: expect.any(String),
         parameters: { size: 'large' },
         requiredActions: ['create'],
-        readsWholeOutput: false,
       },
     },
   ]);
@@ -289,63 +288,231 @@ it('refuses an approval of something else', async () => {
 });
 
 describe('a partial approval', () => {
-  const [create, tell] = INPUT.actions;
-
-  it.each([
-    ['denied or excluded', [tell]],
-    ['edited', [{ ...create, isEdited: true }, tell]],
-  ])('fails if no step refers to the %s action', async (change, actions) => {
-    aPortal({ ...APPROVED, actions });
-    const { error, outputs } = await run();
-    expect(error?.message).toContain(`“Create it” was ${change}`);
-    expect(error?.message).toContain('`steps.approval.output.actions.create`');
-    expect(outputs).toEqual({});
-  });
-
-  const CREATE = 'steps.approval.output.actions.create';
+  const [, tell] = INPUT.actions;
+  const fixed = {
+    id: 'create',
+    title: 'Create it',
+    parameters: { amount: 240, days: 30 },
+  };
+  const editable = {
+    ...fixed,
+    schema: {
+      properties: { amount: { type: 'number' }, days: { type: 'number' } },
+    },
+  };
+  const ACTIONS = 'steps.approval.output.actions';
+  const CREATE = `${ACTIONS}.create`;
   const AMOUNT = `${CREATE}.parameters.amount`;
-  const GUARD = `\${{ ${CREATE} }}`;
-  const EDITED = [{ ...create, isEdited: true }, tell];
-  const reading = (text: string) => ({ input: { value: `\${{ ${text} }}` } });
+  const DAYS = `${CREATE}.parameters.days`;
+  const code = (text: string) => `\${{ ${text} }}`;
+  const when = (text: string) => ({ if: code(text) });
+  const reading = (...texts: string[]) => ({
+    input: { values: texts.map(code) },
+  });
+  const GUARDED = when(CREATE);
 
-  it.each<[object, unknown[], string | undefined, string[]]>([
-    [reading(AMOUNT), [tell], `add \`if: ${GUARD}\``, ['create']],
-    [{ ...reading(AMOUNT), if: GUARD }, [tell], undefined, []],
-    [reading(`${AMOUNT} | default(0)`), [tell], undefined, []],
-    [reading(`${AMOUNT} or 0`), [tell], undefined, []],
-    [reading(`${AMOUNT} if ${CREATE} else 0`), [tell], undefined, []],
-    [reading(CREATE), [tell], undefined, []],
-    [{ if: GUARD }, EDITED, 'would ignore the edit', []],
-    [reading(`1 if ${CREATE} else 0`), EDITED, 'would ignore the edit', []],
-    [{ ...reading(AMOUNT), if: GUARD }, EDITED, undefined, []],
-    [reading(CREATE), EDITED, undefined, []],
+  /** The steps get the IDs s0, s1 and so on. */
+  async function decide(later: object[], proposed: object, approved?: object) {
+    const found = aPortal();
+    // A waiting task with a `failure()` step tries to cancel itself.
+    server.use(rest.post('*/cancel', (_req, res, ctx) => res(ctx.status(403))));
+    const actions = [proposed, { ...tell }];
+    found.proposal = { confidence: 1, actions };
+    const steps = [
+      ...STEPS,
+      ...later.map((step, index) => ({ id: `s${index}`, ...step })),
+    ];
+    const scaffolder = taskWith({ EXPERIMENTAL_recovery: RETRYABLE, steps });
+    const options = { action: anAction({ scaffolder }), input: { actions } };
+    const { checkpoints } = await run(options);
+    found.approval = {
+      ...APPROVED,
+      actions: approved ? [approved, tell] : [tell],
+    };
+    const { error, log } = await run({ ...options, checkpoints });
+    const [request] = found.launches.values();
+    const { requiredActions, stepWarnings = [] } =
+      request?.origin as JsonObject;
+    return {
+      error: error?.message,
+      requiredActions,
+      gate: stepWarnings,
+      log: log.filter(line => line.startsWith('The step')),
+    };
+  }
+
+  it.each<[string, object[], string]>([
+    ['no step mentions it', [], 'only run it as proposed'],
+    [
+      'a step only prints its title',
+      [reading(`${CREATE}.title`)],
+      'only run it as proposed',
+    ],
+    [
+      'the guard is always true',
+      [{ if: `${code(CREATE)}\n` }],
+      'only run it as proposed',
+    ],
+    [
+      'a step only tests for the approval',
+      [when('steps.approval.output')],
+      'only run it as proposed',
+    ],
+    [
+      'one of two steps has no guard',
+      [GUARDED, reading(AMOUNT)],
+      's1 would still run',
+    ],
+    [
+      'a condition holds without it',
+      [when(`${AMOUNT} != 0`)],
+      's0 would still run',
+    ],
+    [
+      'another step loops over the actions',
+      [{ each: code(ACTIONS) }, reading(AMOUNT)],
+      's1 would still run',
+    ],
+    [
+      'only one of two values has a fallback',
+      [reading(AMOUNT, `${DAYS} or 1`)],
+      's0 would still run',
+    ],
+    [
+      'a loop reads it by its ID',
+      [{ each: ['create'], ...reading(`${ACTIONS}[each.value].parameters`) }],
+      's0 would still run',
+    ],
   ])(
-    'passes only if the step %j follows %j',
-    async (step, actions, problem, requiredActions) => {
-      const { launches } = aPortal({ ...APPROVED, actions });
-      const steps = [...STEPS, { id: 'last', ...step }];
-      const scaffolder = taskWith({ EXPERIMENTAL_recovery: RETRYABLE, steps });
-      const { error } = await run({ action: anAction({ scaffolder }) });
-      expect(error?.message ?? 'No error').toContain(problem ?? 'No error');
-      expect([...launches.values()]).toMatchObject([
-        { origin: { requiredActions } },
-      ]);
+    'fails after a denial if %s, but not after a full approval',
+    async (_, steps, problem) => {
+      expect(await decide(steps, fixed)).toMatchObject({
+        error: expect.stringContaining(problem),
+        requiredActions: ['create'],
+      });
+      expect((await decide(steps, fixed, fixed)).error).toBeUndefined();
     },
   );
 
-  it('passes with a warning if a step reads the whole output', async () => {
-    const { launches } = aPortal({ ...APPROVED, actions: [tell] });
-    const steps = [
-      ...STEPS,
-      { id: 'all', each: '${{ steps.approval.output.actions }}' },
-    ];
-    const scaffolder = taskWith({ EXPERIMENTAL_recovery: RETRYABLE, steps });
-    const { error, log } = await run({ action: anAction({ scaffolder }) });
-    expect(error).toBeUndefined();
-    expect(log.join()).toContain('The step all reads the whole output');
-    expect([...launches.values()]).toMatchObject([
-      { origin: { requiredActions: [], readsWholeOutput: true } },
-    ]);
+  it.each<[object, object]>([
+    [reading(AMOUNT, DAYS), editable],
+    [{ ...when(`${ACTIONS}.tell`), ...reading(AMOUNT) }, fixed],
+    [{ ...when('steps.create.output.ok'), ...reading(AMOUNT) }, fixed],
+  ])(
+    'warns that %j stops the task, if another choice could still work',
+    async (step, action) => {
+      expect(await decide([step], action)).toMatchObject({
+        error: expect.stringMatching(/s0 [wc]ould still run/),
+        requiredActions: [],
+        gate: expect.arrayContaining([expect.stringMatching(/stop.* step s0/)]),
+      });
+    },
+  );
+
+  it.each<[object[], string[]]>([
+    [[{ ...GUARDED, ...reading(AMOUNT) }], []],
+    [[GUARDED, when(`not ${CREATE}`)], []],
+    [[GUARDED, { ...when('steps.s0.output.id'), ...reading(AMOUNT) }], []],
+    [
+      [GUARDED, { ...when('parameters.size == "small"'), ...reading(AMOUNT) }],
+      [],
+    ],
+    [[{ each: code(`${CREATE}.parameters | default([])`) }], []],
+    [[{ each: [code(AMOUNT), 1] }], []],
+    [
+      [
+        {
+          each: ['create'],
+          ...when(`${ACTIONS}[each.value]`),
+          ...reading(AMOUNT),
+        },
+      ],
+      [],
+    ],
+    [[reading(`${AMOUNT} | default(0)`)], ['s0 still runs, with a fallback']],
+    [[GUARDED, reading(`${AMOUNT} or 0`)], ['s1 still runs, with a fallback']],
+    [[reading(`${AMOUNT} if ${CREATE} else 0`)], ['s0 still runs']],
+    [[reading(`${CREATE} is defined`, AMOUNT)], ['s0 still runs']],
+    [[reading(CREATE)], ['s0 still runs']],
+    [[GUARDED, when(`${CREATE} or parameters.size`)], ['s1 still runs']],
+    [
+      [GUARDED, { ...when('failure()'), ...reading(AMOUNT) }],
+      ['s1 may still run'],
+    ],
+    [
+      [{ each: code(ACTIONS), ...reading('each.value.parameters') }],
+      ['s0 reads the approved actions'],
+    ],
+    [[reading('steps | dump')], ['s0 reads the approved actions']],
+  ])(
+    'continues after a denial with %j, and warns: %j',
+    async (steps, texts) => {
+      const warnings = texts.map(text => expect.stringContaining(text));
+      expect(await decide(steps, fixed)).toEqual({
+        requiredActions: [],
+        gate: warnings,
+        log: warnings,
+      });
+    },
+  );
+
+  it('names a step whose guard has a syntax error', async () => {
+    const { gate, log } = await decide(
+      [GUARDED, when(`${CREATE} && true`)],
+      fixed,
+    );
+    expect(gate).toEqual([expect.stringMatching(/step s1 .*syntax error/)]);
+    expect(log).toEqual(gate);
+  });
+
+  it('sends no more warnings than the API accepts', async () => {
+    const { gate, log } = await decide(Array(25).fill(reading(CREATE)), fixed);
+    expect(gate).toHaveLength(20);
+    expect(gate).toContain(
+      "The task's log has 6 more warnings about its steps",
+    );
+    expect(log).toHaveLength(25);
+  });
+
+  const edited = {
+    ...editable,
+    parameters: { amount: 40, days: 30 },
+    isEdited: true,
+  };
+
+  it.each([{}, GUARDED, reading(`1 if ${CREATE} else 0`)])(
+    'fails after an edit that %j ignores',
+    async step => {
+      expect((await decide([step], editable, edited)).error).toContain(
+        'would ignore the edit',
+      );
+    },
+  );
+
+  it.each<[object[], string[]]>([
+    [[reading(AMOUNT, DAYS)], []],
+    [[reading(CREATE)], []],
+    [[reading(DAYS)], ["s0 doesn't read amount"]],
+    [
+      [reading(DAYS), reading(`${CREATE}.parameters`)],
+      ["s0 doesn't read amount"],
+    ],
+  ])('continues after an edit with %j, and warns: %j', async (steps, texts) => {
+    const guarded = steps.map(step => ({ ...step, ...GUARDED }));
+    const warnings = texts.map(text => expect.stringContaining(text));
+    expect(await decide(guarded, editable, edited)).toEqual({
+      requiredActions: [],
+      gate: warnings,
+      log: warnings,
+    });
+  });
+
+  it('needs no step for an action that the backend runs', async () => {
+    expect(await decide([], { ...fixed, use: 'shop:refund' })).toEqual({
+      requiredActions: [],
+      gate: [],
+      log: [],
+    });
   });
 });
 

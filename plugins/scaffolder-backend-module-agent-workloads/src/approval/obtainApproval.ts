@@ -29,13 +29,10 @@ import {
   type CatalogOptions,
   type BackendOptions,
 } from '../support';
-import {
-  findActionReferences,
-  type ActionReferences,
-} from './actionReferences';
 import { assertResumable } from './assertResumable';
-import { assertStepsFollow, warnAboutWholeOutput } from './assertStepsFollow';
+import { assertStepsFollow } from './assertStepsFollow';
 import { createDryRunApproval, type Approved } from './decision';
+import { describeLaterSteps, type LaterSteps } from './describeLaterSteps';
 import { escapeMarkdown } from './escapeMarkdown';
 import { CONFIDENCE, listAuthorWarnings, buildProposal } from './request';
 
@@ -152,13 +149,12 @@ async function createRequest(options: ApprovalOptions, ctx: Context) {
   );
   await assertResumable(ctx, spec, options);
   const { actions } = buildProposal(ctx.input);
-  const references = findActionReferences(spec.steps, ctx.step?.id, actions);
-  warnAboutWholeOutput(ctx, references);
+  const laterSteps = describeLaterSteps(ctx, spec, actions);
   const request = buildApprovalRequest(
     options,
     ctx,
     spec.parameters,
-    references,
+    laterSteps,
   );
   const requestOptions = await getRequestOptions(options, ctx);
   try {
@@ -202,7 +198,7 @@ function buildApprovalRequest(
   { defaults }: ApprovalOptions,
   { input, task, templateInfo }: Context,
   answers: JsonObject,
-  references?: ActionReferences,
+  laterSteps?: LaterSteps,
 ): ApprovalRequest {
   buildProposal(input);
   const { title, description, actions, questions, mode } = input;
@@ -225,18 +221,9 @@ function buildApprovalRequest(
       task: task.id,
       template: templateInfo?.entityRef ?? '',
       parameters: input.parameters ?? answers,
-      requiredActions: references && listUnchangeable(references),
-      readsWholeOutput: references && references.wholeOutputSteps.length > 0,
+      ...laterSteps,
     },
   };
-}
-
-/** The gate refuses both the exclusion and the edit of these actions. One without a schema can't be edited anyway. */
-function listUnchangeable({ required, unguarded }: ActionReferences): string[] {
-  const uneditable = unguarded
-    .map(({ action }) => action)
-    .filter(({ schema }) => !schema);
-  return [...required, ...uneditable].map(({ id }) => id);
 }
 
 async function getRequestOptions(options: ApprovalOptions, ctx: Context) {

@@ -17,15 +17,22 @@ export interface TaskReader {
 
 /** The steps that the task started with, before their expressions are rendered. */
 export async function readSteps(
+  reader: TaskReader,
+  ctx: Pick<ActionContext<{}>, 'task'>,
+): Promise<TaskStep[]> {
+  return (await readTaskSpec(reader, ctx)).steps;
+}
+
+export async function readTaskSpec(
   { auth, scaffolder }: TaskReader,
   { task }: Pick<ActionContext<{}>, 'task'>,
-): Promise<TaskStep[]> {
+): Promise<Task['spec']> {
   try {
     const { spec } = await scaffolder.getTask(
       { taskId: task.id },
       { credentials: await auth.getOwnServiceCredentials() },
     );
-    return spec.steps;
+    return spec;
   } catch (error) {
     // Retry may still continue the task, so the steps that handle a failure must not run yet.
     throw new UndecidedError(

@@ -1,0 +1,114 @@
+import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ActionLookup, StepPrediction } from './StepPredictor';
+
+/** What the later steps do if an action is denied or excluded. */
+export interface ExclusionVerdict {
+  /** The steps that would run without the parameters that they read. */
+  unguarded: StepPrediction[];
+  /** True if a step is skipped, tests for the action, has a fallback, or receives the remaining actions. */
+  isNoticed: boolean;
+  warnings: string[];
+}
+
+/** `without` is the prediction for a decision without the action, and `proposed` that for a full approval. */
+export function judgeExclusion(
+  { id, title }: ProposedAction,
+  without: readonly StepPrediction[],
+  proposed: readonly StepPrediction[],
+): ExclusionVerdict {
+  const isOwn = ({ path }: ActionLookup) => path[0] === id;
+  const related = without.filter(({ lookups }) => lookups.some(isOwn));
+  const isAnySkipped = related.some(
+    ({ runs, lookups }) =>
+      runs === 'no' &&
+      lookups
+        .filter(isOwn)
+        .some(lookup => lookup.property !== 'input' || isParameter(lookup)),
+  );
+  // A step with `if: not …` is meant to run without the action.
+  const isAlternative = ({ stepId }: StepPrediction) =>
+    isAnySkipped &&
+    proposed.every(step => step.stepId !== stepId || step.runs === 'no');
+  const running = related.filter(
+    step => step.runs !== 'no' && !isAlternative(step),
+  );
+  const receivers = without.filter(
+    step =>
+      receivesActions(step, proposed) &&
+      (!isAnySkipped || step.lookups.some(isComputed)),
+  );
+  return {
+    // Failing the approval would start a step with `failure()`, rather than prevent it.
+    unguarded: related.filter(
+      ({ runs, lookups }) =>
+        (runs === 'yes' || runs === 'maybe') &&
+        needsParameters(lookups.filter(isOwn)),
+    ),
+    isNoticed:
+      isAnySkipped ||
+      receivers.length > 0 ||
+      running.some(({ lookups }) => lookups.filter(isOwn).some(seesAbsence)),
+    warnings: [
+      ...running.map(({ stepId, runs, lookups }) => {
+        const hasFallback = lookups.some(
+          lookup => isOwn(lookup) && lookup.use === 'fallback',
+        );
+        return `The step ${stepId} ${
+          runs === 'yes' ? 'still runs' : 'may still run'
+        }${
+          hasFallback ? ', with a fallback value,' : ''
+        } if “${title}” is denied or excluded`;
+      }),
+      ...[...new Set(receivers.map(({ stepId }) => stepId))].map(
+        formatWholeWarning,
+      ),
+    ],
+  };
+}
+
+export function formatWholeWarning(stepId: string): string {
+  return `The step ${stepId} reads the approved actions as a whole, so Backstage can't check that the template skips a denied or excluded action, or uses an edit`;
+}
+
+const isParameter = ({ path }: ActionLookup): boolean =>
+  path[1] === 'parameters';
+const isComputed = ({ path }: ActionLookup): boolean =>
+  path.length > 0 && path[0] === undefined;
+
+function needsParameters(lookups: readonly ActionLookup[]): boolean {
+  const reached = lookups.filter(({ isReached }) => isReached);
+  // As in `enabled: ${{ … is defined }}`, which tells the step to ignore its other inputs.
+  const isTold = reached.some(
+    lookup =>
+      lookup.property === 'input' &&
+      lookup.use === 'test' &&
+      !isParameter(lookup),
+  );
+  return reached
+    .filter(isParameter)
+    .some(
+      ({ property, use }) =>
+        property !== 'input' || (use === 'value' && !isTold),
+    );
+}
+
+/** Printing a title doesn't count, nor does an `if` with text around its expression, which is always true. */
+function seesAbsence({ property, use, path }: ActionLookup): boolean {
+  return use !== 'value' || (path.length === 1 && property !== 'if');
+}
+
+function receivesActions(
+  { stepId, runs, lookups }: StepPrediction,
+  proposed: readonly StepPrediction[],
+): boolean {
+  return lookups.some(lookup => {
+    if (lookup.path[0] !== undefined) return false;
+    if (runs === 'no')
+      return (
+        lookup.property !== 'input' &&
+        proposed.some(step => step.stepId === stepId && step.runs !== 'no')
+      );
+    // `if: ${{ steps.approval.output }}` is true for any approval.
+    return lookup.property !== 'if' || runs !== 'yes';
+  });
+}
