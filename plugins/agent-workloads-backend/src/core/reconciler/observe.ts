@@ -82,6 +82,13 @@ export async function observe(
   const request = requests.find(candidate => candidate.attempt === attempt);
   const stop = getStopIntent(workload, attempt, sealedRequests.stopRequest);
   const found = external ?? (await findRun(store, workload, seals, attempt));
+  // A deleted workload can outlast its Workflow in the cache. The archive already says how it ended.
+  if (
+    !found.workflow &&
+    workload.metadata.deletionTimestamp &&
+    (await store.readWorkload(key))?.metadata.uid !== workload.metadata.uid
+  )
+    return undefined;
   const { start } = found;
   const { attempt: _attempt, shutdown, ...currentSpec } = workload.spec;
   const edited = applyRunChanges(currentSpec, request?.changes);
