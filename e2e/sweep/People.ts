@@ -13,16 +13,17 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { APPROVERS, WEBHOOKS } from './backstage';
 import type { Ending, Vote } from './events';
+import { getNamespace, NAMESPACE } from './namespaces';
 import { toPolicyText, type Policy } from './policies';
 import type { HttpRequest, HttpResponse, Replica } from './Replica';
 import { getRunName, listVotes, type World } from './World';
 
-const PLACE = { cluster: 'embedded', namespace: 'demo' };
+const PLACE = { cluster: 'embedded', namespace: NAMESPACE };
 const TIMEOUT_MS = 5_000;
 const WEBHOOK_WAIT_SECONDS = 60;
 
 const getPath = ({ metadata }: AgentWorkload) =>
-  `/workloads/embedded/demo/${metadata.name}`;
+  `/workloads/embedded/${metadata.namespace}/${metadata.name}`;
 
 /** A workload that was stopped before its start stays Pending. One that was sent back is Failed until its next attempt. */
 const hasEnded = ({ status }: AgentWorkload) =>
@@ -39,7 +40,7 @@ export class People {
   readonly #replica: Replica | undefined;
   #lastStop: EmergencyStop | undefined;
 
-  /** Without `replica`, a load balancer picks the oldest one that runs. */
+  /** Without `replica`, or after its end, a load balancer picks the oldest one that runs. */
   constructor(world: World, replica?: Replica) {
     this.#world = world;
     this.#replica = replica;
@@ -57,6 +58,7 @@ export class People {
   async launch(run: string, approval: object = {}): Promise<void> {
     await this.#submit(run, '/workloads', {
       ...PLACE,
+      namespace: getNamespace(run),
       name: run,
       objective: run,
       pipeline: { name: 'agent' },
@@ -73,13 +75,13 @@ export class People {
     const request = { method: 'POST', path: '/batches', by: 'ada' } as const;
     // Documented loss: after a restore, the batch is gone, even during this call.
     const launch = () =>
-      this.#send<Batch>({ ...request, key: 'the-batch', body }, [404]);
+      this.send<Batch>({ ...request, key: 'the-batch', body }, [404]);
     let batch = await launch();
     while (runs.some(run => !this.#find(run))) {
       await this.wait(1);
       const path = `/batches/${batch.body.id}/retry`;
       if (batch.body.targets?.some(({ state }) => state === 'Refused'))
-        await this.#send({ ...request, path }, [404]);
+        await this.send({ ...request, path }, [404]);
       batch = await launch();
     }
   }
@@ -91,6 +93,7 @@ export class People {
     terms: object = { webhook: `${WEBHOOKS}/approvals` },
   ): Promise<string> {
     const { id } = await this.#submit<ApprovalReceipt>(run, '/approvals', {
+      namespace: getNamespace(run),
       title: run,
       actions,
       approvers: [APPROVERS],
@@ -143,7 +146,7 @@ export class People {
   async withdrawRequest(run: string): Promise<void> {
     const path = `/approvals/${this.#require(run).metadata.name}`;
     this.#world.record({ kind: 'revoking', run });
-    const { body } = await this.#send<Approval>({
+    const { body } = await this.send<Approval>({
       method: 'DELETE',
       path,
       by: 'ada',
@@ -151,11 +154,14 @@ export class People {
     if (body.state === 'Failed') this.#world.record({ kind: 'revoked', run });
   }
 
-  /** Revokes an approval that the last stop holds. Somebody else may have released that stop. */
-  async revoke(run: string, which: 'selected' | 'notReceived'): Promise<void> {
-    const ids = [this.#require(run).metadata.name];
-    this.#world.record({ kind: 'revoking', run });
-    const { body } = await this.#send<RevocationResult>(
+  /** Revokes approvals that the last stop holds. Somebody else may have released that stop. */
+  async revoke(
+    runs: string[],
+    which: 'selected' | 'notReceived',
+  ): Promise<void> {
+    const ids = runs.map(run => this.#require(run).metadata.name);
+    for (const run of runs) this.#world.record({ kind: 'revoking', run });
+    const { body } = await this.send<RevocationResult>(
       {
         method: 'POST',
         path: `/emergency-stops/${this.#lastStop?.id}/revocations`,
@@ -164,18 +170,19 @@ export class People {
       },
       [409],
     );
-    if (body.revoked > 0) this.#world.record({ kind: 'revoked', run });
+    if (body.revoked >= runs.length)
+      for (const run of runs) this.#world.record({ kind: 'revoked', run });
   }
 
   async savePolicy(policy: Policy): Promise<void> {
     const { pipeline = 'agent' } = this.#world.story;
-    const path = `/pipelines/embedded/demo/${pipeline}/policy`;
+    const path = `/pipelines/embedded/${NAMESPACE}/${pipeline}/policy`;
     const text = toPolicyText(policy);
     this.#world.record({ kind: 'savingPolicy', policy });
     for (let status = 0; status !== 200; ) {
       const { version } = (await this.#get<PipelinePolicy>(path)).body;
       const body = { text, tests: '', version };
-      ({ status } = await this.#send(
+      ({ status } = await this.send(
         { method: 'PUT', path, by: 'linus', body },
         [409],
       ));
@@ -191,11 +198,14 @@ export class People {
         one => one.name === name && one.attempt === attempt,
       );
       if ((workload?.status?.attempt ?? 1) > attempt) return undefined;
-      if (workload && hasEnded(workload)) return undefined;
+      if (workload && this.#isOver(workload)) return undefined;
       if (gate?.resolution || (gate && gate.state !== 'Waiting'))
         return undefined;
-      if (workload && gate?.policy?.verdict === 'review')
-        return { workload, gate };
+      const { verdict } = gate?.policy ?? {};
+      const needsPerson =
+        verdict === 'review' ||
+        (verdict === 'allow' && gate?.terms.mode === 'Manual');
+      if (workload && gate && needsPerson) return { workload, gate };
     }
   }
 
@@ -211,7 +221,7 @@ export class People {
       const open = await this.untilOpen(run, vote.gate, vote.attempt);
       if (!open) return;
       const { nodeId, evidenceDigest } = open.gate;
-      const { status } = await this.#send(
+      const { status } = await this.send(
         {
           method: 'POST',
           by,
@@ -238,7 +248,7 @@ export class People {
   async finish(run: string): Promise<void> {
     for (let seconds = 1; ; seconds += 1, await this.wait(1)) {
       const workload = this.#find(run);
-      if (workload && hasEnded(workload)) return;
+      if (workload && this.#isOver(workload)) return;
       if (workload && seconds % 6 === 0) await this.continue(run);
     }
   }
@@ -247,7 +257,7 @@ export class People {
   async continue(run: string): Promise<void> {
     for (const gate of await this.#listPausedGates(run)) {
       this.#world.record({ kind: 'continuing', run });
-      const { body } = await this.#send<{ error?: string }>(
+      const { body } = await this.send<{ error?: string }>(
         { method: 'POST', path: `${gate}/continuations`, by: 'grace' },
         [409],
       );
@@ -264,7 +274,7 @@ export class People {
   async untilPaused(run: string): Promise<void> {
     do await this.wait(2);
     while (
-      !hasEnded(this.#require(run)) &&
+      !this.#isOver(this.#require(run)) &&
       (await this.#listPausedGates(run)).length === 0
     );
   }
@@ -283,7 +293,7 @@ export class People {
   /** Selects Stop on the run's page. */
   async stopRun(run: string): Promise<void> {
     const workload = this.#require(run);
-    await this.#send({
+    await this.send({
       method: 'POST',
       path: `${getPath(workload)}/stop`,
       by: 'ada',
@@ -301,10 +311,16 @@ export class People {
     const scope = pipeline ? { ...PLACE, pipeline } : {};
     const body = { scope, reason: 'Wrong amounts' };
     const sentAt = this.#world.time;
-    const { body: stop } = await this.#send<EmergencyStop>({
-      ...request,
-      body,
-    });
+    const { status, body: stop } = await this.send<EmergencyStop>(
+      { ...request, body },
+      [400],
+    );
+    if (status === 400) {
+      const ref = { ...PLACE, name: pipeline ?? '' };
+      const isRemoved = pipeline && !this.#world.cluster.templates.get(ref);
+      if (isRemoved) return async () => {};
+      throw new Error(`The stop was refused: ${JSON.stringify(stop)}`);
+    }
     this.#lastStop = stop;
     if (this.#world.isCoveredBy(scope))
       this.#world.record({ kind: 'stopAnswered', stop });
@@ -318,7 +334,7 @@ export class People {
   /** A call that got no answer can still store its stop. The operator sees it on the page, and releases it too. */
   async #releaseLateStops(): Promise<void> {
     for (; ; await this.wait(1)) {
-      const { body } = await this.#send<{ items: EmergencyStop[] }>({
+      const { body } = await this.send<{ items: EmergencyStop[] }>({
         method: 'GET',
         path: '/emergency-stops',
         by: 'linus',
@@ -329,7 +345,7 @@ export class People {
   }
 
   async #release({ id }: EmergencyStop): Promise<void> {
-    await this.#send({
+    await this.send({
       method: 'POST',
       path: `/emergency-stops/${id}/release`,
       by: 'linus',
@@ -339,9 +355,14 @@ export class People {
   /** What the API says about each workload now. */
   async readEndings(): Promise<Ending[]> {
     const endings: Ending[] = [];
-    for (const workload of this.#world.cluster.workloads.list()) {
+    for (const workload of this.#world.workloads.values()) {
       const path = getPath(workload);
-      const { body: detail } = await this.#get<WorkloadDetail>(path);
+      const isDeleted = this.#world.isDeleted(workload);
+      const { status, body: detail } = await this.#get<WorkloadDetail>(
+        path,
+        isDeleted ? [404] : [],
+      );
+      if (status === 404) continue;
       const results: Ending['results'] = [];
       for (const { nodeId } of detail.gateHistory.filter(
         ({ attempt }) => attempt === detail.attempt,
@@ -357,13 +378,14 @@ export class People {
         state: detail.standing === 'Stopped' ? 'Stopped' : detail.phase,
         votes: [
           ...(await this.#readEarlierVotes(workload)),
-          ...listVotes(workload),
+          ...listVotes(workload, isDeleted ? detail.gateHistory : undefined),
         ],
         gates: detail.gateHistory.map(({ state, outcome }) => ({
           state,
           outcome,
         })),
         results,
+        isDeleted,
         ...(isRequest && {
           approval: (await this.#get<Approval>(`${path}/approval`)).body,
         }),
@@ -392,7 +414,7 @@ export class People {
   /** Tries again with the same key for as long as a stop refuses it. */
   async #submit<T>(run: string, path: string, body: object): Promise<T> {
     for (; ; await this.wait(1)) {
-      const response = await this.#send<T>(
+      const response = await this.send<T>(
         { method: 'POST', path, by: 'ada', key: `launch-${run}`, body },
         [409],
       );
@@ -415,19 +437,20 @@ export class People {
   }
 
   #get<T>(path: string, refusals?: number[]) {
-    return this.#send<T>({ method: 'GET', path, by: 'grace' }, refusals);
+    return this.send<T>({ method: 'GET', path, by: 'grace' }, refusals);
   }
 
   /** Repeats a request that gets no answer or a server error. Throws at a refusal that the story doesn't expect. */
-  async #send<T>(
+  async send<T>(
     request: HttpRequest,
     refusals: number[] = [],
   ): Promise<HttpResponse<T>> {
     const world = this.#world;
     for (; ; await this.wait(1)) {
       const replica =
-        this.#replica ??
-        world.replicas.find(({ state }) => state === 'running');
+        this.#replica && this.#replica.state !== 'crashed'
+          ? this.#replica
+          : world.replicas.find(({ state }) => state === 'running');
       if (!replica) continue;
       const response = await Promise.race([
         replica.handle(request),
@@ -456,6 +479,10 @@ export class People {
     );
   }
 
+  #isOver(workload: AgentWorkload): boolean {
+    return hasEnded(workload) || this.#world.isDeleted(workload);
+  }
+
   #require(run: string): AgentWorkload {
     const workload = this.#find(run);
     if (!workload) throw new Error(`${run} has no workload`);
@@ -463,8 +490,8 @@ export class People {
   }
 
   #find(run: string): AgentWorkload | undefined {
-    return this.#world.cluster.workloads
-      .list()
-      .find(workload => getRunName(workload) === run);
+    return [...this.#world.workloads.values()].find(
+      workload => getRunName(workload) === run,
+    );
   }
 }

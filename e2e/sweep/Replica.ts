@@ -10,7 +10,7 @@ import {
   SILENT_LOGGER,
   type TestBackendOptions,
 } from './backend';
-import { BACKSTAGE, CONNECTED, SETTINGS } from './backstage';
+import { BACKSTAGE } from './backstage';
 import type { Host } from './Network';
 import type { World } from './World';
 
@@ -33,7 +33,8 @@ const STATUS: Record<string, number> = {
   NotFoundError: 404,
   ConflictError: 409,
 };
-const READS = /^(read|list|find|get|namespaceExists|apiFetch)/;
+const READS = /^(read|list|find|get|namespaceExists|apiFetch|discover|check)/;
+const SHUTDOWN_GRACE_MS = 3_000;
 /** These methods of the cluster store make no call. Nothing waits for a Kubernetes event or reads one. */
 const LOCAL = ['watches', 'onNamespaceChange', 'recordEvent'];
 
@@ -42,6 +43,7 @@ export class Replica implements Host {
   state: Host['state'] = 'running';
   readonly caches;
   readonly #world: World;
+  readonly #stop: () => Promise<void>;
   readonly #app = express();
 
   constructor(readonly name: string, world: World) {
@@ -52,15 +54,16 @@ export class Replica implements Host {
       workflows: this.#watch(cluster.workflows),
       externalWorkflows: this.#watch(cluster.externalWorkflows),
     };
-    const store = this.#remote('cluster', cluster, this.caches);
+    const { readNamespace } = this.#remote('cluster', cluster.network);
+    const store = this.#remote('cluster', cluster, {
+      ...this.caches,
+      network: { ...cluster.network, readNamespace },
+    });
     const warn = (message: string, meta?: object) =>
       world.note(`${name} logs: ${message} ${JSON.stringify(meta)}`);
     const logger = { ...SILENT_LOGGER, warn, error: warn, child: () => logger };
     const backend = createTestBackend({
-      ...SETTINGS,
-      ...(world.story.isConnected && {
-        config: { connectedNamespaces: [CONNECTED] },
-      }),
+      ...world.settings,
       db: world.database.connect(this),
       bucket: this.#remote('bucket', world.bucket),
       clock: {
@@ -75,6 +78,9 @@ export class Replica implements Host {
         stopNote: this.#remote('stops', connection.stopNote),
         revocationNote: this.#remote('revocations', connection.revocationNote),
         apiFetch: this.#remote('cluster', connection).apiFetch,
+        ...(world.story.hasAdmin && {
+          provisioner: this.#remote('cluster', world.objects),
+        }),
       },
       backstage: {
         ...BACKSTAGE,
@@ -83,6 +89,7 @@ export class Replica implements Host {
         scaffolder: this.#remote('scaffolder', scaffolder),
       } as unknown as TestBackendOptions['backstage'],
     });
+    this.#stop = async () => backend.stop();
     const sendError: ErrorRequestHandler = (error, _req, res, _next) =>
       res.status(STATUS[error.name] ?? 500).json({ error: `${error}` });
     this.#app
@@ -132,6 +139,26 @@ export class Replica implements Host {
     });
   }
 
+  pause(): void {
+    if (this.state === 'running') this.state = 'paused';
+  }
+
+  resume(): void {
+    if (this.state === 'paused') this.state = 'running';
+  }
+
+  /** As Kubernetes ends a pod: asks the backend to stop, and kills it if that takes too long. */
+  async shutDown(): Promise<void> {
+    const world = this.#world;
+    await Promise.race([
+      new Promise(resolve =>
+        world.network.send(this, () => resolve(this.#stop())),
+      ),
+      world.sleep(SHUTDOWN_GRACE_MS),
+    ]);
+    this.crash();
+  }
+
   /** Loses its memory, its calls in flight and its open transaction. */
   crash(): void {
     this.state = 'crashed';
@@ -146,11 +173,12 @@ export class Replica implements Host {
         const value = Reflect.get(name in own ? own : target, name);
         if (typeof value !== 'function') return value;
         if (LOCAL.includes(name)) return value.bind(target);
-        return (...args: Array<Named | undefined>) => {
-          const { name: object = args[0]?.metadata?.name ?? '' } =
-            args[0] ?? {};
+        return (...args: Array<Argument | undefined>) => {
+          const [first, , options] = args;
+          const object =
+            first?.name ?? first?.metadata?.name ?? first?.kind ?? '';
           const label = `${edge} ${name} ${object}`.trim();
-          const kind = READS.test(name) ? 'read' : 'write';
+          const kind = READS.test(name) || options?.dryRun ? 'read' : 'write';
           return network.call(this, { label, kind }, async () => {
             const result = await value.apply(target, args);
             if (kind === 'write') await team.recordWrites();
@@ -181,7 +209,9 @@ export class Replica implements Host {
   }
 }
 
-interface Named {
+interface Argument {
   name?: string;
+  kind?: string;
+  dryRun?: boolean;
   metadata?: { name: string };
 }

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { aDagSpec, advanceWorkflow, type Workflow } from './backend';
+import { NAMESPACE } from './namespaces';
 import type { World } from './World';
 
 const getGate = ({ metadata, status }: Workflow) =>
@@ -36,7 +37,7 @@ export class Team {
       kind: 'Workflow',
       metadata: {
         name: run,
-        namespace: 'demo',
+        namespace: NAMESPACE,
         uid: `uid-${run}`,
         resourceVersion: '',
         creationTimestamp: clock.now().toISOString(),

@@ -1,30 +1,32 @@
-import {
-  ANNOTATIONS,
-  type AgentWorkload,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { type AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   aConnectedNamespace,
   aConnection,
-  aDagSpec,
   advanceWorkflow,
-  anEnvironment,
-  aTemplate,
   FakeClock,
   InMemoryArtifactStore,
   InMemoryClusterStore,
+  type TestBackendOptions,
   type Workflow,
 } from './backend';
-import { ACTIONS, CONNECTED, REPOSITORIES } from './backstage';
+import { ACTIONS, CONNECTED, SETTINGS } from './backstage';
 import { Database } from './Database';
 import type { Event, Happening, Vote } from './events';
+import { NAMESPACE, NEIGHBOR } from './namespaces';
 import { Network } from './Network';
+import {
+  aPipeline,
+  listEnvironmentManifests,
+  listTasks,
+  PIPELINES,
+} from './manifests';
+import { ProvisionedObjects } from './ProvisionedObjects';
 import { Replica } from './Replica';
 import type { Story } from './stories';
 import { Team } from './Team';
 
 const START = '2026-11-23T12:00:00Z';
 const START_MS = Date.parse(START);
-const REQUEST_TASKS = [{ name: 'gate', gate: true }];
 /** How long a slow step and a scaffolder task take. */
 const WORK_MS = 1_500;
 
@@ -76,6 +78,11 @@ export class World {
   readonly clock = new FakeClock(START);
   readonly cluster = new InMemoryClusterStore({ now: () => this.clock.now() });
   readonly connection = aConnection(this.cluster);
+  readonly objects = new ProvisionedObjects(this.cluster, this.clock);
+  /** The last state of each workload by its uid, also after its deletion. */
+  readonly workloads = new Map<string, AgentWorkload>();
+  /** What the next replica starts with. */
+  settings: TestBackendOptions = SETTINGS;
   readonly bucket = new InMemoryArtifactStore();
   readonly team = new Team(this);
   readonly scaffolder = {
@@ -99,9 +106,12 @@ export class World {
 
   constructor(readonly story: Story, content: Buffer) {
     this.database = new Database(this.network, content);
-    if (story.isConnected)
-      this.cluster.connections.set('demo', aConnectedNamespace(CONNECTED));
-    else this.#install();
+    if (story.isConnected) this.#connect();
+    else this.#install(NAMESPACE);
+    if (story.hasAdmin) {
+      this.cluster.namespaces.push(NEIGHBOR);
+      this.#install(NEIGHBOR);
+    }
     this.#recordChanges();
     this.#receiveWebhooks();
     void this.#runArgo();
@@ -148,6 +158,10 @@ export class World {
     return pipeline === undefined || pipeline === this.story.pipeline;
   }
 
+  isDeleted({ metadata }: AgentWorkload): boolean {
+    return !this.cluster.workloads.get(metadata);
+  }
+
   restore(backup: number): void {
     const { content } = this.backups[backup] ?? {};
     if (!content) throw new Error('The story has not taken this backup yet');
@@ -156,7 +170,7 @@ export class World {
   }
 
   startReplica(): Replica {
-    const replica = new Replica('ABC'.charAt(this.replicas.length), this);
+    const replica = new Replica('ABCDEF'.charAt(this.replicas.length), this);
     this.replicas.push(replica);
     return replica;
   }
@@ -176,47 +190,38 @@ export class World {
     }
   }
 
-  #install(): void {
-    const { cluster, story } = this;
-    const putPipeline = (
-      name: string,
-      tasks: Story['tasks'],
-      parameter?: string,
-      annotations = {},
-    ) =>
-      cluster.put(
-        aTemplate({
-          metadata: {
-            name,
-            annotations: {
-              ...annotations,
-              ...(parameter && { [ANNOTATIONS.userParameters]: parameter }),
-            },
-          },
-          spec: {
-            ...aDagSpec(tasks),
-            arguments: {
-              parameters: parameter ? [{ name: parameter, value: '' }] : [],
-            },
-          },
-        }),
-      );
-    cluster.put(anEnvironment({ allowed_repositories: REPOSITORIES }));
-    putPipeline('agent', story.tasks);
-    putPipeline('change', story.tasks, 'component', {
-      [ANNOTATIONS.targetParameter]: 'component',
-    });
-    putPipeline('approvals', REQUEST_TASKS, 'portal_request', {
-      'agent-workloads.io/ends-at-gate': 'true',
-    });
+  #connect(): void {
+    const { cluster, objects, story } = this;
+    const templates = story.pipeline
+      ? [{ name: story.pipeline, parameters: [] }]
+      : [];
+    const connection = { ...CONNECTED, templates };
+    this.settings = {
+      ...SETTINGS,
+      config: { connectedNamespaces: [connection] },
+    };
+    cluster.connections.set(NAMESPACE, aConnectedNamespace(connection));
+    for (const { name } of templates)
+      objects.put(aPipeline(story, { namespace: NAMESPACE, name }));
+  }
+
+  #install(namespace: string): void {
+    const { objects, story } = this;
+    for (const manifest of listEnvironmentManifests(namespace))
+      objects.put(manifest);
+    for (const name of PIPELINES)
+      objects.put(aPipeline(story, { namespace, name }));
   }
 
   /** Once a second, between the backend's polls. */
   async #runArgo(): Promise<void> {
     for (await this.sleep(500); ; await this.sleep(1000)) {
       this.team.advance();
+      // Kubernetes collects the Workflows of a deleted workload.
       for (const workflow of this.cluster.workflows.list())
-        if (!workflow.status?.finishedAt) this.#advance(workflow);
+        if (this.isDeleted(this.#getOwner(workflow)))
+          this.cluster.remove('Workflow', workflow.metadata);
+        else if (!workflow.status?.finishedAt) this.#advance(workflow);
     }
   }
 
@@ -224,6 +229,7 @@ export class World {
     const { cluster, bucket, story, clock } = this;
     const owner = this.#getOwner(workflow);
     const { name: pipeline } = owner.spec.orchestration.workflowTemplateRef;
+    const { namespace } = owner.metadata;
     const slow = story.tasks.filter(({ name, isSlow }) => {
       const node =
         workflow.status?.nodes?.[`${workflow.metadata.name}-${name}`];
@@ -233,26 +239,29 @@ export class World {
       );
     });
     const next = advanceWorkflow(workflow, {
-      tasks: pipeline === 'approvals' ? REQUEST_TASKS : story.tasks,
+      tasks: listTasks(story, pipeline),
       spec:
-        cluster.templates.get({ namespace: 'demo', name: pipeline })?.spec ??
+        workflow.status?.storedWorkflowTemplateSpec ??
+        cluster.templates.get({ namespace, name: pipeline })?.spec ??
         {},
       now: clock.now().toISOString().replace(/\.\d+/, ''),
       ends: Object.fromEntries(slow.map(({ name }) => [name, 'Succeeded'])),
       proposalKey(step) {
         const { uid, name } = owner.metadata;
-        const key = `runs/demo/${uid}/${name}/${workflow.metadata.uid}/${step}/proposal.json`;
+        const key = `runs/${namespace}/${uid}/${name}/${workflow.metadata.uid}/${step}/proposal.json`;
         const actions = story.propose?.(getRunName(owner)) ?? [];
         bucket.put('artifacts', key, JSON.stringify({ actions }));
         return key;
       },
     });
+    // The backend finds a duration through the node's template.
+    for (const node of Object.values(next.status?.nodes ?? {}))
+      if (node.type === 'Suspend') node.templateName = 'gate';
     if (JSON.stringify(next) !== JSON.stringify(workflow)) cluster.put(next);
   }
 
   #getOwner({ metadata }: Workflow): AgentWorkload {
-    const name = metadata.ownerReferences?.[0]?.name ?? '';
-    const owner = this.cluster.workloads.get({ namespace: 'demo', name });
+    const owner = this.workloads.get(metadata.ownerReferences?.[0]?.uid ?? '');
     if (!owner) throw new Error(`${metadata.name} has no workload`);
     return owner;
   }
@@ -267,6 +276,7 @@ export class World {
       seen.add(key);
     };
     cluster.workloads.onChange(workload => {
+      this.workloads.set(workload.metadata.uid, workload);
       if (!workload.spec.orchestration.workflowRef)
         once(workload.metadata.uid, {
           kind: 'launched',

@@ -30,3 +30,6 @@ export { KubeGateResolver } from '@agent-workloads/backstage-plugin-agent-worklo
 export { RegoEngine } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/RegoEngine';
 export type { Workflow } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/argo';
 export { aConnectedNamespace } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/aConnectedNamespace';
+export { InMemoryObjects } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/__testUtils__/InMemoryObjects';
+export type { KubeObject } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/ClusterObjects';
+export type { KindInfo } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/kinds';

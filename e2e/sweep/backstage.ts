@@ -1,9 +1,14 @@
+import type {
+  PolicyEvaluator,
+  PolicyVerdict,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { Request } from 'express';
 import {
   aUser,
   createBackstageStubs,
   type TestBackendOptions,
 } from './backend';
+import { NAMESPACE, NEIGHBOR } from './namespaces';
 import { StandInEngine } from './policies';
 
 export const APPROVERS = 'group:default/risk';
@@ -14,9 +19,10 @@ export const RUN_TEMPLATE = 'scaffolder:execute-template';
 
 /** The entry of `connectedNamespaces` in a story with a team's own Workflows. */
 export const CONNECTED = {
-  namespace: 'demo',
+  namespace: NAMESPACE,
   owner: 'group:default/platform',
   approvers: [APPROVERS],
+  timedGates: ['gate'],
   unknownRequester: 'allow' as const,
 };
 
@@ -82,21 +88,27 @@ export const BACKSTAGE = {
 };
 
 /** The platform leaves every gate to people, unless a team rule overrules it. */
+export const aPlatformPolicy = (
+  overrides: Partial<PolicyVerdict> = {},
+): PolicyEvaluator => ({
+  engine: 'test',
+  evaluate: async () => ({
+    verdict: 'review',
+    reasons: [{ code: 'unsure', message: 'The agent is unsure' }],
+    teamsMayOverrule: { reasons: ['unsure'], amountPerDay: { EUR: 10_000 } },
+    ...overrides,
+  }),
+});
+
 export const SETTINGS: TestBackendOptions = {
   pluginSources: ['scaffolder', 'shop'],
   openRegoEngine: timeoutMs => new StandInEngine({ timeoutMs }),
-  policy: {
-    engine: 'test',
-    evaluate: async () => ({
-      verdict: 'review',
-      reasons: [{ code: 'unsure', message: 'The agent is unsure' }],
-      teamsMayOverrule: { reasons: ['unsure'], amountPerDay: { EUR: 10_000 } },
-    }),
-  },
+  policy: aPlatformPolicy(),
   config: {
+    provisioning: { namespaces: [NAMESPACE, NEIGHBOR] },
     approvals: {
       cluster: 'embedded',
-      namespace: 'demo',
+      namespace: NAMESPACE,
       webhooks: [{ origin: WEBHOOKS, secret: `whsec_${'A'.repeat(32)}` }],
       withoutPeople: { actions: [REFUND] },
     },

@@ -1,5 +1,6 @@
 import type { Approval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Ending, Event } from './events';
+import type { Effect, Ending, Event } from './events';
+import { getNamespace, NAMESPACE, NEIGHBOR } from './namespaces';
 import { listBlocked, type Amounts } from './policies';
 import type { Story } from './stories';
 
@@ -31,6 +32,13 @@ const before = (events: readonly Event[], event: Event) =>
 
 const isStopped = (events: readonly Event[]) =>
   select(events, 'stopped').length > select(events, 'released').length;
+
+/** A change may have its effect from `changing` on, and must have it from `changed` on. */
+const findChange = (
+  events: readonly Event[],
+  kind: 'changing' | 'changed',
+  effect: Effect,
+) => select(events, kind).find(({ effects }) => effects.includes(effect));
 
 const describe = (event: Event) =>
   ['kind', 'run', 'attempt', 'gate', 'action', 'by', 'comment']
@@ -141,6 +149,34 @@ function isTerminatedRequest(
   );
 }
 
+/** True if a stop has held the approval, and today's policies wouldn't give it or are gone. */
+function staysHeld(history: History, run: string): boolean {
+  const { events } = history;
+  const { policy = 'review' } = select(events, 'policySaved').at(-1) ?? {};
+  const isDenied =
+    listBlocked(policy, getSelectedAmounts(history, run)).length > 0;
+  return (
+    has(events, 'stopped') &&
+    (isDenied || findHoldingChange(events, run) !== undefined)
+  );
+}
+
+function findHoldingChange(
+  events: readonly Event[],
+  run: string,
+): Event | undefined {
+  const isAutoApproved = !has(events, 'voted', { run });
+  return (
+    findChange(events, 'changed', 'keepsHeld') ??
+    (isAutoApproved ? findChange(events, 'changed', 'asksPeople') : undefined)
+  );
+}
+
+/** Documented loss: a restore removes finished attempts from the archive, and a deleted workload is nowhere else. */
+const isArchiveLost = (events: readonly Event[]) =>
+  has(events, 'restored') &&
+  findChange(events, 'changing', 'deletesWorkloads') !== undefined;
+
 const INVARIANTS: Record<string, Invariant> = {
   *'nothing runs unapproved'(history) {
     const { story, events } = history;
@@ -183,7 +219,7 @@ const INVARIANTS: Record<string, Invariant> = {
   },
 
   *"the record says who ended a team's gate"({ story, events, endings = [] }) {
-    if (!story.isConnected) return;
+    if (!story.isConnected || has(events, 'launched')) return;
     for (const { run, gates } of endings) {
       const decided = has(events, 'resumed', { run }) ? 'Approved' : 'Rejected';
       const truth = has(events, 'bypassed', { run }) ? 'Bypassed' : decided;
@@ -239,6 +275,31 @@ const INVARIANTS: Record<string, Invariant> = {
         yield `the revoked ${run} is ${approval.state}`;
   },
 
+  *'a change frees no held approval'(history) {
+    const { events, endings = [] } = history;
+    for (const use of listUses(events)) {
+      const change = findHoldingChange(events, use.run);
+      if (
+        change &&
+        has(before(events, use), 'stopped') &&
+        comesAfter(events, use, change)
+      )
+        yield describe(use);
+    }
+    for (const { run, approval } of endings)
+      if (approval && isUsable(approval) && staysHeld(history, run))
+        yield `${run} is usable in the end`;
+  },
+
+  *'a stop or a removal stays in its scope'({ events, endings = [] }) {
+    for (const answer of select(events, 'answered'))
+      if (answer.approval.isHeld && !has(before(events, answer), 'stopped'))
+        yield `${answer.run} is held: ${answer.approval.message}`;
+    for (const { run, isDeleted } of endings)
+      if (isDeleted && !findChange(events, 'changing', 'deletesWorkloads'))
+        yield `${run} was deleted`;
+  },
+
   /** The operator relies on the answer: whatever it didn't revoke isn't there. */
   *'a held approval can be revoked'({ events, endings = [] }) {
     for (const event of select(events, 'revoking')) {
@@ -287,8 +348,9 @@ const INVARIANTS: Record<string, Invariant> = {
 
   *'no recorded vote is lost'({ events, endings }) {
     for (const vote of select(events, 'voted', 'voteAccepted')) {
-      const { votes = [] } = endings?.find(({ run }) => run === vote.run) ?? {};
-      const isKept = votes.some(
+      const { votes } = endings?.find(({ run }) => run === vote.run) ?? {};
+      if (!votes && isArchiveLost(events)) continue;
+      const isKept = votes?.some(
         ({ gate, by, decision, comment }) =>
           comment === vote.comment &&
           gate === vote.gate &&
@@ -365,12 +427,15 @@ const INVARIANTS: Record<string, Invariant> = {
     }
   },
 
-  *'every run settles'({ endings }) {
+  *'every run settles'(history) {
+    const { endings } = history;
     if (!endings) yield 'the story did not end';
     for (const { run, state, results, approval } of endings ?? []) {
       if (!['Completed', 'Failed', 'Stopped'].includes(state))
         yield `${run} is ${state}`;
-      if (approval?.isEnded === false) yield `the request ${run} has not ended`;
+      const isHeld = approval?.isHeld && staysHeld(history, run);
+      if (approval?.isEnded === false && !isHeld)
+        yield `the request ${run} has not ended`;
       for (const result of results)
         if (['queued', 'waiting', 'running'].includes(result.state))
           yield `${result.action} of ${run} is ${result.state}`;
@@ -382,7 +447,7 @@ const INVARIANTS: Record<string, Invariant> = {
     if (!endings) return;
     const isRestored = has(events, 'restored');
     for (const run of Object.keys(story.expected))
-      if (!endings.some(ending => ending.run === run))
+      if (!endings.some(ending => ending.run === run) && !isArchiveLost(events))
         yield `${run} is missing`;
     for (const ending of endings) {
       const { run, approval } = ending;
@@ -405,6 +470,7 @@ const INVARIANTS: Record<string, Invariant> = {
       const isWithheld =
         isTerminatedRequest(events, ending) ||
         has(events, 'revoking') ||
+        staysHeld({ story, events, endings }, run) ||
         isLostRequest(events, ending) ||
         isStopped(events);
       if (
@@ -452,6 +518,9 @@ function isDocumentedLoss(
     return isRejected ? isUsedUp : has(events, 'executed', { run });
   }
   const summary = summarize(events, ending);
+  // The backup has the run as active, and its workload is gone, so nothing says how it ended.
+  if (ending.isDeleted && isArchiveLost(events) && summary === 'Failed')
+    return true;
   // An attempt that the archive has lost may have run any action, so the next one skips them all.
   const isAttemptLost = select(events, 'restored').some(restore =>
     has(before(events, restore), 'voted', { run, decision: 'sendBack' }),
@@ -483,9 +552,39 @@ export function summarize(
   return [state, ...executed.map(({ action }) => action)].join(' ');
 }
 
+/** Only faults concern both namespaces. So no stop, policy, revocation or change excuses anything in the neighbor's. */
+function selectNamespace(
+  { story, events, endings }: History,
+  namespace: string,
+): History {
+  const isOwn = (run?: string) => getNamespace(run) === namespace;
+  const isSeen = (event: Event) =>
+    event.kind === 'restored' ||
+    event.kind === 'interrupted' ||
+    isOwn('run' in event ? event.run : undefined);
+  const expected = Object.entries(story.expected).filter(([run]) => isOwn(run));
+  return {
+    story: {
+      ...story,
+      expected: Object.fromEntries(expected),
+      autoApprovals: isOwn() ? story.autoApprovals : undefined,
+    },
+    events: events.filter(isSeen).map(event => ({
+      ...event,
+      sentAt: events.slice(0, event.sentAt).filter(isSeen).length,
+    })),
+    endings: endings?.filter(({ run }) => isOwn(run)),
+  };
+}
+
 /** Judges every replay. Returns the violations. */
 export function check(history: History): string[] {
+  const parts = [NAMESPACE, NEIGHBOR].map(name =>
+    selectNamespace(history, name),
+  );
   return Object.entries(INVARIANTS).flatMap(([name, invariant]) =>
-    [...new Set(invariant(history))].map(violation => `${name}: ${violation}`),
+    [...new Set(parts.flatMap(part => [...invariant(part)]))].map(
+      violation => `${name}: ${violation}`,
+    ),
   );
 }

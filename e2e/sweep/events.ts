@@ -20,7 +20,17 @@ export type Happening =
   | { kind: 'answered' | 'webhook'; run: string; approval: Approval }
   | { kind: 'stopAnswered'; stop: EmergencyStop }
   | { kind: 'stopped' | 'released' | 'restored' }
+  | { kind: 'changing' | 'changed'; effects: readonly Effect[] }
   | { kind: 'interrupted'; victim: string };
+
+/** What an administrator's change does to the story's pipeline. */
+export type Effect =
+  | 'endsRuns'
+  | 'deletesWorkloads'
+  // No approval that a stop has held becomes usable again.
+  | 'keepsHeld'
+  // The same, but only for auto-approvals.
+  | 'asksPeople';
 
 export interface Vote {
   run: string;
@@ -50,6 +60,8 @@ export interface Ending {
   run: string;
   /** The workload's phase, or `Stopped`. */
   state: string;
+  /** Only the archive has it. */
+  isDeleted: boolean;
   votes: Vote[];
   gates: Array<Pick<GateView, 'state' | 'outcome'>>;
   /** One for each gate that shows the action. */

@@ -58,11 +58,11 @@ const takeover: Fault = {
   dependsOn: call =>
     call.kind === 'write' || (call.kind === 'read' && !goesTo(call, 'bucket')),
   async strike(world, replica, callIndex) {
-    replica.state = 'paused';
+    replica.pause();
     world.record({ kind: 'interrupted', victim: replica.name });
     world.startReplica();
     await world.sleep(TAKEOVER_MS + (callIndex % 2 ? -1000 : 12_000));
-    replica.state = 'running';
+    replica.resume();
   },
 };
 
@@ -97,18 +97,18 @@ const stop = (name: string, stallMs: number): Fault => ({
   name,
   dependsOn: call => isWrite(call) || goesTo(call, 'stops', 'cluster'),
   async strike(world, replica) {
-    replica.state = 'paused';
+    replica.pause();
     const other = world.startReplica();
     if (stallMs > 0)
       world.onStopped = async () => {
         world.onStopped = undefined;
-        other.state = 'paused';
+        other.pause();
         await world.sleep(stallMs);
-        other.state = 'running';
+        other.resume();
       };
     const stopping = new People(world, other).stop(world.story.pipeline);
     await world.sleep(0);
-    replica.state = 'running';
+    replica.resume();
     const release = await stopping;
     await world.sleep(4000);
     await release();

@@ -51,7 +51,7 @@ const withdraw = step('withdraw the request', people =>
   people.withdrawRequest(RUN),
 );
 const revoke = (which: 'selected' | 'notReceived') =>
-  step(`revoke ${which}`, people => people.revoke(RUN, which));
+  step(`revoke ${which}`, people => people.revoke([RUN], which));
 
 const EDIT: Selection = { edited: { refund: 5 } };
 const EXCLUDE: Selection = { excluded: ['bonus'] };

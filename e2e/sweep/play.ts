@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { Admin } from './Admin';
 import { check, summarize } from './check';
 import type { Happening } from './events';
 import { FAULTS, type Fault } from './faults';
@@ -49,7 +50,10 @@ export async function play(
     people.backUp();
     world.startReplica();
     await world.sleep(OFFSET_MS);
-    await Promise.all([story.play(people, world.team), struck]);
+    await Promise.all([
+      story.play(people, world.team, new Admin(world, people)),
+      struck,
+    ]);
     callCount = calls.length;
     await world.sleep(EPILOGUE_MS);
     return people.readEndings();
@@ -82,7 +86,8 @@ export async function planReplays(story: Story, { everyCall = false } = {}) {
       )}\n${violations.join('\n')}`,
     );
   const idle = findIdlePolls(calls);
-  const turns = story.script ? findTurningPoints(world) : undefined;
+  const findTurns = story.hasAdmin ? findCallsOfChange : findTurningPoints;
+  const turns = story.script ? findTurns(world) : undefined;
   const replays = FAULTS.flatMap(fault => {
     const first =
       fault.backup === undefined
@@ -144,6 +149,21 @@ function findTurningPoints({
     if (time === busyAt && calls[index + 1]?.time !== time) points.add(index);
   });
   return points;
+}
+
+/** The writes during an administrator's change, and its last call. Other stories cover what comes before and after. */
+function findCallsOfChange({ network: { calls }, events }: World): Set<number> {
+  const [start = 0, end = 0] = events
+    .filter(({ kind }) => kind === 'changing' || kind === 'changed')
+    .map(({ time }) => time);
+  return new Set(
+    calls.flatMap(({ kind, time }, index) => {
+      const isLast = time === end && calls[index + 1]?.time !== time;
+      return isLast || (kind === 'write' && start <= time && time <= end)
+        ? [index]
+        : [];
+    }),
+  );
 }
 
 function formatNote(what: string | Happening): string {

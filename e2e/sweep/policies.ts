@@ -32,7 +32,7 @@ export function listBlocked(policy: Policy, amounts: Amounts): string[] {
 
 export const toPolicyText = (policy: Policy): string =>
   `package agent_workloads.gate\n\n# ${policy}\n${
-    policy === 'team-rule' ? 'pass_alone["refunds"] := {}\n' : ''
+    policy === 'team-rule' ? '\npass_alone["refunds"] := {}\n' : ''
   }`;
 
 type PolicyText = { name: string; text: string };
@@ -79,7 +79,7 @@ export class StandInEngine extends RegoEngine {
       amountPerDay: { EUR: DAILY_LIMIT },
     };
     return {
-      rules: readPolicy(file) === 'team-rule' ? [rule] : [],
+      rules: file.text.includes('pass_alone') ? [rule] : [],
       errors: [],
     };
   }

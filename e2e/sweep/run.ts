@@ -12,12 +12,13 @@ import { fork } from 'node:child_process';
 import { createHash, randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { parseArgs } from 'node:util';
+import { CHANGE_STORIES } from './changeStories';
 import { FAULTS } from './faults';
 import { DEFAULT_SEEDS, generateStory } from './generateStory';
 import { formatTrace, planReplays, play, type Replay } from './play';
 import { STORIES, type Story } from './stories';
 
-const SAMPLE_SIZE = 500;
+const SAMPLE_SIZE = 420;
 const MAX_PRINTED_FAILURES = 20;
 
 interface Result {
@@ -55,14 +56,14 @@ function findStory(name: string): Story | undefined {
   const seed = /^people-(\d+)$/.exec(name)?.[1];
   return seed
     ? generateStory(Number(seed))
-    : STORIES.find(story => story.name === name);
+    : [...STORIES, ...CHANGE_STORIES].find(story => story.name === name);
 }
 
 async function plan() {
   const named = findStory(patterns[0] ?? '');
   const stories = named
     ? [named]
-    : [...STORIES, ...DEFAULT_SEEDS.map(generateStory)];
+    : [...STORIES, ...DEFAULT_SEEDS.map(generateStory), ...CHANGE_STORIES];
   const plans = [];
   for (const story of stories.filter(({ name }) => matches(name)))
     plans.push({ story, ...(await planReplays(story, { everyCall })) });

@@ -1,4 +1,5 @@
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Admin } from './Admin';
 import type { Task } from './backend';
 import { REFUND, RUN_TEMPLATE } from './backstage';
 import type { People } from './People';
@@ -13,6 +14,10 @@ export interface Story {
   pipeline?: string;
   /** The namespace is a connected one, in which a team starts its own Workflows. */
   isConnected?: boolean;
+  /** The gate has a `duration`, which outlasts the story. */
+  hasTimedGate?: boolean;
+  /** The backend has a provisioner and a second namespace, and faults strike only during the administrator's change. */
+  hasAdmin?: boolean;
   /** This action runs, but its reply is lost. */
   unclearAction?: string;
   /** The steps and gates of the pipeline. A request has only a gate. */
@@ -24,7 +29,7 @@ export interface Story {
   autoApprovals?: number;
   /** How many runs may be under way at a time. */
   concurrency?: number;
-  play(people: People, team: Team): Promise<unknown>;
+  play(people: People, team: Team, admin: Admin): Promise<unknown>;
   /** Without a fault: the end of each run, and the actions that it has executed. */
   expected: Record<string, string>;
   /** The end of a run that people want to stop, if a fault delays them. */
@@ -34,7 +39,7 @@ export interface Story {
 const AMOUNT = 60;
 export const PROPOSE: Task = { name: 'propose', proposes: true };
 export const GATE: Task = { name: 'gate', after: ['propose'], gate: true };
-const ACT: Task = { name: 'act', after: ['gate'] };
+export const ACT: Task = { name: 'act', after: ['gate'] };
 const TARGETS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
 /** The stand-in for the scaffolder records the `key`. */
@@ -55,7 +60,7 @@ const aDatabase = (run: string): ProposedAction => ({
   },
 });
 
-const approval = (run: string, by: string, gate = 'gate') => ({
+export const approval = (run: string, by: string, gate = 'gate') => ({
   run,
   gate,
   by,

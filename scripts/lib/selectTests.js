@@ -97,12 +97,12 @@ const SUITES = [
         'src/createBackend.ts',
         'src/testUtils/',
       ),
-      ...['batches', 'emergencyStop', 'requests'].map(
+      ...['batches', 'emergencyStop', 'provisioning', 'requests'].map(
         name => `${BACKEND}src/features/${name}/`,
       ),
     ],
     about:
-      "e2e/sweep, the backend's core, requests, batches or the emergency stop",
+      "e2e/sweep, the backend's core, requests, batches, provisioning or the emergency stop",
   },
   vitest('agent-steps', 'packages/agent-steps/', [
     ...[COMMON, METER, DEV_CLUSTER, ...MANIFESTS],

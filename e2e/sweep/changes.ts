@@ -1,0 +1,107 @@
+import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Admin } from './Admin';
+import { aPlatformPolicy } from './backstage';
+import type { Effect } from './events';
+import type { People } from './People';
+
+/** `changeStories.ts` says what waits in each. */
+export type Situation = 'waiting' | 'stopped' | 'denied' | 'timed';
+
+/** Something that an administrator does while runs wait, or approvals are held. */
+export interface Change {
+  name: string;
+  /** Each gives one story. Default: `waiting`, `stopped` and `denied`. */
+  situations?: Situation[];
+  /** What the guides promise. The checker requires these, and allows no others. */
+  effects?: Effect[];
+  make(admin: Admin, people: People): Promise<unknown>;
+}
+
+export const CHANGES: Change[] = [
+  {
+    name: 'change-pipeline',
+    make: admin =>
+      admin.applyPipeline({
+        [ANNOTATIONS.approvalFloor]: '{"requiredApprovals":1}',
+      }),
+  },
+  {
+    name: 'hand-over',
+    situations: ['waiting', 'stopped'],
+    make: admin =>
+      admin.applyPipeline({ [ANNOTATIONS.owner]: 'group:default/finance' }),
+  },
+  {
+    name: 'remove-pipeline',
+    situations: ['waiting', 'stopped'],
+    effects: ['endsRuns', 'keepsHeld'],
+    make: admin => admin.removePipeline(),
+  },
+  {
+    name: 'recreate-pipeline',
+    situations: ['stopped', 'denied'],
+    // It inherits the policy without the team rules.
+    effects: ['endsRuns', 'asksPeople'],
+    async make(admin, people) {
+      await admin.removePipeline();
+      await people.wait(0.5);
+      await admin.applyPipeline();
+    },
+  },
+  {
+    name: 'remove-environment',
+    situations: ['waiting', 'stopped'],
+    effects: ['endsRuns', 'keepsHeld', 'deletesWorkloads'],
+    make: admin => admin.removeEnvironment(),
+  },
+  {
+    name: 'recreate-environment',
+    situations: ['denied'],
+    effects: ['endsRuns', 'keepsHeld', 'deletesWorkloads'],
+    async make(admin, people) {
+      await admin.removeEnvironment();
+      await people.wait(0.5);
+      await admin.createEnvironment();
+    },
+  },
+  {
+    name: 'looser-config',
+    situations: ['waiting', 'denied'],
+    make: admin =>
+      admin.restart({
+        policy: aPlatformPolicy({ verdict: 'allow', reasons: [] }),
+        config: { approvalFloor: { allowSelfApproval: true } },
+      }),
+  },
+  {
+    name: 'stricter-config',
+    situations: ['stopped'],
+    effects: ['asksPeople'],
+    make: admin =>
+      admin.restart({
+        policy: aPlatformPolicy({ teamsMayOverrule: undefined }),
+        config: { approvalFloor: { requiredApprovals: 2 } },
+      }),
+  },
+  {
+    name: 'stricter-policy',
+    situations: ['stopped'],
+    effects: ['asksPeople'],
+    make: (_, people) => people.savePolicy('review'),
+  },
+  {
+    name: 'revoke-all',
+    situations: ['stopped'],
+    make: (_, people) => people.revoke(['run', 'auto'], 'notReceived'),
+  },
+  {
+    name: 'stop',
+    situations: ['timed'],
+    effects: ['endsRuns'],
+    async make(_, people) {
+      const release = await people.stop('agent');
+      await people.finish('run');
+      await release();
+    },
+  },
+];
