@@ -455,14 +455,38 @@ export function describeProvisioning(
             outcome: 'failed',
             message: expect.stringContaining('agentworkload.pipeline.govern'),
           });
-        expect((await change(PETRA, { [OWNER]: 'sales' }))?.outcome).toBe(
-          'configured',
-        );
-        expect(await change(RITA, {})).toMatchObject({
+        expect(await change(RITA, { [OWNER]: 'sales' })).toMatchObject({
           outcome: 'configured',
           message: expect.stringContaining('Warning: This changes its owner'),
         });
       });
+
+      it.each(['governor', 'kubectl'])(
+        'is no longer its author’s after a handover by %s',
+        async name => {
+          const sales = { [OWNER]: 'sales' };
+          await change(RITA, {}, name);
+          if (name === 'governor') await change(PETRA, sales, name);
+          else
+            await cluster.objects.merge(
+              KINDS.templates,
+              { namespace, name },
+              { metadata: { annotations: sales } },
+              { fieldManager: 'kubectl-annotate' },
+            );
+          // The new team's changes don't bring the author back.
+          for (const note of ['first', 'second']) {
+            expect(
+              (await change(RITA, { ...sales, note }, name))?.message,
+            ).toContain('handed over');
+            expect(
+              (await change(member, { ...sales, note }, name))?.outcome,
+            ).toBe('configured');
+          }
+          const inBothTeams = { ...member, ...RITA };
+          expect((await change(inBothTeams, {}, name))?.outcome).toBe('failed');
+        },
+      );
 
       it('stays protected if a GitOps tool applied it', async () => {
         await change(

@@ -72,7 +72,7 @@ export const fieldMessages = {
     managed:
       'This is managed by {{managers}}, so Backstage won’t overwrite its settings. Choose “Open a pull request”, or copy the new manifest from the result.',
     notYours:
-      'You can’t change this. Ask its author, a member of its owner or your platform team.',
+      'You can’t change this. Ask a member of its owner or your platform team.',
     lockedField:
       'You don’t have permission to change this setting. Revert it, or ask your platform team.',
     cappedField:

@@ -255,7 +255,7 @@ describe('with the basis of a form', () => {
   it('tells an outsider whom to ask', async () => {
     const calls = backend();
     exists({ basis: '1a2b', managers: ['user:default/adam'], locked: true });
-    expect((await runWith('1a2b')).error?.message).toContain('Ask its author');
+    expect((await runWith('1a2b')).error?.message).toContain('Ask a member');
     expect(calls.applied).toEqual([]);
   });
 

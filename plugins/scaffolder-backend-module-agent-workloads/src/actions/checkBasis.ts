@@ -47,7 +47,7 @@ export async function checkBasis(
         );
       if (basis && form?.locked)
         throw new NotAllowedError(
-          `You can't change ${subject}, so nothing was changed. Ask its author, a member of its owner or your platform team`,
+          `You can't change ${subject}, so nothing was changed. Ask a member of its owner or your platform team`,
         );
       if (basis === NEW_BASIS) await claim?.();
       return basis && form ? form.managers : [];

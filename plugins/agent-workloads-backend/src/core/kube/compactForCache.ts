@@ -1,4 +1,5 @@
 import { sha256Hex } from '../domain/digest';
+import { managesOwner, OWNER_FIELD_SET } from '../domain/pipeline/handover';
 
 /** Parts of a Workflow's status that are equal in all runs of a pipeline. */
 const INTERNED_STATUS_FIELDS = [
@@ -10,7 +11,7 @@ const internedValues = new Map<string, WeakRef<object>>();
 
 interface CompactableObject {
   kind?: string;
-  metadata: { managedFields?: Array<{ manager?: string }> };
+  metadata: { managedFields?: Array<{ manager?: string; fieldsV1?: unknown }> };
   status?: Partial<Record<(typeof INTERNED_STATUS_FIELDS)[number], object>>;
 }
 
@@ -20,10 +21,13 @@ interface CompactableObject {
  */
 export function compactForCache<T extends { metadata: object }>(object: T): T {
   const { kind, metadata, status = {} }: CompactableObject = object;
-  // A pipeline's managers decide who may change it. Nothing writes a cached pipeline back.
+  // A pipeline's managers, and which of them set its owner, decide who may change it. Nothing writes a cached pipeline back.
   metadata.managedFields =
     kind === 'WorkflowTemplate'
-      ? metadata.managedFields?.map(({ manager }) => ({ manager }))
+      ? metadata.managedFields?.map(entry => ({
+          manager: entry.manager,
+          ...(managesOwner(entry) && { fieldsV1: OWNER_FIELD_SET }),
+        }))
       : undefined;
   for (const part of INTERNED_STATUS_FIELDS) {
     const value = status[part];

@@ -301,6 +301,37 @@ describe('for somebody who may not change what decides in pipelines', () => {
     },
   );
 
+  it.each(['plan', 'apply'] as const)(
+    'does not %s a Secret before a gate, also through a new template',
+    async what => {
+      const labels = { 'agent-workloads.io/pipeline': 'true' };
+      const pipeline = { ...gated, metadata: { ...metadata, labels } };
+      const container = { envFrom: [{ secretRef: { name: 'bank' } }] };
+      const exit = { templateRef: { name: 'shared', template: 'pay' } };
+      objects.put(pipeline);
+      for (const manifests of [
+        [{ ...pipeline, spec: { ...spec, templateDefaults: { container } } }],
+        [
+          { ...pipeline, spec: { ...spec, hooks: { exit } } },
+          {
+            ...gated,
+            metadata: { name: 'shared', namespace },
+            spec: { templates: [{ name: 'pay', container }] },
+          },
+        ],
+      ]) {
+        const result = await provisioner()[what]({ manifests }, launcher);
+        expect(result.objects.at(-1)?.message).toMatch(
+          /the Secret bank\. .* agentworkload\.pipeline\.govern/,
+        );
+        expect(objects.get(kind, 'pipeline', namespace)?.spec).toEqual(spec);
+        expect((await provisioner().plan({ manifests }, BY)).complete).toBe(
+          true,
+        );
+      }
+    },
+  );
+
   it('does not delete one to make another in its place', async () => {
     const managedFields = [{ manager: BY.fieldManager, operation: 'Apply' }];
     objects.put({

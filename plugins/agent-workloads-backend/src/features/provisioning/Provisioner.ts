@@ -10,11 +10,14 @@ import type { LoggerService } from '@backstage/backend-plugin-api';
 import {
   KINDS,
   type Clock,
-  type ClusterObjects,
   type KubeObject,
   type ProvisioningConfig,
 } from '../../core';
 import { applyObject } from './applyObject';
+import {
+  assertSecretsStayGated,
+  type TemplateSources,
+} from './assertSecretsStayGated';
 import { changePipeline } from './changePipeline';
 import { fillSecret, withMissingValues } from './fillSecret';
 import { findStorageProblem } from './findStorageProblem';
@@ -56,8 +59,7 @@ import { tryKubeCall, tryKubeCallAfterWrite } from './kubeFailures';
 import { getPodSelector, diagnoseNotReady } from './diagnoseNotReady';
 import type { ManifestAuthor, ApplyItem, ApplyPlan } from './ApplyPlan';
 
-export interface ProvisionerOptions {
-  objects: ClusterObjects;
+export interface ProvisionerOptions extends TemplateSources {
   config: ProvisioningConfig;
   /** The platform's values for this cluster. */
   sharedValues?: BackendUsers;
@@ -329,11 +331,11 @@ export class Provisioner {
     const { manifest, key, kind, secret } = item;
     const { objects } = this.#options;
     const before = await objects.read(kind, key);
-    if (before && containsOnlyPipelines([before]))
-      return changePipeline(objects, before, item, {
-        ...applyPlan,
-        dryRun: true,
-      });
+    if (containsOnlyPipelines([key])) {
+      const plan = { ...applyPlan, dryRun: true };
+      if (before) return changePipeline(this.#options, before, item, plan);
+      await assertSecretsStayGated(this.#options, item, manifest, plan);
+    }
     const whole = secret
       ? withMissingValues(manifest, secret, before)
       : manifest;
@@ -349,8 +351,11 @@ export class Provisioner {
     const { manifest, key, kind, secret } = item;
     const { objects } = this.#options;
     const before = await objects.read(kind, key);
-    if (before && containsOnlyPipelines([before]))
-      return changePipeline(objects, before, item, applyPlan);
+    if (containsOnlyPipelines([key])) {
+      if (before) return changePipeline(this.#options, before, item, applyPlan);
+      // A pipeline may already refer to the new template.
+      await assertSecretsStayGated(this.#options, item, manifest, applyPlan);
+    }
     const isReplaced = isFailedJob(before);
     if (before && isReplaced)
       await objects.remove(kind, key, before.metadata.uid);

@@ -11,6 +11,7 @@ import {
   canonicalJson,
   isExecutorPatch,
   type KubeObject,
+  HANDED_OVER_ANNOTATION,
   listEditableManagers,
   listPipelineManagers,
   type PipelineEditor,
@@ -53,12 +54,13 @@ const SKELETON_DIGESTS: readonly string[] = [
   'a48d2acc',
 ];
 
-/** The form shows them, or kubectl writes them. */
+/** The form shows them, or kubectl or the backend writes them. */
 const KNOWN_METADATA: readonly string[] = [
   LABELS.pipeline,
   ANNOTATIONS.title,
   ANNOTATIONS.description,
   ANNOTATIONS.owner,
+  HANDED_OVER_ANNOTATION,
   ANNOTATIONS.approvalFloor,
   ANNOTATIONS.approvalDefaults,
   ANNOTATIONS.budget,

@@ -6,20 +6,27 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   findPipelineManager,
+  HANDED_OVER_ANNOTATION,
+  isHandedOver,
+  isHandover,
+  isOnlyAuthor,
   isPartOfEnvironment,
+  isPipelineAuthor,
   listEditableManagers,
-  listPipelineManagers,
   mayEditPipeline,
-  type ClusterObjects,
   type KubeObject,
 } from '../../core';
 import { applyObject } from './applyObject';
 import type { ApplyItem, ApplyPlan } from './ApplyPlan';
 import {
+  assertSecretsStayGated,
+  type TemplateSources,
+} from './assertSecretsStayGated';
+import {
   assertGovernanceChangeAllowed,
   formatGovernPermissionHint,
 } from './governancePermissions';
-import { containsOnlyPipelines } from './manifests';
+import { containsOnlyPipelines, type Manifest } from './manifests';
 import { classifyWrite, type WriteResult } from './outcomes';
 
 const GOVERN = agentWorkloadPipelineGovernPermission.name;
@@ -29,11 +36,14 @@ const GOVERN = agentWorkloadPipelineGovernPermission.name;
  * every field that the change removes, and lock the author out.
  */
 export async function changePipeline(
-  objects: ClusterObjects,
+  sources: TemplateSources,
   before: KubeObject,
-  { kind, manifest }: ApplyItem,
-  { author, items, replaceEdits, dryRun }: ApplyPlan & { dryRun?: boolean },
+  item: ApplyItem,
+  plan: ApplyPlan & { dryRun?: boolean },
 ): Promise<WriteResult> {
+  const { objects } = sources;
+  const { kind, manifest } = item;
+  const { author, items, replaceEdits, dryRun } = plan;
   const { namespace, resourceVersion } = before.metadata;
   // Applying an environment must not replace a team's pipeline that happens to have the same name.
   const managers = containsOnlyPipelines(items.map(({ key }) => key))
@@ -49,7 +59,10 @@ export async function changePipeline(
   const replaceManagers =
     isGovernor || author.isOwner?.(before) ? managers : [];
   const options = { fieldManager, replaceEdits, replaceManagers };
-  const after = await applyObject(objects, kind, manifest, {
+  const isMarked =
+    before.metadata.annotations?.[HANDED_OVER_ANNOTATION] === 'true';
+  const kept = isMarked ? markHandedOver(manifest) : manifest;
+  const after = await applyObject(objects, kind, kept, {
     ...options,
     dryRun: true,
   });
@@ -65,15 +78,20 @@ export async function changePipeline(
   const reserved = isGovernor
     ? ''
     : listReservedChanges(before, after).join(', ');
-  if (reserved && (fieldManager !== author.fieldManager || managers.length > 1))
+  if (reserved && !isOnlyAuthor(before, author))
     throw new NotAllowedError(
       `This changes ${reserved}. ${formatGovernPermissionHint(namespace)}`,
     );
+  await assertSecretsStayGated(sources, item, after, plan);
 
+  const written =
+    isHandedOver(before) || (isGovernor && isHandover(before, after))
+      ? markHandedOver(manifest)
+      : kept;
   // The version makes the write fail if somebody changed the pipeline after these checks.
-  const metadata = { ...manifest.metadata, resourceVersion };
+  const metadata = { ...written.metadata, resourceVersion };
   if (!dryRun)
-    await applyObject(objects, kind, { ...manifest, metadata }, options);
+    await applyObject(objects, kind, { ...written, metadata }, options);
   return reserved
     ? {
         ...result,
@@ -82,19 +100,32 @@ export async function changePipeline(
     : result;
 }
 
+function markHandedOver(manifest: Manifest): Manifest {
+  const { metadata } = manifest;
+  const annotations = {
+    ...metadata.annotations,
+    [HANDED_OVER_ANNOTATION]: 'true',
+  };
+  return { ...manifest, metadata: { ...metadata, annotations } };
+}
+
 function findRefusal(
   pipeline: KubeObject,
   author: ApplyPlan['author'],
 ): string | undefined {
-  if (!mayEditPipeline(pipeline, author))
-    return isPartOfEnvironment(pipeline)
-      ? 'This pipeline is part of its environment. Change the environment instead'
-      : `Only its author, members of its owner and users with the permission ${GOVERN} can change this pipeline. Ask one of them, or use another name`;
+  if (!mayEditPipeline(pipeline, author)) {
+    if (isPartOfEnvironment(pipeline))
+      return 'This pipeline is part of its environment. Change the environment instead';
+    const only = isHandedOver(pipeline)
+      ? 'Since it was handed over, only'
+      : 'Only its author,';
+    return `${only} members of its owner and users with the permission ${GOVERN} can change this pipeline. Ask one of them, or use another name`;
+  }
   // The API server protects only the fields that the tool has set. An added one, such as podSpecPatch, would skip its review.
   const tool = findPipelineManager(pipeline);
   const isOnlyMember =
     !author.mayGovern(pipeline.metadata.namespace) &&
-    !listPipelineManagers(pipeline).includes(author.fieldManager);
+    !isPipelineAuthor(pipeline, author);
   return tool && isOnlyMember
     ? `This pipeline is managed by ${tool}. Change it in the files that ${tool} applies`
     : undefined;
@@ -113,6 +144,7 @@ function readReservedFields({
 }: KubeObject): Record<string, string | undefined> {
   return {
     'its owner': annotations[ANNOTATIONS.owner],
+    'whether it was handed over': annotations[HANDED_OVER_ANNOTATION],
     'the component whose owner must approve':
       annotations[ANNOTATIONS.targetParameter],
     'whether it is a pipeline': labels[LABELS.pipeline],

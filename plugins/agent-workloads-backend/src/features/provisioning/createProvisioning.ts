@@ -30,6 +30,7 @@ export function findProvisioning(
     objects &&
     createProvisioning({
       objects,
+      clusterTemplates: connection?.store.clusterTemplates,
       config,
       clock,
       sharedValues: shared?.values,

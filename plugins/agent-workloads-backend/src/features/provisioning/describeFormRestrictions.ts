@@ -2,7 +2,7 @@ import type { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workl
 import {
   findPipelineManager,
   type KubeObject,
-  listPipelineManagers,
+  isOnlyAuthor,
   mayEditPipeline,
   type PipelineEditor,
   readBudget,
@@ -21,10 +21,8 @@ export function describeFormRestrictions(
     return {};
   if (!mayEditPipeline(pipeline, editor)) return { locked: true };
   const { budget } = readBudget(pipeline);
-  const isOnlyAuthor = listPipelineManagers(pipeline).every(
-    manager => manager === editor.fieldManager,
-  );
-  const mayChangeOwner = isOnlyAuthor && budget.monthUsd === undefined;
+  const mayChangeOwner =
+    isOnlyAuthor(pipeline, editor) && budget.monthUsd === undefined;
   return {
     lockedFields: [
       'mode',

@@ -1,6 +1,7 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
+import { compactForCache } from '../../core/kube/compactForCache';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { InMemoryObjects } from './__testUtils__/InMemoryObjects';
 import { aTemplate } from '../../testUtils';
@@ -112,6 +113,29 @@ describe('GET /pipelines/{cluster}/{namespace}/{name}/form', () => {
       false,
       ['user:default/grace'],
     ]);
+  });
+
+  it('offers its author nothing after a handover with kubectl', async () => {
+    for (const permission of ['pipeline.govern', 'manifest.apply'])
+      api.decisions[`agentworkload.${permission}`] = {
+        result: AuthorizeResult.DENY,
+      };
+    const template = aTemplate();
+    const fieldsV1 = {
+      'f:metadata': { 'f:annotations': { 'f:agent-workloads.io/owner': {} } },
+    };
+    const metadata = {
+      ...template.metadata,
+      name: 'handed',
+      annotations: { 'agent-workloads.io/owner': 'user:default/kim' },
+      managedFields: [
+        { manager: 'user:default/noor' },
+        { manager: 'kubectl-annotate', fieldsV1 },
+      ],
+    };
+    api.store.put(compactForCache({ ...template, metadata }));
+    expect((await get('handed', 'noor')).body.locked).toBe(true);
+    expect((await get('handed', 'kim')).body.locked).toBeUndefined();
   });
 
   it('answers 404 if there is none, and 403 to people who may not change it', async () => {

@@ -1,9 +1,5 @@
-import {
-  ANNOTATIONS,
-  type LintProblem,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { lintTemplate } from '../../domain/pipeline/lint';
-import { splitCommaList } from '../../domain/text';
+import type { LintProblem } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { lintTemplate, readSafeSecrets } from '../../domain/pipeline/lint';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import { assertCacheSynced } from '../../kube/Clusters';
 import { createTemplateLookup } from '../../kube/templates';
@@ -30,8 +26,6 @@ export function lintPipeline(
   const [environment] = store.environments.list(namespace);
   return lintTemplate(manifest, {
     lookup: createTemplateLookup(store, namespace),
-    safeSecrets: splitCommaList(
-      environment?.metadata.annotations?.[ANNOTATIONS.secretsBeforeGate],
-    ),
+    safeSecrets: readSafeSecrets(environment),
   });
 }

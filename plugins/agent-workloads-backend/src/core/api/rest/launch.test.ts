@@ -208,6 +208,15 @@ describe('POST /workloads', () => {
     );
   });
 
+  it('says if a step has a Secret before the gate', async () => {
+    const container = { envFrom: [{ secretRef: { name: 'bank' } }] };
+    api.store.put(aTemplate({ spec: { templateDefaults: { container } } }));
+    const { body } = await launch({}, as('ada'), '?dryRun=true');
+    expect(body.warnings).toContainEqual(
+      expect.stringContaining('has the Secret bank before anybody approves'),
+    );
+  });
+
   describe('approvers', () => {
     const withApprovers = (...approvers: string[]) => ({
       approval: { approvers },

@@ -9,7 +9,7 @@ import {
   computeEffectiveTerms,
   type TermsSettings,
 } from '../../domain/gate/terms';
-import { lintTemplate } from '../../domain/pipeline/lint';
+import { lintTemplate, readSafeSecrets } from '../../domain/pipeline/lint';
 import { preflight } from '../../domain/pipeline/preflight';
 import type { Problem } from '../../domain/pipeline/problem';
 import { listPipelineGates } from '../../domain/pipeline/preflightPipeline';
@@ -73,7 +73,8 @@ export async function validateRunStart(
   const { metadata, spec } = workload;
   const { namespace } = metadata;
   const lookup = createTemplateLookup(store, namespace);
-  const environment = findEnvironment(store, namespace)?.data;
+  const configMap = findEnvironment(store, namespace);
+  const environment = configMap?.data;
   const connection = store.connections.get(namespace);
   const termsOptions = {
     connection,
@@ -108,7 +109,12 @@ export async function validateRunStart(
     requester: by === undefined ? { kind: 'unknown' } : { kind: 'known', by },
     settings,
   });
-  const { gates, warnings } = inspectTemplate(template, lookup, connection);
+  const { gates, warnings } = inspectTemplate(
+    template,
+    lookup,
+    connection,
+    readSafeSecrets(configMap),
+  );
   const hasGate = gates.length > 0;
   const approvers =
     targetProblems.length > 0
@@ -126,9 +132,11 @@ export async function validateRunStart(
     warnings: [
       ...approvers.warnings,
       ...(quorumWarning ? [quorumWarning] : []),
-      ...warnings
-        .map(({ message }) => message)
-        .filter(message => !reported.includes(message)),
+      ...new Set(
+        warnings
+          .map(({ message }) => message)
+          .filter(message => !reported.includes(message)),
+      ),
     ],
   };
 }
@@ -138,6 +146,7 @@ function inspectTemplate(
   template: WorkflowTemplate | undefined,
   lookup: TemplateLookup,
   connection: Connection | undefined,
+  safeSecrets: readonly string[],
 ): { gates: string[]; warnings: LintProblem[] } {
   const nothing = { gates: [], warnings: [] };
   if (!template) return nothing;
@@ -150,8 +159,8 @@ function inspectTemplate(
       : nothing;
   return {
     gates: listPipelineGates(template, lookup),
-    warnings: lintTemplate(template, { lookup }).filter(({ rule = '' }) =>
-      /^(gate|replaced)-/.test(rule),
+    warnings: lintTemplate(template, { lookup, safeSecrets }).filter(
+      ({ rule = '' }) => /^(gate-|replaced-|secret-before-gate$)/.test(rule),
     ),
   };
 }

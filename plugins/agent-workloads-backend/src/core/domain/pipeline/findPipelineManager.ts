@@ -8,7 +8,7 @@ import {
 /** A WorkflowTemplate, from the cache or from the cluster. */
 export interface ManagedPipeline {
   metadata: ObjectMeta & {
-    managedFields?: ReadonlyArray<{ manager?: string }>;
+    managedFields?: ReadonlyArray<{ manager?: string; fieldsV1?: unknown }>;
   };
 }
 

@@ -5,6 +5,7 @@ import {
   listPipelineManagers,
   type ManagedPipeline,
 } from './findPipelineManager';
+import { isHandedOver } from './handover';
 
 /** A user who may apply pipelines in a namespace. */
 export interface PipelineEditor {
@@ -16,14 +17,35 @@ export interface PipelineEditor {
   isOwner?(pipeline: ManagedPipeline): boolean;
 }
 
+/** Whether the user applied the pipeline, or nobody did. A handover ends that. */
+export function isPipelineAuthor(
+  pipeline: ManagedPipeline,
+  { fieldManager }: PipelineEditor,
+): boolean {
+  const managers = listPipelineManagers(pipeline);
+  return (
+    (managers.length === 0 || managers.includes(fieldManager)) &&
+    !isHandedOver(pipeline)
+  );
+}
+
+/** Whether the user is the pipeline's author, and no other person has applied it. */
+export function isOnlyAuthor(
+  pipeline: ManagedPipeline,
+  editor: PipelineEditor,
+): boolean {
+  return (
+    isPipelineAuthor(pipeline, editor) &&
+    listEditableManagers(pipeline, editor).length <= 1
+  );
+}
+
 /** Whether the user may change an existing pipeline: as its author, a governor or a member of its owner. */
 export function mayEditPipeline(
   pipeline: ManagedPipeline,
   editor: PipelineEditor,
 ): boolean {
-  const managers = listPipelineManagers(pipeline);
-  if (managers.length === 0 || managers.includes(editor.fieldManager))
-    return true;
+  if (isPipelineAuthor(pipeline, editor)) return true;
   if (editor.mayGovern(pipeline.metadata.namespace)) return true;
   return !isPartOfEnvironment(pipeline) && editor.isOwner?.(pipeline) === true;
 }

@@ -14,7 +14,7 @@ import type { Pipeline, PipelineTask, PipelineTemplate } from './shape';
 /** A `when` that is never true. */
 const ALWAYS_FALSE_PATTERN = /^\s*(['"]?)(false|0)\1\s*$/i;
 /** Results that a gate can have without an approval. */
-export const UNAPPROVED_RESULTS = [
+const UNAPPROVED_RESULTS = [
   'Failed',
   'Errored',
   'AllFailed',
@@ -46,12 +46,12 @@ export function checkGates(
   ];
 }
 
-export type GatePredicate = (
+type GatePredicate = (
   call: Pick<PipelineTask, 'template' | 'templateRef'>,
 ) => boolean;
 
 /** Tells if a task is a gate, or a group with a gate among the tasks that `listTasks` returns. */
-export function createGatePredicate(
+function createGatePredicate(
   resolveTemplate: TemplateResolver,
   listTasks: (group: PipelineTemplate) => PipelineTask[] = group =>
     listTemplateTasks(group).map(({ task }) => task),

@@ -17,7 +17,7 @@ import { checkGates } from './gateRules';
 import { checkInputs } from './inputs';
 import { isInPatch } from './parts';
 import { checkReferences, type TemplateResolver } from './references';
-import { checkSecrets } from './secrets';
+import { checkSecrets } from './secretsBeforeGate';
 import { asWorkflowTemplate, readPipeline, type Pipeline } from './shape';
 import { checkSkippedOutputs } from './skippedOutputs';
 import { checkStructure } from './structure';
@@ -103,11 +103,7 @@ function lintPipeline(
     ...checkSkippedOutputs(pipeline, resolveTemplate),
     ...checkInputs(pipeline, resolveTemplate),
     ...checkGates(pipeline, walk, resolveTemplate),
-    ...checkSecrets(pipeline, {
-      safeSecrets,
-      read: others.read,
-      getResolver: owner => createTemplateResolver(owner, others),
-    }),
+    ...checkSecrets(pipeline, { safeSecrets, read: others.read }),
     ...lintGateArtifacts(pipeline, walk, resolveTemplate),
     ...checkSeveralGates(pipeline, walk, resolveTemplate),
     ...checkContainers(pipeline),

@@ -100,6 +100,20 @@ const container = z.looseObject({
 });
 const volumes = z.array(z.looseObject({ name: z.string() }));
 
+/** The fields that say what a template does. */
+export const TEMPLATE_TYPES = [
+  'dag',
+  'steps',
+  'suspend',
+  'container',
+  'script',
+  'containerSet',
+  'resource',
+  'http',
+  'data',
+  'plugin',
+] as const;
+
 const template = z.looseObject({
   name: label,
   inputs: values.optional(),
@@ -109,7 +123,12 @@ const template = z.looseObject({
   suspend: z.looseObject({ duration: text.optional() }).optional(),
   container: container.optional(),
   script: container.optional(),
-  containerSet: z.looseObject({ containers: z.array(container) }).optional(),
+  containerSet: z
+    .looseObject({
+      containers: z.array(container),
+      volumeMounts: container.shape.volumeMounts,
+    })
+    .optional(),
   initContainers: z.array(container).optional(),
   sidecars: z.array(container).optional(),
   resource: record.optional(),
@@ -122,6 +141,14 @@ const template = z.looseObject({
   activeDeadlineSeconds: text.optional(),
   podSpecPatch: z.string().optional(),
 });
+
+/** Reads the `inline` of a task, which needs no name. */
+export function readInlineTemplate(
+  value: unknown,
+): PipelineTemplate | undefined {
+  return template.extend({ name: label.default('(inline)') }).safeParse(value)
+    .data;
+}
 
 const exactly = (expected: unknown) =>
   container.refine(given => canonicalJson(given) === canonicalJson(expected));
@@ -145,7 +172,9 @@ export function readCheckedPatch(
   podSpecPatch: string | undefined,
 ): z.output<typeof checkedPatch> | undefined {
   try {
-    return podSpecPatch ? checkedPatch.parse(parse(podSpecPatch)) : undefined;
+    return podSpecPatch
+      ? checkedPatch.parse(parse(podSpecPatch, { logLevel: 'error' }))
+      : undefined;
   } catch {
     return undefined;
   }
@@ -195,7 +224,7 @@ export type PipelineValues = z.output<typeof values>;
 export type TemplateCall = Pick<
   PipelineTask,
   'template' | 'templateRef' | 'arguments'
->;
+> & { inline?: unknown; withItems?: unknown; withParam?: unknown };
 
 /** Reads a value as a WorkflowTemplate. If it is none, returns the problems with their fields. */
 export function readPipeline(

@@ -6,20 +6,7 @@ import {
 } from './parts';
 import type { TemplateResolver } from './references';
 import { listReachableSteps } from './secrets';
-import type { Pipeline } from './shape';
-
-const TEMPLATE_TYPES = [
-  'dag',
-  'steps',
-  'suspend',
-  'container',
-  'script',
-  'containerSet',
-  'resource',
-  'http',
-  'data',
-  'plugin',
-] as const;
+import { TEMPLATE_TYPES, type Pipeline } from './shape';
 
 /** Checks what each template does, and if anything runs it. */
 export function checkStructure(
