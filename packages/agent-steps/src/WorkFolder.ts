@@ -8,6 +8,7 @@ import type {
 import type { z } from 'zod';
 import { isBelow, readConfined } from './readConfined';
 import { describeError, StepError } from './StepError';
+import { shorten } from './shorten';
 
 /** Inputs and outputs of a step. Also collects the step's file list. */
 export class WorkFolder {
@@ -112,7 +113,7 @@ export class WorkFolder {
   }
 
   private unreadable(file: string, error: unknown): StepError {
-    const reason = describeError(error).slice(0, 500);
+    const reason = shorten(describeError(error), 500);
     return new StepError(
       `The input ${file} of step ${this.step} can't be read: ${reason}. It is written by an earlier step of the same pipeline version.`,
       { cause: error },

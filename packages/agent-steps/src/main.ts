@@ -17,6 +17,7 @@ import { describeError, StepError } from './StepError';
 import { STOP_SIGNALS, Stopped, untilStopped } from './Stopped';
 import { trustCertificates } from './trustCertificates';
 import { WorkFolder } from './WorkFolder';
+import { shorten } from './shorten';
 
 type Step = (
   environment: Environment,
@@ -133,7 +134,7 @@ function leaveLastWords(message: string): void {
   const file = process.env.TERMINATION_LOG;
   if (!file) return;
   try {
-    writeFileSync(file, message.slice(0, 1000));
+    writeFileSync(file, shorten(message, 1000));
   } catch {
     // The log also has the message.
   }

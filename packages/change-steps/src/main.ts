@@ -11,6 +11,7 @@ import { propose } from './steps/propose';
 import { readToken } from './steps/readToken';
 import { sandbox } from './steps/sandbox';
 import { trustCertificates } from './trustCertificates';
+import { shorten } from './shorten';
 
 /** It can return an exit code. */
 type Step = (
@@ -45,7 +46,7 @@ function fail(error: unknown, exitCode = 1): never {
   try {
     // Argo copies this file to the step's message, where people look first.
     const file = process.env.TERMINATION_LOG;
-    if (file) writeFileSync(file, message.slice(0, 1000));
+    if (file) writeFileSync(file, shorten(message, 1000));
   } catch {
     // The log also has the message.
   }

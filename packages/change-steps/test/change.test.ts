@@ -76,7 +76,7 @@ describe('the change of a command', () => {
   });
 
   it.each([
-    ['seq 5000; echo Oops; exit 2', /exit code 2: [\d\n]+Oops$/],
+    ['seq 5000; echo Oops; exit 2', /exit code 2: 1\n[\d\n]+ … [\d\n]+Oops$/],
     ['echo Oops; seq -f "  at f%g" 500; exit 1', /exit code 1: Oops/],
     ['', /no coding agent. Launch the change with a command/],
     ['git init -q vendor', /nested repositories can't be changed: "vendor\/"/],

@@ -1,6 +1,7 @@
 import type { FactsFile, NothingFound } from '../model/facts';
 import { pageName } from '../synthesis/markdown';
 import { groupBy } from './groupBy';
+import { shorten } from '../shorten';
 
 /** The portal keeps no longer text. */
 const MAX_TEXT = 1000;
@@ -35,8 +36,7 @@ export function describeNothingFound({ pages, limits }: NothingFound): string {
       .join('\n');
   const texts = [pages.length, 10, 5, 2, 1].map(say);
   const text = texts.find(({ length }) => length <= MAX_TEXT) ?? say(1);
-  // By code points, because half a sign is no valid text.
-  return [...text].slice(0, MAX_TEXT).join('');
+  return shorten(text, MAX_TEXT);
 }
 
 function describePages(pages: NothingFound['pages'], most: number): string {

@@ -5,6 +5,7 @@ import { extractLinks, siteAfterRedirect } from './links';
 import type { PageStore, StoredPage } from './PageStore';
 import type { Robots } from './Robots';
 import type { Outcome } from '../model/pages';
+import { shorten } from '../shorten';
 
 /** The part of a page that a checkpoint stores: its key, not its content. */
 export interface PageRef extends Entry {
@@ -52,7 +53,7 @@ export async function obtainPage(
   };
   const without = ({ outcome, message }: Reason) => {
     ports.log.warn('page not obtained', { url, outcome, message });
-    const page = { ...entry, outcome, message: message.slice(0, 500) };
+    const page = { ...entry, outcome, message: shorten(message, 500) };
     return { page, links: [] };
   };
 

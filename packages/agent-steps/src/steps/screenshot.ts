@@ -13,6 +13,7 @@ import type { Log, PageBrowser, Shot } from '../ports';
 import { describeError, StepError } from '../StepError';
 import type { WorkFolder } from '../WorkFolder';
 import { groupBy } from '../analysis/groupBy';
+import { shorten } from '../shorten';
 
 const MAX_PNG_BYTES = 8 * 1024 * 1024;
 
@@ -64,7 +65,7 @@ async function capture(
   const base = { url: page.url, seed: page.seed };
   const failed = (message: string): Capture => {
     log.warn('page not captured', { url: page.url, message });
-    return { ...base, message: message.slice(0, 500) };
+    return { ...base, message: shorten(message, 500) };
   };
   try {
     const result = await browser.capture(page.url);

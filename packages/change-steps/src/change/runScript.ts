@@ -4,16 +4,15 @@ import { writeFile } from 'node:fs/promises';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { stripVTControlCharacters } from 'node:util';
 import type { Environment } from '../environment';
 import { StepError } from '../StepError';
+import { OutputExcerpt } from './OutputExcerpt';
 
-const KEPT_CHARACTERS = 32_000;
 const SHELL = /(^|[/ ])(ba|da|z|k|a)?sh( |$)/;
 
 export interface Outcome {
   exitCode: number;
-  /** The end of what the command printed. The step's log has all of it. */
+  /** Both ends of what the command printed. The step's log has all of it. */
   output: string;
 }
 
@@ -62,10 +61,10 @@ export async function runScript(
     detached: true,
     stdio: ['ignore', 'pipe', 'pipe'],
   });
-  let output = '';
+  const output = new OutputExcerpt();
   const record = (text: string) => {
     print(text);
-    output = (output + text).slice(-KEPT_CHARACTERS);
+    output.add(text);
   };
   child.stdout.setEncoding('utf8').on('data', record);
   child.stderr.setEncoding('utf8').on('data', record);
@@ -90,6 +89,6 @@ export async function runScript(
   await Promise.race([closed, setTimeout(2000)]);
   return {
     exitCode: getExitCode(child),
-    output: stripVTControlCharacters(output).trim(),
+    output: output.toString(),
   };
 }

@@ -1,3 +1,5 @@
+import { shorten } from '../shorten';
+
 const CAUSES: Array<[sign: RegExp, cause: string, isTemporary?: true]> = [
   [
     /error: 429|HTTP 429|rate limit|too many requests/i,
@@ -36,7 +38,7 @@ export function explainFailure(
   stderr: string,
   repository?: string,
 ): { message: string; isTemporary: boolean } {
-  const output = stderr.trim().slice(-500);
+  const output = shorten(stderr.trim(), 500);
   // A repository may be named "certificates" or "rate limit".
   const text = stderr.replace(/'\w+:\/\/[^']*'/g, '');
   const [, cause, isTemporary = false] =

@@ -5,6 +5,7 @@ import { text } from 'node:stream/consumers';
 import type { z } from 'zod';
 import type { Environment } from '../environment';
 import { Conflict, StepError, Unavailable } from '../StepError';
+import { shorten } from '../shorten';
 
 const TIMEOUT_MS = 60_000;
 
@@ -157,6 +158,6 @@ export class ForgeApi {
     const safe = problem
       .replaceAll(this.environment.GIT_TOKEN?.trim() || '***', '***')
       .replace(/\/\/[^/\s]*@/g, '//***@');
-    return `Can't use ${this.url}: ${safe.slice(0, 500)}`;
+    return `Can't use ${this.url}: ${shorten(safe, 500)}`;
   }
 }

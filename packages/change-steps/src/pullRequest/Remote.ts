@@ -13,6 +13,7 @@ import {
 } from './commit';
 import { mergeKeys } from './identity';
 import type { Plan } from './planChange';
+import { shorten } from '../shorten';
 
 const DEPTHS = [1, 50, 2000];
 const BASE = 'refs/base';
@@ -125,7 +126,7 @@ export class Remote {
 
 function explainRefusal(error: GitError, branch: string): Error {
   const { stderr } = error;
-  const output = `Git reported: ${stderr.trim().slice(0, 600)}`;
+  const output = `Git reported: ${shorten(stderr.trim(), 600)}`;
   const [, blocker] = /'refs\/heads\/([^']+)' exists;/.exec(stderr) ?? [];
   if (blocker) {
     return new StepError(

@@ -16,6 +16,7 @@ import {
 } from './planChange';
 import { readServerState } from './readServerState';
 import { Remote } from './Remote';
+import { shorten } from '../shorten';
 
 /** The pipelines of older environments give the step ten minutes. */
 const DEFAULT_MINUTES = 5;
@@ -131,7 +132,7 @@ export async function openPullRequest(environment: Environment): Promise<void> {
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
     // The backend keeps the end of a longer message, but the cause is at the start.
-    await writeResult(false, { message: message.slice(0, 1024) });
+    await writeResult(false, { message: shorten(message, 1024) });
     throw error;
   }
 }

@@ -4,6 +4,7 @@ import { readRequest, writeOutput } from '../files';
 import { withMeter } from '../meter/withMeter';
 import { connectToSandbox } from '../sandbox/connectToSandbox';
 import { StepError } from '../StepError';
+import { shorten } from '../shorten';
 
 /** Has the command or the coding agent run, then the check. Later steps trust neither the diff nor the check's result. */
 export async function change(environment: Environment): Promise<void> {
@@ -22,9 +23,9 @@ export async function change(environment: Environment): Promise<void> {
   const { exitCode, output } = result;
   if (exitCode !== 0 && !limit) {
     // A stack trace would push the error itself out of the message.
-    const end = output.replace(/^\s+at .*\n?/gm, '').slice(-800);
+    const cause = shorten(output.replace(/(?:^[ \t]+at .*\n?)+/gm, '…\n'), 800);
     throw new StepError(
-      `The ${name} failed with exit code ${exitCode}: ${end || 'no output'}`,
+      `The ${name} failed with exit code ${exitCode}: ${cause || 'no output'}`,
     );
   }
   const patch = await workspace.diff();
