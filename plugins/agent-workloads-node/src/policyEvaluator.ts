@@ -188,7 +188,8 @@ export interface PolicyVerdict {
     actionsPerDay?: number;
     /**
      * What each action costs, by its id, e.g. `{ value: 20, currency: 'EUR' }`. This policy's limits count that instead
-     * of the parameter `amount`. An action with a missing, negative or unreadable cost needs approval.
+     * of the parameter `amount`. An action with a missing, negative or unreadable cost needs approval. The platform's
+     * limits count a pipeline's cost if it is higher than their own figure.
      */
     costs?: Record<string, unknown>;
   };

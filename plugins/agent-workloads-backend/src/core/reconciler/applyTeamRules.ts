@@ -21,7 +21,6 @@ import {
   type GateWithDecisions,
 } from '../domain/gate/evaluateGate';
 import type { ObjectedActions } from '../domain/gate/objections';
-import { pauseTeamRules } from '../domain/restore/pauseTeamRules';
 import { ALL_AUTO_APPROVALS } from '../domain/rules/dailyLimits';
 import { toLocalDay } from '../domain/rules/days';
 import { listAutoApprovalLimits } from '../domain/rules/limitAutoApprovals';
@@ -72,18 +71,9 @@ export async function applyTeamRules(
   const { gate, platform, pipelineVerdict } = rulesInput;
   const checks: Partial<SpotCheckState> = {};
   const apply = (usage: AutoApprovalUsage) => {
-    const checked = { ...rulesInput, ...checks };
-    const result = evaluateTeamRules(observed, checked, usage);
-    if (!isToday(usage.restoredAt, observed)) return result;
-    const ids = result.autoApprovals
-      .filter(({ rule }) => rule !== ALL_AUTO_APPROVALS)
-      .flatMap(({ index }) => rulesInput.input.actions[index]?.id ?? []);
-    const held = {
-      ...checked,
-      isRestored: true,
-      platform: pauseTeamRules(platform, ids),
-    };
-    return evaluateTeamRules(observed, held, usage);
+    const isRestored = isToday(usage.restoredAt, observed);
+    const facts = { ...rulesInput, ...checks, isRestored };
+    return evaluateTeamRules(observed, facts, usage);
   };
   const { scope, link } = getAutoApprovalScope(observed, gate);
   const hasRules = platform.teamsMayOverrule && pipelineVerdict?.rules?.length;

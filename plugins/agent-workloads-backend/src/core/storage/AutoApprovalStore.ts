@@ -104,10 +104,11 @@ export class AutoApprovalStore {
     day: string,
     source: PolicySource,
   ): Promise<number> {
-    const [row] = await this.#queryBetween(pipeline, [day, day])
+    const query = this.#queryBetween(pipeline, [day, day])
       .whereNull('amount')
-      .whereNull(`${source}_cost`)
-      .count({ count: '*' });
+      .whereNull('pipeline_cost');
+    if (source === 'platform') query.whereNull('platform_cost');
+    const [row] = await query.count({ count: '*' });
     return Number(row?.count ?? 0);
   }
 

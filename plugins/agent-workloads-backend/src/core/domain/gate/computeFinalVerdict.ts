@@ -2,11 +2,11 @@ import type {
   PolicyReason,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { limitAutoApprovals } from '../rules/limitAutoApprovals';
 import {
-  limitAutoApprovals,
-  type LimitContext,
-} from '../rules/limitAutoApprovals';
-import { overruleWithTeamRules } from '../rules/overruleWithTeamRules';
+  overruleWithTeamRules,
+  type OverruleContext,
+} from '../rules/overruleWithTeamRules';
 import type { AutoApproval } from '../rules/teamRule';
 import { buildVerdictReport } from './actionVerdicts';
 import { joinVerdicts, combinePolicyVerdicts } from './joinVerdicts';
@@ -31,7 +31,7 @@ const WARNING_CODES = [
 
 /** Combines both policies, the team rules and the backend's own checks. Used by gates and by policy trials. */
 export function computeFinalVerdict(
-  facts: LimitContext & {
+  facts: OverruleContext & {
     reviewReasons: readonly PolicyReason[];
     objected?: ObjectedActions;
   },

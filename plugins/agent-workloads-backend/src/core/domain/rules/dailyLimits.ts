@@ -43,12 +43,32 @@ function sumByCurrency(amounts: readonly Money[]): Money[] {
   return [...addAmounts(actions).sums];
 }
 
-/** A cost counts only for the policy that states it, so a pipeline can't lower what the platform counts. */
-function getCountedAmount(
-  { amount, costs }: Omit<AutoApproval, 'index'>,
+function isAbove(
+  amounts: readonly Money[],
+  { value, currency }: Money,
+): boolean {
+  const [over] = sumByCurrency([{ currency, value: `-${value}` }, ...amounts]);
+  return !over || !/^(-|0$)/.test(over.value);
+}
+
+/**
+ * What an action adds to the totals of a policy. A pipeline's cost can raise what the platform counts, but never lower
+ * it. Figures in different currencies can't be compared, so both count.
+ */
+export function listCountedAmounts(
+  { amount, costs }: Pick<AutoApproval, 'amount' | 'costs'>,
   source: PolicySource,
-): Money | undefined {
-  return costs?.[source] ?? amount;
+): Money[] {
+  const own = costs?.[source] ?? amount;
+  const counted = own ? [own] : [];
+  const stated = costs?.pipeline;
+  if (source === 'pipeline' || !stated) return counted;
+  const { currency } = stated;
+  // If the platform has converted the amount, its cost already covers that much of the original currency.
+  const covered = [own, amount].find(money => money?.currency === currency);
+  return isAbove([stated], covered ?? { value: '0', currency })
+    ? [...counted.filter(money => money.currency !== currency), stated]
+    : counted;
 }
 
 export function addAutoApprovals(
@@ -76,7 +96,7 @@ export function addAutoApprovals(
       actions: actions + matching.length,
       sums: sumByCurrency([
         ...sums,
-        ...matching.flatMap(one => getCountedAmount(one, source) ?? []),
+        ...matching.flatMap(one => listCountedAmounts(one, source)),
       ]),
     });
   }
@@ -87,24 +107,23 @@ export function addAutoApprovals(
 export function findExceededDailyLimit(
   { amountPerDay, actionsPerDay = MAX_ACTIONS_PER_DAY }: TeamRuleLimits,
   { actions, sums }: AutoApprovalTotals,
-  money?: Money,
+  amounts: readonly Money[],
 ): string | undefined {
   if (actions >= actionsPerDay)
     return `${actionsPerDay} ${
       actionsPerDay === 1 ? 'action' : 'actions'
     } a day`;
-  if (!amountPerDay || !money) return undefined;
-  const { currency } = money;
-  if (!Object.hasOwn(amountPerDay, currency)) return `no amount in ${currency}`;
-  const limit = { value: String(amountPerDay[currency]), currency };
-  const used = sums.filter(sum => sum.currency === currency);
-  const [over] = sumByCurrency([
-    { currency, value: `-${limit.value}` },
-    ...used,
-    money,
-  ]);
-  if (over && /^(-|0$)/.test(over.value)) return undefined;
-  return `${formatMoney(limit, 'en')} a day`;
+  if (!amountPerDay) return undefined;
+  for (const money of amounts) {
+    const { currency } = money;
+    if (!Object.hasOwn(amountPerDay, currency))
+      return `no amount in ${currency}`;
+    const limit = { value: String(amountPerDay[currency]), currency };
+    const used = sums.filter(sum => sum.currency === currency);
+    if (isAbove([...used, money], limit))
+      return `${formatMoney(limit, 'en')} a day`;
+  }
+  return undefined;
 }
 
 /** Names the rule's or the platform's limit that this auto-approval would exceed. Undefined if it is within both. */
@@ -116,13 +135,13 @@ export function findDailyLimitBlocker(
   const ruleLimit = findExceededDailyLimit(
     rule,
     usage.get(autoApproval.rule) ?? EMPTY_TOTALS,
-    getCountedAmount(autoApproval, 'pipeline'),
+    listCountedAmounts(autoApproval, 'pipeline'),
   );
   if (ruleLimit) return `it allows ${ruleLimit}`;
   const platformLimit = findExceededDailyLimit(
     frame,
     usage.get(ALL_RULES) ?? EMPTY_TOTALS,
-    getCountedAmount(autoApproval, 'platform'),
+    listCountedAmounts(autoApproval, 'platform'),
   );
   return platformLimit && `the platform allows this pipeline ${platformLimit}`;
 }

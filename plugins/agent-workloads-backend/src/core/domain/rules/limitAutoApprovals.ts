@@ -10,6 +10,7 @@ import {
   ALL_AUTO_APPROVALS,
   EMPTY_TOTALS,
   findExceededDailyLimit,
+  listCountedAmounts,
   TOTAL_KEYS,
   type DailyUsage,
   type TeamRuleLimits,
@@ -17,11 +18,6 @@ import {
 import type { OverruleContext } from './overruleWithTeamRules';
 import { measureAction, readStatedCost } from './statedCost';
 import type { AutoApproval } from './teamRule';
-
-export interface LimitContext extends OverruleContext {
-  /** True if today's usage may be incomplete, because the database was lost or restored. */
-  isRestored?: boolean;
-}
 
 /** The limits on all auto-approvals of a pipeline. Each of its two policies can set one. */
 export function listAutoApprovalLimits(facts: {
@@ -38,7 +34,7 @@ export function listAutoApprovalLimits(facts: {
  * don't fit into `autoApprovalLimits` need approval instead.
  */
 export function limitAutoApprovals(
-  facts: LimitContext,
+  facts: OverruleContext,
   allowed: { actionVerdicts?: string; byTeamRules: readonly AutoApproval[] },
 ): { autoApprovals: AutoApproval[]; blocked: ActionVerdict[] } {
   const { input, isExempt } = facts;
@@ -53,7 +49,7 @@ export function limitAutoApprovals(
     const rule = rules.get(index) ?? ALL_AUTO_APPROVALS;
     const autoApproval = { index, rule, ...measureAction(action, facts) };
     const counts = limits.length > 0 && !isExempt?.(index);
-    const why = counts && findBlocker(action, usage, facts);
+    const why = counts && findBlocker(action, autoApproval, usage, facts);
     if (why) {
       const reasons = [
         { code: 'daily-limit', message: `Needs approval: ${why}.` },
@@ -69,22 +65,24 @@ export function limitAutoApprovals(
 
 function findBlocker(
   action: PolicyAction,
+  autoApproval: AutoApproval,
   usage: DailyUsage,
-  { isRestored, pipelineVerdict, platform }: LimitContext,
+  { isRestored, pipelineVerdict, platform }: OverruleContext,
 ): string | undefined {
   if (isRestored)
     return "the database was lost or restored today, so it is unknown how much of today's limit is left";
-  for (const [key, verdict] of [
-    [TOTAL_KEYS.pipeline, pipelineVerdict],
-    [TOTAL_KEYS.platform, platform],
+  for (const [source, verdict] of [
+    ['pipeline', pipelineVerdict],
+    ['platform', platform],
   ] as const) {
     const limit = verdict?.autoApprovalLimits;
     if (!limit) continue;
     const cost = readStatedCost(action, verdict);
-    const { amount, problem } = cost ?? readCountableAmount(action, limit);
+    const { problem } = cost ?? readCountableAmount(action, limit);
     if (problem && (cost || limit.amountPerDay)) return problem;
-    const totals = usage.get(key) ?? EMPTY_TOTALS;
-    const exceeded = findExceededDailyLimit(limit, totals, amount);
+    const totals = usage.get(TOTAL_KEYS[source]) ?? EMPTY_TOTALS;
+    const amounts = listCountedAmounts(autoApproval, source);
+    const exceeded = findExceededDailyLimit(limit, totals, amounts);
     if (exceeded) return `the limit for all auto-approvals allows ${exceeded}`;
   }
   return undefined;

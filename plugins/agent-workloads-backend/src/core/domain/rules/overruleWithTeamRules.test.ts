@@ -20,6 +20,7 @@ const because = (verdict: PolicyVerdict['verdict'], ...codes: string[]) => ({
 function overruled({
   input = {},
   platform = {},
+  pipeline = {},
   rule = {},
   frame = {},
   allowUnknownRequester = false,
@@ -38,6 +39,7 @@ function overruled({
     },
     pipelineVerdict: {
       ...because('allow'),
+      ...pipeline,
       rules: [{ name: 'all', actions: ['a'], origin, ...rule }],
     },
   });
@@ -87,6 +89,24 @@ it.each([
     const input = proposing(values);
     expect(passes({ input })).toBe(expected);
     expect(passes({ input, frame: { amountPerDay: undefined } })).toBe(1);
+  },
+);
+
+it.each([
+  [500, 'EUR', {}, undefined],
+  [4000, 'EUR', {}, 'team-limit'],
+  [5, 'USD', {}, 'team-amount'],
+  [5, 'EUR', { amountPerDay: undefined }, 'team-amount'],
+  [0, 'EUR', { amountPerDay: undefined }, undefined],
+  [5, 'EUR', { actionsPerDay: undefined }, 'team-amount'],
+])(
+  "holds a pipeline's cost of %d %s to the platform's limits, with %p",
+  (value, currency, frame, code) => {
+    const autoApprovalLimits = { costs: { a: { value, currency } } };
+    const { platform } = overruled({ frame, pipeline: { autoApprovalLimits } });
+    expect(platform.actions).toMatchObject([
+      code ? { verdict: 'review', reasons: [{ code }] } : { verdict: 'allow' },
+    ]);
   },
 );
 

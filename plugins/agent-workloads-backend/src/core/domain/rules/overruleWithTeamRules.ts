@@ -9,14 +9,11 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { MORE_REASONS_CODE } from '../gate/actionVerdicts';
 import { POLICY_ERROR_CODE } from '../gate/policyErrors';
-import {
-  NO_AMOUNT_MESSAGE,
-  readCountableAmount,
-  type CountableAmount,
-} from './countableAmount';
+import { NO_AMOUNT_MESSAGE, readCountableAmount } from './countableAmount';
 import {
   findDailyLimitBlocker,
   addAutoApprovals,
+  listCountedAmounts,
   type DailyUsage,
 } from './dailyLimits';
 import { toLocalDay } from './days';
@@ -48,6 +45,8 @@ export interface OverruleContext {
   /** True if people decide at this gate what the rules with spot checks would approve. */
   isSpotCheck?: boolean;
   paused?: { has(rule: string): boolean };
+  /** True if today's usage may be incomplete, because the database was lost or restored. */
+  isRestored?: boolean;
 }
 
 const RULES_SKIPPED_REASON = {
@@ -55,6 +54,11 @@ const RULES_SKIPPED_REASON = {
   message:
     'The auto-approval rules took too long for this gate, so none applies.',
 };
+
+const RESTORED_REASON = buildBlockedReason(
+  'restored',
+  "the database was lost or restored today, so it is unknown how much of today's limit is left",
+);
 
 const SPOT_CHECK_REASON = {
   code: SPOT_CHECK_REASON_CODE,
@@ -97,7 +101,9 @@ export function overruleWithTeamRules(facts: OverruleContext): {
     const { rule, autoApproval } = match;
     const isChecked =
       facts.isSpotCheck && rule.origin?.acceptedRate !== undefined;
-    const reason = match.reason ?? (isChecked && SPOT_CHECK_REASON);
+    const reason =
+      match.reason ??
+      (isChecked ? SPOT_CHECK_REASON : facts.isRestored && RESTORED_REASON);
     if (reason) {
       blocked.push({ id, verdict: 'review', reasons: [reason] });
       continue;
@@ -141,7 +147,7 @@ function findMatchingRule(
   | { rule: TeamRule; autoApproval: AutoApproval; reason?: PolicyReason }
   | undefined {
   const { pipelineVerdict, usage, frame, isExempt } = facts;
-  const { problem } = getCountableAmount(action, facts.platform, frame);
+  const problem = findAmountProblem(action, facts);
   const measured = measureAction(action, facts);
   const cost = readStatedCost(action, pipelineVerdict);
   const { amount } = cost ?? measured;
@@ -174,27 +180,26 @@ function findMatchingRule(
   return candidates.find(({ reason }) => !reason) ?? candidates[0];
 }
 
-/** The amount that counts against the platform's limits, or why they can't count the action. */
-function getCountableAmount(
+/** Why the platform's limits can't count the action. */
+function findAmountProblem(
   action: PolicyAction,
-  platform: PolicyVerdict,
-  frame: TeamFrame,
-): CountableAmount {
+  facts: OverruleContext & { frame: TeamFrame },
+): string | undefined {
+  const { platform, frame } = facts;
   const { amount, problem } =
     readStatedCost(action, platform) ?? readCountableAmount(action, frame);
-  if (problem) return { problem };
-  if (!amount)
-    return frame.actionsPerDay === undefined
-      ? {
-          problem:
-            'the platform only lets teams auto-approve actions with an amount',
-        }
-      : {};
-  return Object.hasOwn(frame.amountPerDay ?? {}, amount.currency)
-    ? { amount }
-    : {
-        problem: `the platform doesn't let teams auto-approve amounts in ${amount.currency}`,
-      };
+  if (problem) return problem;
+  // A pipeline's cost is no substitute, or a team could approve anything by stating a small one.
+  if (!amount && frame.actionsPerDay === undefined)
+    return 'the platform only lets teams auto-approve actions with an amount';
+  const counted = listCountedAmounts(measureAction(action, facts), 'platform');
+  const unlisted = counted.find(
+    ({ currency }) => !Object.hasOwn(frame.amountPerDay ?? {}, currency),
+  );
+  return (
+    unlisted &&
+    `the platform doesn't let teams auto-approve amounts in ${unlisted.currency}`
+  );
 }
 
 /** True if the platform requires a review of the action, and only for reasons that teams may overrule. */

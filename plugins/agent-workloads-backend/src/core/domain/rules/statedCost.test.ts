@@ -3,6 +3,7 @@ import { addAutoApprovals, ALL_RULES, TOTAL_KEYS } from './dailyLimits';
 import { measureAction, readStatedCost } from './statedCost';
 
 const euros = (value: unknown) => ({ value, currency: 'EUR' });
+const dollars = (value: unknown) => ({ value, currency: 'USD' });
 const ACTION: PolicyAction = {
   id: 'a',
   kind: 'refund',
@@ -33,18 +34,29 @@ it.each([
 });
 
 it.each([
-  [undefined, { a: euros(0) }, '90', '0'],
-  [{ a: euros('7.5') }, undefined, '7.5', '90'],
+  [undefined, euros(0), '90 EUR', '0 EUR'],
+  [undefined, euros(270), '270 EUR', '270 EUR'],
+  [euros('7.5'), undefined, '7.5 EUR', '90 EUR'],
+  [euros('7.5'), euros(10), '10 EUR', '10 EUR'],
+  [undefined, dollars(1), '90 EUR, 1 USD', '1 USD'],
+  [undefined, dollars(0), '90 EUR', '0 USD'],
+  [dollars(99), euros(90), '99 USD', '90 EUR'],
+  [dollars(99), euros(270), '99 USD, 270 EUR', '270 EUR'],
 ])(
-  'counts the costs %j of the platform and %j of the pipeline only for their own limits',
+  'counts 90 EUR with the costs %j of the platform and %j of the pipeline as %s and %s',
   (platform, pipeline, forPlatform, forPipeline) => {
     const measured = measureAction(ACTION, {
-      platform: stating(platform),
-      pipelineVerdict: stating(pipeline),
+      platform: stating(platform && { a: platform }),
+      pipelineVerdict: stating(pipeline && { a: pipeline }),
     });
     const usage = addAutoApprovals(new Map(), [{ rule: 'small', ...measured }]);
     const keys = [TOTAL_KEYS.platform, ALL_RULES, TOTAL_KEYS.pipeline, 'small'];
-    expect(keys.map(key => usage.get(key)?.sums[0]?.value)).toEqual([
+    const format = (key: string) =>
+      usage
+        .get(key)
+        ?.sums.map(({ value, currency }) => `${value} ${currency}`)
+        .join(', ');
+    expect(keys.map(format)).toEqual([
       forPlatform,
       forPlatform,
       forPipeline,

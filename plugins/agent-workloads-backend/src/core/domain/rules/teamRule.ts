@@ -50,7 +50,7 @@ export interface AutoApproval {
   index: number;
   rule: string;
   amount?: Money;
-  /** What each policy says that it costs. That policy's limits count this instead of `amount`. */
+  /** What each policy says that it costs. `listCountedAmounts` decides which figure a limit counts. */
   costs?: Partial<Record<PolicySource, Money>>;
 }
 
