@@ -5,7 +5,7 @@ import {
   withoutOpaChanges,
   type Notification,
 } from './policies/expectedChanges';
-import { BEFORE_0_4 } from './releases';
+import { BEFORE_0_4, UP_TO_0_4 } from './releases';
 
 /** Words that the portal finds anew for each answer, and what it writes when it asks the policy again. */
 const MADE_ANEW = new Set([
@@ -26,7 +26,7 @@ const listSampleNamespaces = (file: string): string[] => [
 ];
 
 /** The recordings whose default policy isn't today's. Add the later ones when it changes. */
-const WITH_OLD_DEFAULT_POLICY = [...BEFORE_0_4, '0723820a.tar.br'];
+const WITH_OLD_DEFAULT_POLICY = UP_TO_0_4;
 
 /** The pipelines and teams in Insights that have only requests. These run no pod, but 4aff8503 took their cost for unknown. */
 const ONLY_REQUESTS = [
@@ -124,6 +124,21 @@ function withMoreFiles(path: string, answer: ReturnType<typeof lasting>) {
     : answer;
 }
 
+/** These releases gave a day's limit to the newest gates of a replay. Only this pipeline reaches its limit in one. */
+function withoutReversedReplay(
+  file: string,
+  path: string,
+  answer: ReturnType<typeof lasting>,
+) {
+  if (
+    !UP_TO_0_4.includes(file) ||
+    !path.endsWith('/spot-checked/policy/trials')
+  )
+    return answer;
+  const { gates, automatic } = answer.past;
+  return { ...answer, past: { gates, automatic } };
+}
+
 /** A waiting gate is evaluated again. Newer versions give more reasons, in another order. */
 function withMoreReasons(answer: unknown) {
   return JSON.parse(JSON.stringify(answer), (_, value) => {
@@ -149,7 +164,9 @@ export function expectSameAnswers(
         path,
         lasting(file, withoutOpaChanges(file, path, one)),
       );
-    const expected = withMoreReasons(compared(updated(file, answer)));
+    const expected = withMoreReasons(
+      withoutReversedReplay(file, path, compared(updated(file, answer))),
+    );
     expect
       .soft({ [path]: compared(now[path]) })
       .toMatchObject({ [path]: withMoreFiles(path, expected) });

@@ -5,3 +5,4 @@ export const WITHOUT_STORED_DEFAULTS = '15110028.tar.br';
 export const WITHOUT_STOPS = [...WITHOUT_REQUESTS, WITHOUT_STORED_DEFAULTS];
 export const BEFORE_0_3 = [...WITHOUT_STOPS, '4aff8503.tar.br'];
 export const BEFORE_0_4 = [...BEFORE_0_3, '47d01907.tar.br'];
+export const UP_TO_0_4 = [...BEFORE_0_4, '0723820a.tar.br'];

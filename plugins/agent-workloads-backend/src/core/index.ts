@@ -130,12 +130,9 @@ export {
   hasQueuedApprovedActions,
   listStartedEarlyActions,
   toPortalResult,
+  canRunWithoutPeople,
 } from './domain/actions/actionRecords';
-export {
-  type Proposal,
-  isEmptyProposal,
-  parseProposal,
-} from './domain/contract/proposal';
+export { type Proposal, parseProposal } from './domain/contract/proposal';
 export { RESULT_ARTIFACT } from './domain/contract/result';
 export { canonicalJson, computeDigest, sha256Hex } from './domain/digest';
 export { parseJson } from './domain/parseJson';
@@ -146,7 +143,8 @@ export {
   listVerdictReasons,
 } from './domain/gate/actionVerdicts';
 export { serializeApprovedFile } from './domain/gate/buildApprovedFiles';
-export { toLocalTime, toPolicyActions } from './domain/gate/buildPolicyInput';
+export { toLocalTime, toProposalInput } from './domain/gate/buildPolicyInput';
+export { listManualReviewReasons } from './domain/gate/listManualReviewReasons';
 export { findActiveClaim } from './domain/gate/claim';
 export {
   type FinalVerdict,
@@ -453,6 +451,7 @@ export {
 export type { PolicyText } from './policy/formatRegoErrors';
 export { assertValidLimits } from './policy/parsePolicyDecision';
 export { listRegoWarnings } from './policy/listRegoWarnings';
+export { findObjectedActions } from './reconciler/trackObjections';
 export { listOwnedWorkflows } from './reconciler/findRun';
 export { parseQueueKey, toQueueKey } from './reconciler/queueKeys';
 export { CATALOG_UNAVAILABLE } from './reconciler/resolveTarget';

@@ -22,7 +22,7 @@ import type { PipelineKey } from '../policy/findPolicy';
 import { checkIsolation, withIsolationReason } from './checkIsolation';
 import { findSelectionDenial } from './findSelectionDenial';
 import type { ReconcilerPorts } from './ports';
-import { findObjectedActions } from './trackObjections';
+import { findObjectedActions, toObjectionScope } from './trackObjections';
 import type { TeamRulesInput } from './applyTeamRules';
 import type { RunContext } from './runContext';
 import type { WaitingGate } from '../domain/gate/gateStates';
@@ -113,7 +113,7 @@ export async function evaluateGatePolicy(
     });
     const objected = await findObjectedActions(
       ports,
-      observed,
+      toObjectionScope(observed, gate.record),
       gate.record,
       input.actions,
     );

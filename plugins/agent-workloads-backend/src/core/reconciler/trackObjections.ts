@@ -56,16 +56,16 @@ export async function recordObjections(
 
 /** Returns undefined if no objection prevents auto-approval of these actions. */
 export async function findObjectedActions(
-  { objections, logger }: ReconcilerPorts,
-  observed: ObservedWorkload,
-  gate: WorkloadGate,
+  { objections, logger }: Pick<ReconcilerPorts, 'objections' | 'logger'>,
+  scope: ObjectionScope,
+  gate: Pick<WorkloadGate, 'terms'>,
   actions: readonly PolicyAction[],
 ): Promise<ObjectedActions | undefined> {
   // In Policy mode nobody can vote, so the gate must not wait for approvers.
   if (gate.terms.mode === 'Policy' || actions.length === 0) return undefined;
   const keys = actions.map(computeObjectionKey);
   try {
-    const found = await objections.find(toObjectionScope(observed, gate), keys);
+    const found = await objections.find(scope, keys);
     const ids = actions.flatMap(({ id }, index) =>
       found.has(keys[index] ?? '') ? id : [],
     );
@@ -94,7 +94,7 @@ export async function clearObjections(
   await objections.clear(toObjectionScope(observed, gate), keys, last.at);
 }
 
-function toObjectionScope(
+export function toObjectionScope(
   { seals, spec }: ObservedWorkload,
   { workflowUid, nodeId, openedAt }: WorkloadGate,
 ): ObjectionScope {

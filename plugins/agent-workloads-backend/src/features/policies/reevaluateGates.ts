@@ -1,4 +1,7 @@
-import type { TeamFrame } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type {
+  PolicyVerdict,
+  TeamFrame,
+} from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import {
   addAutoApprovals,
   ALL_AUTO_APPROVALS,
@@ -49,23 +52,22 @@ export async function* reevaluateGates(
   {
     signal,
     team,
-    usage: before = new Map(),
+    usageByDay = new Map(),
+    isCounted = () => true,
   }: {
     signal: AbortSignal;
     team?: TeamRuleContext;
-    /** At the start of each day. */
-    usage?: DailyUsage;
+    /** Updated in place, so that several calls can share the daily limits. */
+    usageByDay?: Map<string, DailyUsage>;
+    /** Whether a gate's auto-approvals use up the daily limits. */
+    isCounted?(evaluation: GateEvaluation, verdict: FinalVerdict): boolean;
   },
 ): AsyncGenerator<ReevaluatedGate, undefined> {
-  const byDay = new Map<string, DailyUsage>();
   for await (const page of pages)
     for (const cases of splitIntoBatches(page)) {
       const answers = await rego.decideAll(policy, cases, signal);
-      for (const { gate: evaluation, verdict, rules } of answers) {
-        const pipelineVerdict = {
-          ...verdict,
-          rules: rules.map(rule => backdateRule(rule, team)),
-        };
+      for (const { gate: evaluation, ...answer } of answers) {
+        const pipelineVerdict = withBackdatedRules(answer, team?.origins);
         const platform = {
           ...evaluation.platform,
           teamsMayOverrule: team?.frame,
@@ -76,7 +78,7 @@ export async function* reevaluateGates(
         const day = isLimited
           ? toLocalDay(evaluation.at, evaluation.input.now.timeZone)
           : '';
-        const usage = byDay.get(day) ?? before;
+        const usage = usageByDay.get(day) ?? new Map();
         const { finalVerdict, autoApprovals } = computeFinalVerdict({
           pipelineVerdict,
           usage,
@@ -86,7 +88,8 @@ export async function* reevaluateGates(
           reviewReasons: evaluation.forPeople ?? [],
           allowUnknownRequester: team?.allowUnknownRequester ?? false,
         });
-        if (isLimited) byDay.set(day, addAutoApprovals(usage, autoApprovals));
+        if (isLimited && isCounted(evaluation, finalVerdict))
+          usageByDay.set(day, addAutoApprovals(usage, autoApprovals));
         yield {
           evaluation,
           pipelineVerdict,
@@ -99,9 +102,18 @@ export async function* reevaluateGates(
     }
 }
 
-function backdateRule(rule: TeamRule, team?: TeamRuleContext): TeamRule {
-  const { people, since } = team?.origins[rule.name] ?? {};
-  return people && since ? { ...rule, origin: { people, since: EPOCH } } : rule;
+/** A policy's verdict with its team rules, as if those had been saved before every gate. */
+export function withBackdatedRules(
+  { verdict, rules }: { verdict: PolicyVerdict; rules: readonly TeamRule[] },
+  origins: RuleOrigins = {},
+): PipelineVerdict {
+  const backdate = (rule: TeamRule) => {
+    const { people, since } = origins[rule.name] ?? {};
+    return people && since
+      ? { ...rule, origin: { people, since: EPOCH } }
+      : rule;
+  };
+  return { ...verdict, rules: rules.map(backdate) };
 }
 
 /** The engine limits the time and the size of an answer, and both depend on the number of actions. */

@@ -8,6 +8,7 @@ import {
   listVerdictReasons,
   RULE_REASON_PREFIX,
   toGateLink,
+  type DailyUsage,
   type GateEvaluation,
   type PolicyText,
   type RegoEngine,
@@ -63,14 +64,15 @@ export async function replayPolicy(
   const { used } = splitRulesByUsage(policy.text);
   const written = { platform, pipeline: used, portal: [] };
   const waiting = new Map<string, WaitingSummary>();
-  for await (const result of reevaluateGates(rego, policy, pages, {
+  for await (const result of replayGates(rego, policy, pages, {
     signal,
     team,
   })) {
     const { evaluation, finalVerdict, pipelineVerdict } = result;
     if (pipelineVerdict.errors) onErrors?.(pipelineVerdict.errors);
-    const isManual = evaluation.input.gate.terms.mode === 'Manual';
-    // In Manual mode, a policy approves nothing.
+    // In Manual mode, a policy only ends the runs that leave their target unchanged.
+    const isManual =
+      evaluation.input.gate.terms.mode === 'Manual' && !evaluation.byPolicy;
     const { verdict, reasons } =
       isManual && finalVerdict.verdict === 'allow'
         ? { verdict: 'review' as const, reasons: [] }
@@ -113,6 +115,27 @@ export async function replayPolicy(
     .sort((a, b) => b.count - a.count)
     .slice(0, MAX_WAITING_CAUSES);
   return total;
+}
+
+/** Pages and results have the newest gate first, but within a page, the daily limits go to the oldest, as they did. */
+async function* replayGates(
+  rego: RegoEngine,
+  policy: PolicyText,
+  pages: AsyncIterable<readonly GateEvaluation[]>,
+  options: { signal: AbortSignal; team?: TeamRuleContext },
+): AsyncGenerator<ReevaluatedGate> {
+  const usageByDay = new Map<string, DailyUsage>();
+  for await (const page of pages) {
+    const oldestFirst = reevaluateGates(rego, policy, [[...page].reverse()], {
+      ...options,
+      usageByDay,
+      isCounted: ({ outcome }, { verdict }) =>
+        verdict === 'allow' || (verdict === 'review' && outcome === 'Approved'),
+    });
+    const results: ReevaluatedGate[] = [];
+    for await (const result of oldestFirst) results.unshift(result);
+    yield* results;
+  }
 }
 
 /** Why a gate waits. An action that a policy denies needs review too. */

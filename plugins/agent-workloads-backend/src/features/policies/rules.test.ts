@@ -4,6 +4,7 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { parse } from 'yaml';
+import { computeObjectionKey } from '../../core/domain/gate/objections';
 import { RegoEngine } from '../../core/policy/RegoEngine';
 import { RegoPolicyEvaluator } from '../../core/policy/RegoPolicyEvaluator';
 import { aPastGate, FRAME } from './__testUtils__/pastGates';
@@ -238,6 +239,119 @@ it.each([
     expect(body.proposed.verdict).toBe(verdict);
   },
 );
+
+describe('trying a proposal', () => {
+  const action = {
+    id: 'a',
+    title: 'Refund',
+    parameters: { amount: 90, currency: 'EUR' },
+  };
+  const unsure = {
+    verdict: 'review' as const,
+    reasons: [{ code: 'confidence-low', message: 'Not sure.' }],
+    teamsMayOverrule: FRAME,
+  };
+  const tryOut = async (proposal = {}, name = 'amount-limit') => {
+    const { body } = await call('post', '/policy/trials').send({
+      text: example(`policies/${name}.rego`),
+      tests: '',
+      proposal: JSON.stringify({ actions: [action], ...proposal }),
+    });
+    return body.proposed ?? body;
+  };
+  const waitsFor = (code: string) => ({
+    verdict: 'review',
+    reasons: expect.arrayContaining([expect.objectContaining({ code })]),
+  });
+  const at = '2026-11-22T09:00:00Z';
+  beforeEach(async () => {
+    const last = aPastGate({ name: 'last', at, by: GRACE, actions: [] });
+    await api.gateEvaluations.add(api.store.clusterUid, KEY, last);
+    jest.spyOn(platform, 'evaluate').mockResolvedValue(unsure);
+  });
+
+  it('asks people about what no policy may decide', async () => {
+    expect(await tryOut()).toMatchObject({ verdict: 'allow' });
+    for (const [code, proposal] of Object.entries({
+      question: {
+        questions: [{ id: 'q', type: 'string', text: 'Which account?' }],
+      },
+      incomplete: { incomplete: 'Two pages failed' },
+      'needs-person': { actions: [{ ...action, use: 'shop:refund' }] },
+    }))
+      expect(await tryOut(proposal)).toMatchObject(waitsFor(code));
+  });
+
+  it('believes the registry about a Backstage action', async () => {
+    const actions = [{ ...action, use: 'shop:refund', destructive: true }];
+    expect(await tryOut({ actions }, 'destructive')).toMatchObject({
+      actionVerdicts: 'r',
+    });
+  });
+
+  it('applies objections', async () => {
+    await api.services.objections.add(
+      { ...KEY, ...LAST, clusterUid: api.store.clusterUid, openedAt: at },
+      new Map([
+        [computeObjectionKey(action), { by: GRACE, at, kind: 'rejected' }],
+      ]),
+    );
+    expect(await tryOut()).toMatchObject(waitsFor('objected'));
+  });
+
+  it('applies no rule after a restore, and no paused one', async () => {
+    const { execution, autoApprovals } = api.services;
+    jest
+      .spyOn(execution.restores, 'restoredAt')
+      .mockResolvedValue('2026-11-23T01:00:00Z');
+    expect(await tryOut()).toMatchObject(waitsFor('team-restored'));
+    jest
+      .spyOn(autoApprovals.spotChecks, 'listPaused')
+      .mockResolvedValue(new Map([['small-amounts', 'gate']]));
+    expect(await tryOut()).toMatchObject(waitsFor('team-paused'));
+  });
+
+  it("counts the pipeline's cost against the platform's limit for all auto-approvals", async () => {
+    const autoApprovalLimits = { amountPerDay: { EUR: 50 } };
+    jest
+      .spyOn(platform, 'evaluate')
+      .mockResolvedValue({ ...unsure, autoApprovalLimits });
+    const parameters = { amount: 20, currency: 'EUR', quantity: 2 };
+    const actions = ['a', 'b'].map(id => ({ ...action, id, parameters }));
+    expect(await tryOut({ actions })).toMatchObject({
+      ...waitsFor('daily-limit'),
+      actionVerdicts: 'ar',
+    });
+  });
+});
+
+it("replays a day's gates in their order, and counts nothing for a rejected one", async () => {
+  for (const [hour, amounts] of [
+    [99, 900],
+    [99, 99, 99, 99, 99],
+    [99],
+  ].entries()) {
+    const gate = aPastGate({
+      name: `run-${hour}`,
+      at: `2026-11-22T0${hour}:00:00Z`,
+      by: GRACE,
+      isRejected: hour === 0,
+      actions: amounts.map((amount, index) => ({
+        id: `a${index}`,
+        title: 'Refund',
+        parameters: { amount, currency: 'EUR' },
+      })),
+    });
+    await api.gateEvaluations.add(api.store.clusterUid, KEY, gate);
+  }
+  const { body } = await call('post', '/policy/trials').send({
+    text: example('policies/amount-limit.rego'),
+    tests: '',
+  });
+  expect(body.past.changed).toMatchObject([
+    { workload: 'run-1', verdict: 'allow' },
+  ]);
+});
 
 it('prunes old changes, and keeps who made the current rules', async () => {
   const text = example('policies/amount-limit.rego');

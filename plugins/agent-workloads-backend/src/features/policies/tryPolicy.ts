@@ -1,7 +1,5 @@
-import { InputError } from '@backstage/errors';
 import {
   agentWorkloadPipelineGovernPermission,
-  proposalNotes,
   type PolicyDraft,
   type PolicyTrial,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -9,21 +7,16 @@ import type { PolicyReason } from '@agent-workloads/backstage-plugin-agent-workl
 import {
   assertNamespacesAllowed,
   getPolicyFileNames,
-  isEmptyProposal,
-  parseProposal,
-  toLocalDay,
-  toLocalTime,
-  toPolicyActions,
   updateRuleOrigins,
   type ClusterStore,
-  type PipelineId,
-  type PolicyText,
+  type RuleOrigins,
 } from '../../core';
 import { describeTrialErrors } from './domain/describeTrialErrors';
 import { readTeamRuleLimits, listPlatformRules } from './platformPolicy';
-import { reevaluateGates, type TeamRuleContext } from './reevaluateGates';
+import type { TeamRuleContext } from './reevaluateGates';
 import { replayPolicy } from './replayPolicy';
 import { runTests } from './runTests';
+import { tryProposal } from './tryProposal';
 import {
   authorizePipelineRead,
   getPolicyDraft,
@@ -55,7 +48,8 @@ export async function tryPolicy(
   const tests = { name: keys.tests, text: draft.tests };
   try {
     const inText = await collectWarnings(context, policy);
-    const team = await loadTeamRuleContext(context, ref, draft, store);
+    const origins = await loadDraftOrigins(context, ref, draft, store);
+    const team = origins && (await loadTeamRuleContext(context, ref, origins));
     const errors: PolicyReason[] = [];
     const onErrors = (found: PolicyReason[]) => void errors.push(...found);
     const trial: PolicyTrial = {
@@ -74,12 +68,11 @@ export async function tryPolicy(
         { team, onErrors, platform: (await listPlatformRules(platform)).rules },
       ),
       ...(draft.proposal?.trim() && {
-        proposed: await evaluateProposal(
+        proposed: await tryProposal(
           context,
-          policy,
+          { cluster: ref.cluster, clusterUid: store.clusterUid, ...key },
           draft.proposal,
-          { clusterUid: store.clusterUid, ...key },
-          { team, onErrors },
+          { policy, origins, onErrors },
         ),
       }),
     };
@@ -92,101 +85,46 @@ export async function tryPolicy(
   }
 }
 
-/** Evaluates a proposal as if it were submitted to the most recent gate now. */
-async function evaluateProposal(
-  context: PolicyContext,
-  policy: PolicyText,
-  text: string,
-  pipeline: PipelineId,
-  {
-    team,
-    onErrors,
-  }: { team?: TeamRuleContext; onErrors(errors: PolicyReason[]): void },
-): Promise<PolicyTrial['proposed']> {
-  const { signal, rego, policy: platform, gateEvaluations } = context;
-  const { autoApprovals, clock, settings } = context;
-  const reading = parseProposal(text);
-  if ('problem' in reading) {
-    throw new InputError(`The proposal is not valid: ${reading.problem}`);
-  }
-  const { actions, confidence, confidenceBasis } = reading.proposal;
-  const last = gateEvaluations.listRecent(pipeline.clusterUid, pipeline, 1);
-  const { value: [latest] = [] } = await last.next();
-  if (!latest) {
-    throw new InputError(
-      'No gate of this pipeline has ended yet. Run it once, to get a sample input for the policy',
-    );
-  }
-  const now = toLocalTime(clock.now(), settings.timeZone);
-  const input = {
-    ...latest.input,
-    now,
-    actions: toPolicyActions(actions),
-    nothingProposed: isEmptyProposal(reading.proposal) || undefined,
-    confidence,
-    confidenceBasis,
-  };
-  const platformVerdict = await platform.evaluate(input, { signal });
-  const gate = {
-    ...latest,
-    input,
-    platform: platformVerdict,
-    forPeople: [],
-    at: now.iso,
-  };
-  const today = toLocalDay(now.iso, now.timeZone);
-  const usage = await autoApprovals.getSpentBetween(
-    { ...pipeline, countsAll: true },
-    [today, today],
-  );
-  const results = reevaluateGates(rego, policy, [[gate]], {
-    signal,
-    team,
-    usage,
-  });
-  const { value: result } = await results.next();
-  if (!result) return undefined;
-  onErrors(result.pipelineVerdict.errors ?? []);
-  const { verdict, actionVerdicts = '', reasons } = result.finalVerdict;
-  return { verdict, actionVerdicts, reasons, notes: proposalNotes(text) };
-}
-
-/** The context that a draft's team rules would have if the caller saved it. Undefined if none would apply. */
-async function loadTeamRuleContext(
+/** The authors that a draft's team rules would have if the caller saved it. Undefined if none would apply. */
+async function loadDraftOrigins(
   context: PolicyContext,
   ref: PipelineRef,
   { text }: PolicyDraft,
   store: ClusterStore,
-): Promise<TeamRuleContext | undefined> {
-  const { credentials, signal, policy: platform, policyChanges } = context;
-  const { callers, clock, settings } = context;
-  const { timeZone, unknownRequester } = settings;
+): Promise<RuleOrigins | undefined> {
+  const { credentials, policyChanges, callers, clock } = context;
   const policy = { name: getPolicyFileNames(ref.name).text, text };
   const rules = await checkPolicy(context, policy);
   if (rules.length === 0) return undefined;
-  const now = clock.now();
-  const platformLimits = await readTeamRuleLimits(platform, ref, {
-    now,
-    timeZone,
-    signal,
-  });
   // A draft from a service comes from Git, and team rules from Git never apply.
   const { person } = await callers.resolve(credentials, {});
-  if (!platformLimits || !person) return undefined;
+  if (!person) return undefined;
   const { files } = await store.readPolicies(ref.namespace);
-  const origins = updateRuleOrigins(
+  return updateRuleOrigins(
     await policyChanges.getLatest(store.clusterUid, toPipelineKey(ref)),
     {
       rules,
       before: getPolicyDraft(files, ref).text,
       after: text,
       people: [person.userEntityRef],
-      at: now.toISOString(),
+      at: clock.now().toISOString(),
     },
   );
-  return {
-    frame: platformLimits,
-    origins,
-    allowUnknownRequester: unknownRequester === 'allow',
-  };
+}
+
+/** Undefined if the platform allows no team rules. */
+async function loadTeamRuleContext(
+  { signal, policy: platform, clock, settings }: PolicyContext,
+  ref: PipelineRef,
+  origins: RuleOrigins,
+): Promise<TeamRuleContext | undefined> {
+  const { timeZone, unknownRequester } = settings;
+  const now = clock.now();
+  const frame = await readTeamRuleLimits(platform, ref, {
+    now,
+    timeZone,
+    signal,
+  });
+  const allowUnknownRequester = unknownRequester === 'allow';
+  return frame && { frame, origins, allowUnknownRequester };
 }

@@ -6,7 +6,7 @@ import type {
   PolicyAction,
   PolicyInput,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { isEmptyProposal } from '../contract/proposal';
+import { isEmptyProposal, type Proposal } from '../contract/proposal';
 import { type Evidence, listNamedSteps, type StoredFile } from './evidence';
 import { listUpstreamArtifacts, canModelReadInternet } from './evidence';
 import {
@@ -61,7 +61,7 @@ export function buildPolicyInput(options: {
     '';
   const proposal =
     evidence.proposal && 'proposal' in evidence.proposal
-      ? applyActionDescriptors(evidence.proposal.proposal, descriptors)
+      ? evidence.proposal.proposal
       : undefined;
   return {
     ...base,
@@ -90,16 +90,7 @@ export function buildPolicyInput(options: {
         }),
       };
     }),
-    actions: toPolicyActions(
-      proposal ? addRegistryAttributes(proposal, descriptors) : [],
-    ),
-    ...(proposal && isEmptyProposal(proposal) && { nothingProposed: true }),
-    ...(proposal?.confidence !== undefined && {
-      confidence: proposal.confidence,
-    }),
-    ...(proposal?.confidenceBasis && {
-      confidenceBasis: proposal.confidenceBasis,
-    }),
+    ...(proposal && toProposalInput(proposal, descriptors)),
     modelReadsInternet:
       options.isolationProblem !== undefined ||
       canModelReadInternet(run, gate.nodeId),
@@ -138,6 +129,24 @@ export function buildInputWithoutEvidence(
     modelReadsInternet: true,
     cluster: observed.cluster,
     now: toLocalTime(observed.now, observed.settings.timeZone),
+  };
+}
+
+/** The part of the policy's input that comes from the proposal. */
+export function toProposalInput(
+  proposal: Proposal,
+  descriptors: ActionDescriptors,
+): Pick<
+  PolicyInput,
+  'actions' | 'nothingProposed' | 'confidence' | 'confidenceBasis'
+> {
+  const { confidence, confidenceBasis } = proposal;
+  const described = applyActionDescriptors(proposal, descriptors);
+  return {
+    actions: toPolicyActions(addRegistryAttributes(described, descriptors)),
+    ...(isEmptyProposal(proposal) && { nothingProposed: true }),
+    ...(confidence !== undefined && { confidence }),
+    ...(confidenceBasis && { confidenceBasis }),
   };
 }
 
