@@ -2,7 +2,11 @@ import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common
 import { canonicalJson } from '../../digest';
 import { findReachable } from '../../findReachable';
 import { findExceededLimit } from './bounds';
-import { findExposures, type SecretExposure } from './secretsBeforeGate';
+import {
+  findExposures,
+  hasKnownFields,
+  type SecretExposure,
+} from './secretsBeforeGate';
 import { readPipeline, type Pipeline } from './shape';
 
 /** A WorkflowTemplate or a ClusterWorkflowTemplate that nobody has validated. */
@@ -187,7 +191,10 @@ function describeAddition(
     one => !uses.has(one.name) && !listUses(one).every(use => uses.has(use)),
   );
   if (secret) return `the Secret ${secret.name}`;
-  return after.openPatches.every(patch => uses.has(patch))
+  // A patch is Argo's only way to set memory or CPU from a parameter, so for that the linter's warning must do.
+  const isOrdinary = (patch: string): boolean =>
+    hasKnownFields(patch) && !/secret/i.test(patch + after.parameters);
+  return after.openPatches.every(patch => uses.has(patch) || isOrdinary(patch))
     ? undefined
     : "a podSpecPatch that could add any Secret, because it has variables or can't be read";
 }

@@ -307,6 +307,25 @@ describe('findAddedSecret', () => {
     expect(find(changed, aPipeline(early))).toBeUndefined();
   });
 
+  it('allows a variable in a patch, unless its value brings a Secret', () => {
+    const withMemory = (value: string) =>
+      aPipeline(
+        {},
+        {
+          podSpecPatch:
+            'containers: [{name: main, resources: {limits: {memory: {{workflow.parameters.memory}} }}}]',
+          arguments: { parameters: [{ name: 'memory', value }] },
+        },
+      );
+    expect(find(withMemory('2Gi'), aPipeline())).toBeUndefined();
+    expect(
+      find(
+        withMemory('2Gi}}, envFrom: [{secretRef: {name: bank}}]'),
+        aPipeline(),
+      ),
+    ).toContain('any Secret');
+  });
+
   it('allows parameters that an existing patch does not read', () => {
     const spec = { podSpecPatch: variable };
     const more = { ...spec, arguments: { parameters: [{ name: 'other' }] } };

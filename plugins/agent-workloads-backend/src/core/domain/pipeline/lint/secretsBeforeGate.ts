@@ -156,6 +156,11 @@ function readPatch(text: unknown, path: string): PatchContent {
   };
 }
 
+/** True if the fields of a patch are written out, whatever variables their values have. */
+export function hasKnownFields(patch: string): boolean {
+  return isRecord(parseEmbeddedYaml(patch.replace(/\{\{[^{}]*\}\}/g, 'x')));
+}
+
 function parseEmbeddedYaml(text: unknown): unknown {
   if (typeof text !== 'string') return undefined;
   try {
