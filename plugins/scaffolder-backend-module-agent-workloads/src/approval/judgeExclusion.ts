@@ -70,10 +70,13 @@ export function formatWholeWarning(stepId: string): string {
   return `The step ${stepId} reads the approved actions as a whole, so Backstage can't check that the template skips a denied or excluded action, or uses an edit`;
 }
 
-const isParameter = ({ path }: ActionLookup): boolean =>
-  path[1] === 'parameters';
-const isComputed = ({ path }: ActionLookup): boolean =>
-  path.length > 0 && path[0] === undefined;
+function isParameter({ path }: ActionLookup): boolean {
+  return path[1] === 'parameters';
+}
+
+function isComputed({ path }: ActionLookup): boolean {
+  return path.length > 0 && path[0] === undefined;
+}
 
 function needsParameters(lookups: readonly ActionLookup[]): boolean {
   const reached = lookups.filter(({ isReached }) => isReached);

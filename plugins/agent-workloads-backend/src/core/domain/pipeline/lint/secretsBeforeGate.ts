@@ -13,10 +13,9 @@ import {
   type SecretReference,
 } from './secrets';
 import type { Pipeline } from './shape';
+import { runsPod, type PipelineReader } from './TemplateTracer';
 import {
-  runsPod,
   walkUngatedSteps,
-  type PipelineReader,
   type UngatedCall,
   type UngatedStep,
 } from './walkUngatedSteps';
