@@ -379,6 +379,11 @@ describe('a partial approval', () => {
       's0 would still run',
     ],
     [
+      'a step only tests another field',
+      [reading(AMOUNT, `1 if ${CREATE}.destructive`)],
+      's0 would still run',
+    ],
+    [
       'a loop reads it by its ID',
       [{ each: ['create'], ...reading(`${ACTIONS}[each.value].parameters`) }],
       's0 would still run',
@@ -419,6 +424,14 @@ describe('a partial approval', () => {
     ],
     [[{ each: code(`${CREATE}.parameters | default([])`) }], []],
     [[{ each: [code(AMOUNT), 1] }], []],
+    [
+      [{ ...GUARDED, each: code(`${CREATE}.parameters`) }],
+      ['s0 fails the task'],
+    ],
+    [
+      [{ ...when('parameters.size == "small"'), ...reading(AMOUNT) }],
+      ['s0 is skipped anyway'],
+    ],
     [
       [
         {

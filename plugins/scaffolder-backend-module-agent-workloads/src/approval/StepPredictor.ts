@@ -25,6 +25,8 @@ export interface StepPrediction {
   stepId: string;
   runs: 'yes' | 'maybe' | 'afterFailure' | 'no';
   lookups: ActionLookup[];
+  /** True if its `each` has no value. Backstage then fails the task, whatever the `if` says. */
+  lacksItems?: boolean;
 }
 
 interface Decision {
@@ -102,6 +104,7 @@ export class StepPredictor {
 
   private predictStep(step: TaskStep, variables: Variables): StepPrediction[] {
     if (step.each === undefined) return [this.predictItem(step, variables)];
+    const lacksItems = this.read(step.each, variables).value === undefined;
     return this.listItems(step.each, variables).map(([key, item]) => {
       const { stepId, runs, lookups } = this.predictItem(step, {
         ...variables,
@@ -116,6 +119,7 @@ export class StepPredictor {
       const ifPresent = key === UNKNOWN && runs === 'yes' ? 'maybe' : runs;
       return {
         stepId,
+        lacksItems,
         runs: key === undefined ? 'no' : ifPresent,
         lookups: [...this.selectLookups(item, 'each'), ...lookups],
       };

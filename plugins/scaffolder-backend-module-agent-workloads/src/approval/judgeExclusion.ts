@@ -18,17 +18,19 @@ export function judgeExclusion(
 ): ExclusionVerdict {
   const isOwn = ({ path }: ActionLookup) => path[0] === id;
   const related = without.filter(({ lookups }) => lookups.some(isOwn));
-  const isAnySkipped = related.some(
+  const skipped = related.filter(
     ({ runs, lookups }) =>
       runs === 'no' &&
       lookups
         .filter(isOwn)
         .some(lookup => lookup.property !== 'input' || isParameter(lookup)),
   );
-  // A step with `if: not …` is meant to run without the action.
-  const isAlternative = ({ stepId }: StepPrediction) =>
-    isAnySkipped &&
+  const isAnySkipped = skipped.length > 0;
+  const isSkippedAsProposed = ({ stepId }: StepPrediction) =>
     proposed.every(step => step.stepId !== stepId || step.runs === 'no');
+  // A step with `if: not …` is meant to run without the action.
+  const isAlternative = (step: StepPrediction) =>
+    isAnySkipped && isSkippedAsProposed(step);
   const running = related.filter(
     step => step.runs !== 'no' && !isAlternative(step),
   );
@@ -49,6 +51,16 @@ export function judgeExclusion(
       receivers.length > 0 ||
       running.some(({ lookups }) => lookups.filter(isOwn).some(seesAbsence)),
     warnings: [
+      ...(skipped.every(isSkippedAsProposed) ? skipped : []).map(
+        ({ stepId }) =>
+          `The step ${stepId} is skipped anyway, so denying or excluding “${title}” may have no effect`,
+      ),
+      ...related
+        .filter(({ lacksItems }) => lacksItems)
+        .map(
+          ({ stepId }) =>
+            `The step ${stepId} fails the task if “${title}” is denied or excluded, because its each then has no value. Add | default([]) to that expression`,
+        ),
       ...running.map(({ stepId, runs, lookups }) => {
         const hasFallback = lookups.some(
           lookup => isOwn(lookup) && lookup.use === 'fallback',
@@ -85,7 +97,10 @@ function needsParameters(lookups: readonly ActionLookup[]): boolean {
     lookup =>
       lookup.property === 'input' &&
       lookup.use === 'test' &&
-      !isParameter(lookup),
+      // Other fields, such as `destructive`, can be false for an approved action too.
+      (lookup.path.length === 1 ||
+        lookup.path[1] === 'id' ||
+        lookup.path[1] === 'title'),
   );
   return reached
     .filter(isParameter)
