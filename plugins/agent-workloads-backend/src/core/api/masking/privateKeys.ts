@@ -5,7 +5,10 @@ const END = '-----END';
 const BOUNDARY = /-----(?:BEGIN|END) [A-Z ]{0,40}PRIVATE KEY-----/g;
 /** Base64, also with JSON's escapes. */
 const KEY_MATERIAL = /[A-Za-z0-9+/=\\]{16,}/g;
+const LONG_KEY_MATERIAL = /[A-Za-z0-9+/=\\]{64,}/g;
 const FULL_KEY_LINE = /[A-Za-z0-9+/]{64}/;
+/** Leaves room for the headers of an encrypted key, and for a log's prefixes. */
+const NEARBY_LENGTH = 512;
 
 /**
  * Replaces each private key by `***`, and says how many lines it had. A BEGIN or END line alone may belong to a cut
@@ -74,9 +77,18 @@ function describeKey(content: string): string {
     : '***';
 }
 
+/** Beside a mere mention, short runs of letters and slashes are names and paths, which approvers must read. */
+function choosePattern(nearby: string): RegExp {
+  const hasKeyLine =
+    FULL_KEY_LINE.test(nearby) || /^[ \t]*[A-Za-z0-9+/=\\]{16,}$/m.test(nearby);
+  return hasKeyLine ? KEY_MATERIAL : LONG_KEY_MATERIAL;
+}
+
 function maskStart(text: string): string {
   return (
-    text.slice(0, MAX_KEY_LENGTH).replace(KEY_MATERIAL, '***') +
+    text
+      .slice(0, MAX_KEY_LENGTH)
+      .replace(choosePattern(text.slice(0, NEARBY_LENGTH)), '***') +
     text.slice(MAX_KEY_LENGTH)
   );
 }
@@ -84,6 +96,8 @@ function maskStart(text: string): string {
 function maskEnd(text: string): string {
   return (
     text.slice(0, -MAX_KEY_LENGTH) +
-    text.slice(-MAX_KEY_LENGTH).replace(KEY_MATERIAL, '***')
+    text
+      .slice(-MAX_KEY_LENGTH)
+      .replace(choosePattern(text.slice(-NEARBY_LENGTH)), '***')
   );
 }
