@@ -91,6 +91,14 @@ describe('what decides in a pipeline', () => {
       }),
       'its entrypoint',
     ],
+    [
+      'a duration for all gates',
+      aTemplate({
+        metadata: { annotations: FLOOR },
+        spec: { templateDefaults: { suspend: { duration: '1' } } },
+      }),
+      'the default duration of its gates',
+    ],
   ])('changes with %s', (_why, after, what) => {
     expect(listGovernanceChanges(before, after)).toContain(what);
   });

@@ -47,7 +47,13 @@ function extractGovernedParts({
     for (const task of listGatedTasks(template, leadsToGate))
       parts.set(`the task ${task.name} of ${template.name}`, task);
   }
-  if (parts.size > 2) parts.set('its entrypoint', spec.entrypoint);
+  if (parts.size > 2) {
+    parts.set('its entrypoint', spec.entrypoint);
+    parts.set(
+      'the default duration of its gates',
+      spec.templateDefaults?.suspend?.duration,
+    );
+  }
   return parts;
 }
 
