@@ -40,8 +40,7 @@ export const CHANGES: Change[] = [
   {
     name: 'recreate-pipeline',
     situations: ['stopped', 'denied'],
-    // It inherits the policy without the team rules.
-    effects: ['endsRuns', 'asksPeople'],
+    effects: ['endsRuns', 'keepsHeld'],
     async make(admin, people) {
       await admin.removePipeline();
       await people.wait(0.5);

@@ -354,6 +354,7 @@ export type {
   Workflow,
   WorkflowTemplate,
 } from './domain/run/argo';
+export { withCurrentFloors } from './domain/gate/withCurrentFloors';
 export { listTimedWaits } from './domain/suspend/listTimedWaits';
 export { INSTANCE_ID_LABEL } from './domain/run/buildWorkflow';
 export { buildRunEvents } from './domain/run/buildRunEvents';
@@ -434,6 +435,7 @@ export { OBJECT_STORE_SECRET } from './kube/parseObjectStoreSecret';
 export { buildShutdownPatch } from './kube/stopWorkflow';
 export type { ConfigMap, EventTarget, ObjectRef } from './kube/storedObjects';
 export {
+  findPipelineTemplate,
   createTemplateLookup,
   findEnvironment,
   findWorkloadTemplate,

@@ -9090,6 +9090,10 @@ export const spec = {
             "type": "string",
             "description": "The gate's `title` if it has one, and otherwise the name of its step."
           },
+          "isBypassed": {
+            "type": "boolean",
+            "description": "True if the gate ended in Argo before its rejection took effect, so that later steps may have run."
+          },
           "nothingProposed": {
             "type": "boolean",
             "description": "True if the gate was auto-approved because the agent proposed no actions."

@@ -2550,6 +2550,7 @@ components:
         target: { type: string, description: The ref of the catalog entity that the run worked on. }
         uid: { type: string, description: The Kubernetes UID of the workload. Absent in older records. }
         gateName: { type: string, description: "The gate's `title` if it has one, and otherwise the name of its step." }
+        isBypassed: { type: boolean, description: 'True if the gate ended in Argo before its rejection took effect, so that later steps may have run.' }
         nothingProposed: { type: boolean, description: True if the gate was auto-approved because the agent proposed no actions. }
         nodeId: { type: string, description: 'The Argo node ID of the gate, which identifies it within its run.' }
         attempt: { type: integer, description: "The number of the workload's attempt, starting at 1. Each rerun is a new attempt." }

@@ -3184,6 +3184,8 @@ export interface components {
             uid?: string;
             /** @description The gate's `title` if it has one, and otherwise the name of its step. */
             gateName?: string;
+            /** @description True if the gate ended in Argo before its rejection took effect, so that later steps may have run. */
+            isBypassed?: boolean;
             /** @description True if the gate was auto-approved because the agent proposed no actions. */
             nothingProposed?: boolean;
             /** @description The Argo node ID of the gate, which identifies it within its run. */

@@ -31,7 +31,9 @@ const useStyles = makeStyles({ field: { flex: '1 1 140px', maxWidth: 220 } });
 function DecidedRow({ gate, id }: { gate: DecidedGate; id?: string }) {
   const t = useText();
   const { attempt, nodeId, target, gateName, nothingProposed, answers } = gate;
-  const by = t('approvals.by', { people: gate.by.join(', ') });
+  const by = t(gate.isBypassed ? 'approvals.rejectedBy' : 'approvals.by', {
+    people: gate.by.join(', '),
+  });
   return (
     <ListRow
       title={gate.objective}
@@ -42,7 +44,7 @@ function DecidedRow({ gate, id }: { gate: DecidedGate; id?: string }) {
             run={{ state: 'Completed', standing: 'NothingFound', target }}
           />
         ) : (
-          <GateStateLabel state={gate.outcome} />
+          <GateStateLabel state={gate.isBypassed ? 'Bypassed' : gate.outcome} />
         )
       }
     >

@@ -14,6 +14,7 @@ export const approvalMessages = {
   keysHint: 'Press ? in the list for keyboard shortcuts.',
   keys: 'j and k: move · x: select · o: open · a: go to Approve · r: go to Reject',
   yours: 'Assigned to you',
+  rejectedBy: 'rejected by {{people}}, without effect',
   by: 'by {{people}}',
   actions_one: '{{count}} action',
   actions_other: '{{count}} actions',

@@ -1,15 +1,18 @@
-import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  ObjectMeta,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { StopTarget } from '../domain/workload/storedStops';
 import {
   assertCacheSynced,
   getClusterOrThrow,
   type Clusters,
 } from '../kube/Clusters';
-import { createTemplateLookup } from '../kube/templates';
+import { findPipelineTemplate } from '../kube/templates';
 
 /**
  * Names the environment or pipeline of a gate if it has been removed, also with kubectl or GitOps. Its policy may have
- * gone with it, so the lack of a denial then means nothing.
+ * gone with it, so the lack of a denial then means nothing, even if another one has its name now.
  */
 export async function findRemoval(
   clusters: Clusters,
@@ -19,16 +22,14 @@ export async function findRemoval(
   const store = getClusterOrThrow(clusters, cluster);
   // A connected namespace has no policies, and its runs need no template.
   if (store.connections.has(namespace)) return undefined;
-  const { metadata } = (await store.network.readNamespace(namespace)) ?? {};
-  if (
-    !metadata ||
-    metadata.deletionTimestamp ||
-    Date.parse(metadata.creationTimestamp) > Date.parse(openedAt)
-  )
+  const hasLasted = (object: { metadata: ObjectMeta } | undefined): boolean =>
+    object !== undefined &&
+    !object.metadata.deletionTimestamp &&
+    Date.parse(object.metadata.creationTimestamp) <= Date.parse(openedAt);
+  if (!hasLasted(await store.network.readNamespace(namespace)))
     return `environment ${namespace}`;
-  // Unlike a new environment, a new pipeline of the same name inherits the policy.
-  const lookup = createTemplateLookup(store, namespace);
-  if (lookup(pipeline, false) || lookup(pipeline, true)) return undefined;
+  if (hasLasted(findPipelineTemplate(store, { namespace, pipeline })))
+    return undefined;
   assertCacheSynced(store, namespace);
   return `pipeline ${pipeline}`;
 }

@@ -47,6 +47,11 @@ async function autoApprove() {
   return run;
 }
 
+function changePipeline(change: object) {
+  for (const { metadata, ...template } of portal.store.templates.list())
+    portal.store.put({ ...template, metadata: { ...metadata, ...change } });
+}
+
 async function stopAndRelease() {
   const { body: stop } = await portal.pull();
   await portal.wait();
@@ -163,14 +168,40 @@ describe('after a release', () => {
     );
   });
 
-  it('holds an approval whose pipeline is gone', async () => {
+  it.each([
+    [
+      'gone',
+      () =>
+        jest.spyOn(portal.store.templates, 'get').mockReturnValue(undefined),
+    ],
+    [
+      'created again',
+      () => changePipeline({ creationTimestamp: '2027-01-01T00:00:00Z' }),
+    ],
+  ])('holds an approval whose pipeline is %s', async (_name, remove) => {
     const run = await approve([MAIL]);
     await stopAndRelease();
-    jest.spyOn(portal.store.templates, 'get').mockReturnValue(undefined);
+    remove();
     expect(await run.answer()).toMatchObject(
       heldFor('The pipeline visual-analysis-template was removed'),
     );
   });
+
+  it.each(['{"mode":"Manual"}', '{"threshold":"1.00"}', 'unreadable'])(
+    'holds an auto-approval under the new floor %s',
+    async floor => {
+      spyOnPolicy().mockImplementation(async ({ gate }) => ({
+        verdict: gate.terms.threshold === '1.00' ? 'review' : 'allow',
+        reasons: [],
+      }));
+      const run = await autoApprove();
+      await stopAndRelease();
+      changePipeline({
+        annotations: { 'agent-workloads.io/approval-floor': floor },
+      });
+      expect(await run.answer()).toMatchObject(heldFor('asks for a person'));
+    },
+  );
 
   it('keeps the input of a gate whose ending was not recorded, and holds one without any', async () => {
     const { gateEvaluations, db } = portal.api.services;

@@ -1,4 +1,5 @@
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { canonicalJson } from '../domain/digest';
 import { toLocalTime } from '../domain/gate/buildPolicyInput';
 import { computeFinalVerdict } from '../domain/gate/computeFinalVerdict';
 import { POLICY_ACTOR } from '../domain/gate/evaluateGate';
@@ -6,11 +7,14 @@ import { describeDenial, toFinalInput } from '../domain/gate/finalSelection';
 import { combinePolicyVerdicts } from '../domain/gate/joinVerdicts';
 import { POLICY_ERROR_CODE } from '../domain/gate/policyErrors';
 import { readSelection } from '../domain/gate/selection';
+import { withCurrentFloors } from '../domain/gate/withCurrentFloors';
 import type { OverruleContext } from '../domain/rules/overruleWithTeamRules';
 import { RULE_REASON_PREFIX } from '../domain/rules/teamRule';
 import { getErrorMessage } from '../domain/text';
+import type { DomainSettings } from '../domain/workload/settings';
 import type { StopTarget } from '../domain/workload/storedStops';
-import type { Clusters } from '../kube/Clusters';
+import { getClusterOrThrow, type Clusters } from '../kube/Clusters';
+import { findPipelineTemplate } from '../kube/templates';
 import type { Clock } from '../runtime/Clock';
 import type { ApprovedGate, Denial } from './admission';
 import { findRemoval } from './findRemoval';
@@ -28,7 +32,7 @@ interface WaitedApproval extends ApprovedGate {
 export interface RecheckPorts {
   clusters: Clusters;
   clock: Clock;
-  settings: { timeZone: string; unknownRequester: string };
+  settings: DomainSettings;
   gateEvaluations: {
     getInput(gate: ApprovedGate['gate']): Promise<PolicyInput | undefined>;
   };
@@ -84,12 +88,20 @@ export async function recheckApproval(
     );
     if (failure) return hold('PolicyError', failure.message);
     if (!wasHeld) return undefined;
-    // The gate judged the whole proposal, including what an earlier attempt had done.
-    const isWhole = input.actions.length === proposed.actions.length;
-    return holdForReview(
-      settings,
+    // A gate judges the whole proposal, including what an earlier attempt has done.
+    const store = getClusterOrThrow(clusters, target.cluster);
+    const current = withCurrentFloors(
       proposed,
-      isWhole ? verdicts : await evaluate(target, proposed),
+      settings,
+      findPipelineTemplate(store, target),
+    );
+    if (current.gate.terms.mode === 'Manual' && gate.terms.mode !== 'Manual')
+      return holdForReview('the approval floor requires the mode Manual');
+    const isSame = canonicalJson(current) === canonicalJson(input);
+    return recheckAutoApproval(
+      settings,
+      current,
+      isSame ? verdicts : await evaluate(target, current),
     );
   };
   const denial = await askPolicies().catch(error =>
@@ -111,8 +123,8 @@ export async function recheckApproval(
 }
 
 /** Holds what a gate that opened now would leave to people, apart from daily limits and spot checks. */
-function holdForReview(
-  { unknownRequester }: RecheckPorts['settings'],
+function recheckAutoApproval(
+  { unknownRequester }: DomainSettings,
   input: PolicyInput,
   verdicts: PolicyVerdicts,
 ): Denial | undefined {
@@ -129,7 +141,11 @@ function holdForReview(
   const reason = finalVerdict.reasons.find(
     ({ code }) => !code.startsWith(RULE_REASON_PREFIX),
   );
-  const why = reason ? `: ${reason.message.replace(/\.$/, '')}` : '';
+  return holdForReview(reason?.message);
+}
+
+function holdForReview(reason: string | undefined): Denial {
+  const why = reason ? `: ${reason.replace(/\.$/, '')}` : '';
   return hold(
     'ReviewRequired',
     `It was auto-approved, but the policy now asks for a person${why}. To go on, make a new request for people to decide, and delete this one.`,

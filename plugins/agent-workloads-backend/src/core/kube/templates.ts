@@ -17,6 +17,15 @@ export function createTemplateLookup(
       : store.templates.get({ namespace, name });
 }
 
+/** The template of a pipeline of which only the name is known. */
+export function findPipelineTemplate(
+  store: ClusterStore,
+  { namespace, pipeline }: { namespace: string; pipeline: string },
+): WorkflowTemplate | undefined {
+  const lookup = createTemplateLookup(store, namespace);
+  return lookup(pipeline, false) ?? lookup(pipeline, true);
+}
+
 /** The template that a workload refers to. */
 export function findWorkloadTemplate(
   store: ClusterStore,

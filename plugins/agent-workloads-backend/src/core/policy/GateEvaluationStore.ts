@@ -21,6 +21,8 @@ export interface GateEvaluation {
   openedAt: string;
   at: string;
   outcome: 'Approved' | 'Rejected' | 'TimedOut';
+  /** True if the gate ended in Argo before its rejection took effect. */
+  isBypassed?: boolean;
   /** The outputs that people supplied. `Approved` then only means that the run continued. */
   answers?: Record<string, string>;
   /** The gate's name with the groups around it. */

@@ -19,7 +19,9 @@ import type { ObservedWorkload } from '../domain/workload/observed';
 import { NO_VERDICT_CODE } from '../policy/GateEvaluationStore';
 import type { ReconcilerPorts } from './ports';
 
-type Outcome = Pick<RecordedResolution, 'state' | 'by' | 'at' | 'selection'>;
+type Outcome = Pick<RecordedResolution, 'state' | 'by' | 'at' | 'selection'> & {
+  isBypassed?: boolean;
+};
 type RecordedGate = Exclude<ObservedGate, { state: 'opening' }>;
 
 /**
@@ -36,7 +38,12 @@ export async function recordUnevaluatedGates(
     const next = status.gates?.find(({ nodeId }) => nodeId === gate.nodeId);
     const outcome = next && findOutcome(gate, next);
     if (!outcome) continue;
-    await addIfMissing(ports, observed, gate, outcome).catch(error =>
+    const isBypassed =
+      next.state === 'Bypassed' && outcome.state === 'Rejected';
+    await recordOutcome(ports, observed, gate, {
+      ...outcome,
+      isBypassed,
+    }).catch(error =>
       ports.logger.warn('Failed to record decided gate', {
         gate: gate.nodeId,
         error: stringifyError(error),
@@ -59,7 +66,7 @@ function findOutcome(
   );
 }
 
-async function addIfMissing(
+async function recordOutcome(
   { gateEvaluations }: ReconcilerPorts,
   observed: ObservedWorkload,
   { record }: RecordedGate,
@@ -68,7 +75,7 @@ async function addIfMissing(
   const { run, spec, seals } = observed;
   const { clusterUid, namespace, workloadUid } = seals.scope;
   const { workflowUid, nodeId, openedAt, pipelineDigest } = record;
-  if (await gateEvaluations.hasEnded(record)) return;
+  if (!outcome.isBypassed && (await gateEvaluations.hasEnded(record))) return;
   // An approval that waits is checked again with this input, so it must be the real one.
   const input =
     outcome.state === 'Approved'
@@ -91,6 +98,7 @@ async function addIfMissing(
       by: outcome.by,
       byPolicy: outcome.by.includes(POLICY_ACTOR),
       outcome: outcome.state,
+      isBypassed: outcome.isBypassed,
       answers: getSuppliedAnswers(record, outcome),
       title: node && formatNodeTitle(run.name, node.name),
       rule: NO_VERDICT_CODE,

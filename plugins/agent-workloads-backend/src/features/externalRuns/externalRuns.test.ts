@@ -371,7 +371,7 @@ it.each([true, false])(
         "Argo continued when the step's duration had passed, although user:default/grace had rejected it",
     });
     expect((await run.call('get', '/gates/decided')).body.items).toMatchObject([
-      { outcome: 'Rejected', by: ['user:default/grace'] },
+      { outcome: 'Rejected', by: ['user:default/grace'], isBypassed: true },
     ]);
   },
 );

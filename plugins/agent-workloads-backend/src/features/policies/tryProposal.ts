@@ -12,12 +12,15 @@ import {
   canRunWithoutPeople,
   computeFinalVerdict,
   findObjectedActions,
+  findPipelineTemplate,
+  getClusterOrThrow,
   listManualReviewReasons,
   parseProposal,
   resolveActionDescriptors,
   toLocalDay,
   toLocalTime,
   toProposalInput,
+  withCurrentFloors,
   type PipelineId,
   type PolicyText,
   type RuleOrigins,
@@ -29,7 +32,7 @@ import { withBackdatedRules } from './reevaluateGates';
 const NEW_GATE = { workflowUid: '', nodeId: '' };
 
 const MANUAL_MODE_NOTE =
-  "This used the Manual mode of the pipeline's last gate. In that mode, people also decide what the policy allows, and no auto-approval rule or daily limit applies.";
+  "This used the Manual mode of the pipeline's last gate or approval floor. In that mode, people also decide what the policy allows, and no auto-approval rule or daily limit applies.";
 
 /** The verdict of a gate that opens now with this proposal, and is otherwise like the pipeline's last one. */
 export async function tryProposal(
@@ -86,8 +89,8 @@ export async function tryProposal(
 }
 
 async function buildTrialInput(
-  { gateEvaluations, execution, clock, settings }: PolicyContext,
-  id: PipelineId,
+  { clusters, gateEvaluations, execution, clock, settings }: PolicyContext,
+  id: PipelineId & { cluster: string },
   proposal: Proposal,
 ): Promise<PolicyInput> {
   const described = await resolveActionDescriptors(
@@ -102,7 +105,12 @@ async function buildTrialInput(
       'No gate of this pipeline has ended yet. Run it once, to get a sample input for the policy',
     );
   }
-  const { input } = latest;
+  const store = getClusterOrThrow(clusters, id.cluster);
+  const input = withCurrentFloors(
+    latest.input,
+    settings,
+    findPipelineTemplate(store, id),
+  );
   return {
     ...input,
     nothingProposed: undefined,

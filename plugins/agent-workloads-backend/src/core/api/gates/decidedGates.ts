@@ -95,6 +95,7 @@ export async function listDecidedGates(
           gate.outcome === 'Approved' && { nothingProposed: true }),
         attempt: input.gate.attempt,
         outcome,
+        ...(gate.isBypassed && { isBypassed: true }),
         by: gate.by,
         at: gate.at,
       });
