@@ -59,7 +59,7 @@ export function judgeExclusion(
         .filter(({ lacksItems }) => lacksItems)
         .map(
           ({ stepId }) =>
-            `The step ${stepId} fails the task if “${title}” is denied or excluded, because its each then has no value. Add | default([]) to that expression`,
+            `The step ${stepId} fails the task if “${title}” is denied or excluded, because its loop then has no list. The template's author can add “| default([])” to its “each”`,
         ),
       ...running.map(({ stepId, runs, lookups }) => {
         const hasFallback = lookups.some(

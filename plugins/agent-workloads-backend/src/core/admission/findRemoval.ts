@@ -11,13 +11,13 @@ import {
 import { findPipelineTemplate } from '../kube/templates';
 
 /**
- * Names the environment or pipeline of a gate if it has been removed, also with kubectl or GitOps. Its policy may have
- * gone with it, so the lack of a denial then means nothing, even if another one has its name now.
+ * Names the environment or pipeline of a gate if it was removed after the approval, also with kubectl or GitOps. Its
+ * policy may have gone with it, so the lack of a denial then means nothing, even if another one has its name now.
  */
 export async function findRemoval(
   clusters: Clusters,
   { cluster, namespace, pipeline }: StopTarget,
-  { openedAt }: Pick<WorkloadGate, 'openedAt'>,
+  { openedAt, resolution }: Pick<WorkloadGate, 'openedAt' | 'resolution'>,
 ): Promise<string | undefined> {
   const store = getClusterOrThrow(clusters, cluster);
   // A connected namespace has no policies, and its runs need no template.
@@ -25,7 +25,8 @@ export async function findRemoval(
   const hasLasted = (object: { metadata: ObjectMeta } | undefined): boolean =>
     object !== undefined &&
     !object.metadata.deletionTimestamp &&
-    Date.parse(object.metadata.creationTimestamp) <= Date.parse(openedAt);
+    Date.parse(object.metadata.creationTimestamp) <=
+      Date.parse(resolution?.at ?? openedAt);
   if (!hasLasted(await store.network.readNamespace(namespace)))
     return `environment ${namespace}`;
   if (hasLasted(findPipelineTemplate(store, { namespace, pipeline })))

@@ -203,6 +203,17 @@ describe('after a release', () => {
     },
   );
 
+  it('frees an approval whose pipeline was created again while the gate waited', async () => {
+    const run = portal.launch([PROPOSE, REVIEW], [MAIL]);
+    await portal.settle();
+    await portal.wait();
+    changePipeline({ creationTimestamp: portal.clock.now().toISOString() });
+    await run.decide('review');
+    await portal.settle();
+    await stopAndRelease();
+    expect(await run.answer()).toMatchObject({ mayProceed: true });
+  });
+
   it('keeps the input of a gate whose ending was not recorded, and holds one without any', async () => {
     const { gateEvaluations, db } = portal.api.services;
     jest.spyOn(gateEvaluations, 'add').mockRejectedValue(new Error('killed'));

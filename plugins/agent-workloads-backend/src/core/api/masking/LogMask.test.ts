@@ -86,7 +86,9 @@ it.each([
   'GET http://shop.example:8080/a@b',
   'größer als 5 €, ✓ done',
   'a\r\n\r\nb\n',
-  `# starts with ${KEY[0]}\n- /subscriptions/prod/resourceGroups/payments\nProductionDatabase destroy\n`,
+  `# starts with ${KEY[0]}\n${'='.repeat(
+    20,
+  )}\n- /subscriptions/prod/resourceGroups/payments\nProductionDatabase destroy\n`,
 ])('leaves ordinary text alone: %j', async log => {
   expect(await masked(bytesOf(log), ['short'])).toBe(log);
 });

@@ -79,8 +79,10 @@ function describeKey(content: string): string {
 
 /** Beside a mere mention, short runs of letters and slashes are names and paths, which approvers must read. */
 function choosePattern(nearby: string): RegExp {
-  const hasKeyLine =
-    FULL_KEY_LINE.test(nearby) || /^[ \t]*[A-Za-z0-9+/=\\]{16,}$/m.test(nearby);
+  const runs =
+    nearby.match(/[A-Za-z0-9+/]{64,}|^[ \t]*[A-Za-z0-9+/=\\]{16,}$/gm) ?? [];
+  // Digests and ruled lines don't mix cases.
+  const hasKeyLine = runs.some(run => /[a-z]/.test(run) && /[A-Z]/.test(run));
   return hasKeyLine ? KEY_MATERIAL : LONG_KEY_MATERIAL;
 }
 
