@@ -37,7 +37,11 @@ export const CsvTable = ({ text }: { text: string }) => {
     rows.length > MAX_ROWS
       ? [
           ...rows.slice(0, MAX_ROWS - LAST_ROWS),
-          ['…'],
+          [
+            t('workload.artifacts.csvGap', {
+              rows: String(rows.length - MAX_ROWS),
+            }),
+          ],
           ...rows.slice(-LAST_ROWS),
         ]
       : rows;

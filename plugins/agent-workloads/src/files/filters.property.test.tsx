@@ -102,5 +102,7 @@ it.each<[string, (text: string) => unknown, string[]]>([
 it('shows the first and the last rows of a long table', () => {
   const text = `first\n${'x\n'.repeat(1000)}total`;
   page.rerender(<CsvTable text={text} />);
-  expect(page.container).toHaveTextContent(/firstx+…x+total$/);
+  expect(page.container).toHaveTextContent(
+    /firstx+\[Rows left out: \d+\]x+total$/,
+  );
 });

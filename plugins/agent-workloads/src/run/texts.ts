@@ -277,6 +277,7 @@ export const workloadMessages = {
     heavy:
       'This report is too large or too complex to format, so it is shown as plain text.',
     htmlNote: 'HTML is shown as source code and never run.',
+    csvGap: '[Rows left out: {{rows}}]',
     csvCut:
       'Showing at most {{rows}} rows and {{columns}} columns. Download the file to see everything.',
     guessed:
