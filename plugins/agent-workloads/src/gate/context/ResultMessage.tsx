@@ -8,8 +8,10 @@ export const ResultMessage = ({ text }: { text: string }) => {
   return cause === undefined ? (
     <span dir="auto">{text}</span>
   ) : (
-    <LazyDetails summary={<span dir="auto">{cause}</span>}>
-      <LongText isCode text={text} />
-    </LazyDetails>
+    <div style={{ width: '100%' }}>
+      <LazyDetails summary={<span dir="auto">{cause}</span>}>
+        <LongText isCode text={text} />
+      </LazyDetails>
+    </div>
   );
 };

@@ -184,7 +184,7 @@ function OutcomeItem({ outcome }: { outcome: Outcome }) {
           </Muted>
         )}
         {message && (
-          <Muted as="div">
+          <Muted as="div" style={{ display: 'contents' }}>
             <ResultMessage text={message} />
           </Muted>
         )}
