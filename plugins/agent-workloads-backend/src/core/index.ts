@@ -498,6 +498,7 @@ export { Controller, type ControllerOptions } from './runtime/Controller';
 export type { Service } from './runtime/Service';
 export { withAuditEvent } from './runtime/audited';
 export { createControllerService } from './runtime/createControllerService';
+export { hasErrorName } from './runtime/hasErrorName';
 export { ignoreNotFound } from './runtime/ignoreNotFound';
 export { repeat } from './runtime/repeat';
 export { retryOnConflict } from './runtime/retryOnConflict';

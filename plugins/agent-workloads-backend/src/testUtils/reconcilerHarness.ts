@@ -7,7 +7,6 @@ import type {
   PolicyEvaluator,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { ConflictError } from '@backstage/errors';
 import type { Workflow } from '../core/domain/run/argo';
 import type { DomainSettings } from '../core/domain/workload/settings';
 import {
@@ -15,6 +14,7 @@ import {
   applyRunChanges,
 } from '../core/domain/workload/spec';
 import { sealLaunch } from '../core/domain/seals/launch';
+import { hasErrorName } from '../core/runtime/hasErrorName';
 import {
   aDecision,
   anEnvironment,
@@ -125,7 +125,7 @@ export function aCluster(
       try {
         await pass();
       } catch (error) {
-        if (!ConflictError.is(error)) throw error;
+        if (!hasErrorName(error, 'ConflictError')) throw error;
         continue;
       }
       if (store.writes.length === before) return;

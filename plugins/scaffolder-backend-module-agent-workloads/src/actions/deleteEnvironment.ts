@@ -1,4 +1,4 @@
-import { InputError, NotFoundError } from '@backstage/errors';
+import { InputError } from '@backstage/errors';
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import type { EnvironmentRemoval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
@@ -11,6 +11,7 @@ import {
   type Backoff,
   type BackendOptions,
 } from '../support';
+import { hasErrorName } from '../support/hasErrorName';
 import { examples } from './deleteEnvironment.examples';
 import { formatObjectName } from './outcomes';
 
@@ -147,7 +148,7 @@ export const createDeleteEnvironmentAction = (
                     await getInitiatorOptions(options, ctx),
                   )
                   .catch((error): EnvironmentRemoval => {
-                    if (hasStarted && NotFoundError.is(error))
+                    if (hasStarted && hasErrorName(error, 'NotFoundError'))
                       return { state: 'Removed', remaining: [] };
                     throw error;
                   });

@@ -25,6 +25,7 @@ import {
   withReadableErrors,
   type BackendOptions,
 } from '../support';
+import { hasErrorName } from '../support/hasErrorName';
 import { NEW_BASIS } from './checkBasis';
 import { examples } from './environmentValues.examples';
 
@@ -146,7 +147,7 @@ export const createEnvironmentValuesAction = (
                 error => {
                   // Opening a pull request needs no cluster access. If the template applies the manifests, that step
                   // refuses.
-                  if (!InputError.is(error)) throw error;
+                  if (!hasErrorName(error, 'InputError')) throw error;
                   ctx.logger.warn(
                     `${error.message}. So the manifests have only what you answered`,
                   );

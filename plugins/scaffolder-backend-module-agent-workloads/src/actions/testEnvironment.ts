@@ -1,4 +1,4 @@
-import { NotFoundError, assertError } from '@backstage/errors';
+import { assertError } from '@backstage/errors';
 import {
   createTemplateAction,
   type ActionContext,
@@ -19,6 +19,7 @@ import {
   type BackendOptions,
 } from '../support';
 import type { CatalogOptions } from '../support/displayNames';
+import { hasErrorName } from '../support/hasErrorName';
 import { examples } from './testEnvironment.examples';
 import { readAccess } from './readAccess';
 
@@ -38,7 +39,7 @@ async function runTrial(
     backend.api
       .startEnvironmentTrial(ref, await getInitiatorOptions(backend, ctx))
       .catch(error => {
-        if (NotFoundError.is(error)) return undefined;
+        if (hasErrorName(error, 'NotFoundError')) return undefined;
         throw error;
       });
   if (

@@ -1,4 +1,4 @@
-import { AuthenticationError, InputError } from '@backstage/errors';
+import { InputError } from '@backstage/errors';
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import {
   hasRunEnded,
@@ -17,6 +17,7 @@ import {
   type CatalogOptions,
   type BackendOptions,
 } from '../support';
+import { hasErrorName } from '../support/hasErrorName';
 import { buildWorkloadPath } from './launch';
 import { examples } from './wait.examples';
 
@@ -223,7 +224,7 @@ function formatStatus(workload: WorkloadDetail) {
 }
 
 function explainExpiredCredentials(error: unknown, ref: WorkloadRef): unknown {
-  if (!AuthenticationError.is(error)) return error;
+  if (!hasErrorName(error, 'AuthenticationError')) return error;
   return new InputError(
     `The credentials of the user who started the task have expired, so this step can't keep watching. The workload keeps running; see ${buildWorkloadPath(
       ref,

@@ -1,10 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import {
-  ConflictError,
-  NotAllowedError,
-  NotFoundError,
-  toError,
-} from '@backstage/errors';
+import { NotAllowedError, toError } from '@backstage/errors';
 import type {
   ActionContext,
   ScaffolderService,
@@ -29,6 +24,7 @@ import {
   type CatalogOptions,
   type BackendOptions,
 } from '../support';
+import { hasErrorName } from '../support/hasErrorName';
 import { assertResumable } from './assertResumable';
 import { assertStepsFollow } from './assertStepsFollow';
 import { createDryRunApproval, type Approved } from './decision';
@@ -67,7 +63,7 @@ export async function obtainApproval(
   const url = `${buildWorkloadPath(workload)}/gate?attempt=1`;
   const link = `[Open the gate](${url})`;
   const approval = await pollApproval(options, ctx, workload).catch(error => {
-    if (NotFoundError.is(error)) throw error;
+    if (hasErrorName(error, 'NotFoundError')) throw error;
     // The request may still be open, so the steps that handle a failure must not run yet.
     throw new UndecidedError(
       `The decision can't be read: ${toClause(
@@ -163,7 +159,7 @@ async function createRequest(options: ApprovalOptions, ctx: Context) {
     warnings.forEach(warning => ctx.logger.warn(warning));
     return workload;
   } catch (error) {
-    if (!ConflictError.is(error)) throw error;
+    if (!hasErrorName(error, 'ConflictError')) throw error;
     // For example an emergency stop. Retry can still ask, so the steps that handle a failure must not run yet.
     throw new UndecidedError(
       `Approval can't be requested now: ${toClause(

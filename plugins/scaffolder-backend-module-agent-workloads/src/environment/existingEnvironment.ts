@@ -1,4 +1,4 @@
-import { InputError, NotFoundError } from '@backstage/errors';
+import { InputError } from '@backstage/errors';
 import type { ActionContext } from '@backstage/plugin-scaffolder-node';
 import type { JsonObject, JsonValue } from '@backstage/types';
 import {
@@ -8,6 +8,7 @@ import {
   type TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getInitiatorOptions, type BackendOptions } from '../support';
+import { hasErrorName } from '../support/hasErrorName';
 import { withoutEmpty } from './chooseServices';
 
 /** Lists of which the form shows only the first entry. */
@@ -33,7 +34,7 @@ export async function readExistingEnvironment(
   const environment = await backend.api
     .getEnvironment(ref, await getInitiatorOptions(backend, ctx))
     .catch(error => {
-      if (NotFoundError.is(error)) return undefined;
+      if (hasErrorName(error, 'NotFoundError')) return undefined;
       throw error;
     });
   if (!environment) return undefined;

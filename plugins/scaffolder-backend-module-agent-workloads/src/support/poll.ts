@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { LoggerService } from '@backstage/backend-plugin-api';
-import { ServiceUnavailableError } from '@backstage/errors';
+import { hasErrorName } from './hasErrorName';
 
 /** The delay between two requests starts at `initialMs`, and grows up to `maxMs`. */
 export interface Backoff {
@@ -27,7 +27,7 @@ export async function poll<T>(
   let delay = backoff.initialMs;
   for (;;) {
     const result = await request().catch(error => {
-      if (!ServiceUnavailableError.is(error)) throw error;
+      if (!hasErrorName(error, 'ServiceUnavailableError')) throw error;
       logger.warn(`${error.message} (still waiting)`);
       return undefined;
     });

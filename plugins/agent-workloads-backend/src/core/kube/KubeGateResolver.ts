@@ -3,13 +3,10 @@ import type {
   GateResolution,
   GateResolver,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import {
-  ConflictError,
-  NotFoundError,
-  NotImplementedError,
-} from '@backstage/errors';
+import { ConflictError, NotImplementedError } from '@backstage/errors';
 import type { ArgoNode, Workflow } from '../domain/run/argo';
 import { readNodes, replacePackedNode } from '../domain/run/nodes';
+import { hasErrorName } from '../runtime/hasErrorName';
 import type { ClusterStore } from './ClusterStore';
 import { buildShutdownPatch } from './stopWorkflow';
 import { supplyOutputs } from './supplyOutputs';
@@ -68,7 +65,7 @@ export class KubeGateResolver implements GateResolver {
           buildResolvedWorkflow(workflow, node, resolution, packed),
         );
     } catch (error) {
-      if (NotFoundError.is(error)) return 'gone';
+      if (hasErrorName(error, 'NotFoundError')) return 'gone';
       throw error;
     }
     return 'resolved';

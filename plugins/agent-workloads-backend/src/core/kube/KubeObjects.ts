@@ -1,5 +1,6 @@
 import { ServiceUnavailableError } from '@backstage/errors';
 import type { Clock } from '../runtime/Clock';
+import { hasErrorName } from '../runtime/hasErrorName';
 import type {
   ClusterObjects,
   KubeObject,
@@ -41,7 +42,8 @@ export class KubeObjects extends KubeApi implements ClusterObjects {
 
   constructor(options: Options) {
     super(withClusterUidCheck(options), error =>
-      error instanceof KubeApiError || ServiceUnavailableError.is(error)
+      error instanceof KubeApiError ||
+      hasErrorName(error, 'ServiceUnavailableError')
         ? error
         : new ServiceUnavailableError(
             `The API server of cluster ${options.cluster} does not answer`,

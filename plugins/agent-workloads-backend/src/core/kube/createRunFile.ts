@@ -6,9 +6,9 @@ import {
   LABELS,
   KIND,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { ConflictError } from '@backstage/errors';
 import { isSameFile } from '../domain/contract/isSameFile';
 import type { RunFile } from '../domain/contract/runFiles';
+import { hasErrorName } from '../runtime/hasErrorName';
 import type { ConfigMap } from './storedObjects';
 import type { KubeApi } from './KubeApi';
 import { KINDS } from './kinds';
@@ -41,7 +41,7 @@ export async function createRunFile(
     });
     return true;
   } catch (error) {
-    if (!ConflictError.is(error)) throw error;
+    if (!hasErrorName(error, 'ConflictError')) throw error;
     const existing = await api.read<ConfigMap>(KINDS.configMaps, ref);
     // An exceeded quota is a conflict too. The next reconcile retries.
     if (!existing) throw error;

@@ -6,6 +6,7 @@ import {
   ServiceUnavailableError,
 } from '@backstage/errors';
 import { parseJson } from '../domain/parseJson';
+import { hasErrorName } from '../runtime/hasErrorName';
 
 /** The parts of the API server's `Status` that explain an error. */
 export interface KubeStatus {
@@ -64,7 +65,7 @@ export function translateError(
   operation: string,
   server = 'The Kubernetes API',
 ): Error {
-  if (ServiceUnavailableError.is(error)) return error;
+  if (hasErrorName(error, 'ServiceUnavailableError')) return error;
   if (!(error instanceof KubeApiError))
     return new ServiceUnavailableError(
       `${server} did not answer while ${operation}`,

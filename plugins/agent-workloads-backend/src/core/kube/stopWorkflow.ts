@@ -1,5 +1,5 @@
-import { NotFoundError } from '@backstage/errors';
 import type { Workflow } from '../domain/run/argo';
+import { hasErrorName } from '../runtime/hasErrorName';
 import type { ClusterStore, ObjectRef } from './ClusterStore';
 
 /** Ends a run early. Returns false if there was nothing to do. */
@@ -19,7 +19,7 @@ export async function stopWorkflow(
     ]);
     return true;
   } catch (error) {
-    if (NotFoundError.is(error)) return false;
+    if (hasErrorName(error, 'NotFoundError')) return false;
     throw error;
   }
 }

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { ConflictError, stringifyError } from '@backstage/errors';
+import { stringifyError } from '@backstage/errors';
+import { hasErrorName } from '../runtime/hasErrorName';
 import { LeaderElector } from '../runtime/LeaderElector';
 import type { ClusterStore } from '../kube/ClusterStore';
 import { getNamespaceState } from '../kube/getNamespaceState';
@@ -195,7 +196,7 @@ export class ClusterController {
       clock,
       concurrency,
       timeoutMs: RECONCILE_TIMEOUT_MS,
-      isConflict: error => ConflictError.is(error),
+      isConflict: error => hasErrorName(error, 'ConflictError'),
       onError: (key, error, retryInMs) =>
         logger.warn('Failed to reconcile workload', {
           cluster: store.name,

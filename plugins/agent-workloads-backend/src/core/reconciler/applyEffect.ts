@@ -6,9 +6,6 @@ import {
 import {
   ConflictError,
   ForwardedError,
-  InputError,
-  NotFoundError,
-  NotImplementedError,
   stringifyError,
 } from '@backstage/errors';
 import {
@@ -24,6 +21,7 @@ import type {
   ObservedWorkload,
 } from '../domain/workload/observed';
 import type { Problem } from '../domain/pipeline/problem';
+import { hasErrorName } from '../runtime/hasErrorName';
 import { ignoreNotFound } from '../runtime/ignoreNotFound';
 import type { History } from '../storage/history/History';
 import { stopWorkflow } from '../kube/stopWorkflow';
@@ -160,7 +158,7 @@ async function resolveGate(
     await ports.resolver.resolveGate(gate, resolution, { signal });
     return undefined;
   } catch (error) {
-    if (!NotImplementedError.is(error)) throw error;
+    if (!hasErrorName(error, 'NotImplementedError')) throw error;
     return createProblem('NodesOutOfReach', stringifyError(error));
   }
 }
@@ -191,7 +189,10 @@ async function createFiles(
           `ConfigMap ${file.configMap} exists with other content, so the steps would read a wrong ${file.name}. Find out who created it, and delete it`,
         );
     } catch (error) {
-      if (!InputError.is(error) && !(error instanceof ForwardedError))
+      if (
+        !hasErrorName(error, 'InputError') &&
+        !(error instanceof ForwardedError)
+      )
         throw error;
       return createProblem(
         'FileRefused',
@@ -226,7 +227,7 @@ async function createWorkflow(
     logger.info('Created workflow', { workflow: created.metadata.name });
     return undefined;
   } catch (error) {
-    if (ConflictError.is(error)) {
+    if (hasErrorName(error, 'ConflictError')) {
       const { namespace, uid } = workload.metadata;
       const name = getWorkflowName(workload, attempt);
       const existing = await store.readWorkflow({ namespace, name });
@@ -243,9 +244,9 @@ async function createWorkflow(
     }
     // The manifest is invalid or the controller lacks permissions. A person must fix that, so the status shows why.
     if (
-      InputError.is(error) ||
+      hasErrorName(error, 'InputError') ||
       error instanceof ForwardedError ||
-      NotFoundError.is(error)
+      hasErrorName(error, 'NotFoundError')
     )
       return createProblem(
         'CreationRefused',

@@ -5,11 +5,6 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import {
-  ConflictError,
-  NotAllowedError,
-  NotFoundError,
-} from '@backstage/errors';
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { mockCredentials } from '@backstage/backend-test-utils';
 import * as fc from 'fast-check';
@@ -33,6 +28,7 @@ import {
   launched,
 } from '../../testUtils/reconcilerHarness';
 import { stopWorkload } from '../api/workloads/controlWorkload';
+import { hasErrorName } from '../runtime/hasErrorName';
 import { reconcile } from './reconcile';
 import { openTestDatabase } from '../../testUtils/openTestDatabase';
 import { aConnection } from '../../testUtils/aConnection';
@@ -245,7 +241,8 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
     try {
       await reconcile(ports[replica], KEY, signal);
     } catch (error) {
-      if (!ConflictError.is(error) && !(error instanceof Killed)) throw error;
+      if (!hasErrorName(error, 'ConflictError') && !(error instanceof Killed))
+        throw error;
     }
   };
   /** Runs passes until one writes nothing. */
@@ -353,9 +350,9 @@ function statesFor(
 
 function ignoreRefusal(error: unknown): void {
   const isRefusal =
-    ConflictError.is(error) ||
-    NotAllowedError.is(error) ||
-    NotFoundError.is(error) ||
+    hasErrorName(error, 'ConflictError') ||
+    hasErrorName(error, 'NotAllowedError') ||
+    hasErrorName(error, 'NotFoundError') ||
     error instanceof Killed;
   if (!isRefusal) throw error;
 }

@@ -1,6 +1,7 @@
 import { ConflictError } from '@backstage/errors';
 import { FakeClock } from '../../testUtils';
 import { Controller, type Reconcile } from './Controller';
+import { hasErrorName } from './hasErrorName';
 
 function aController(reconcile: Reconcile, concurrency = 1) {
   const clock = new FakeClock();
@@ -10,7 +11,7 @@ function aController(reconcile: Reconcile, concurrency = 1) {
     clock,
     concurrency,
     timeoutMs: 10_000,
-    isConflict: error => ConflictError.is(error),
+    isConflict: error => hasErrorName(error, 'ConflictError'),
     onError: (_key, error) => errors.push(error),
   });
   controller.start();

@@ -1,7 +1,7 @@
-import { NotFoundError } from '@backstage/errors';
+import { hasErrorName } from './hasErrorName';
 
 /** For `catch`: what doesn't exist becomes undefined. */
 export function ignoreNotFound(error: unknown): undefined {
-  if (NotFoundError.is(error)) return undefined;
+  if (hasErrorName(error, 'NotFoundError')) return undefined;
   throw error;
 }

@@ -1,4 +1,4 @@
-import { ConflictError } from '@backstage/errors';
+import { hasErrorName } from './hasErrorName';
 
 /**
  * Reads and checks with `prepare`, and then makes the write that it returns. If the write conflicts, starts over. A
@@ -13,7 +13,8 @@ export async function retryOnConflict<T>(
     try {
       return await write();
     } catch (error) {
-      if (!ConflictError.is(error) || tries === maxTries) throw error;
+      if (!hasErrorName(error, 'ConflictError') || tries === maxTries)
+        throw error;
     }
   }
 }

@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
-import { NotFoundError } from '@backstage/errors';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { mapLimited, type Evidence } from '../../core';
+import { hasErrorName, mapLimited, type Evidence } from '../../core';
 import { toStatementSubject, type Subject } from './buildGateStatement';
 
 const HASH_CONCURRENCY = 8;
@@ -43,7 +42,7 @@ export async function hashFiles(
       const { body } = await store.read({ bucket, key }, { signal });
       for await (const chunk of body) hash.update(chunk);
     } catch (error) {
-      if (NotFoundError.is(error)) return [];
+      if (hasErrorName(error, 'NotFoundError')) return [];
       throw error;
     }
     return [toStatementSubject(name, hash.digest('hex'))];

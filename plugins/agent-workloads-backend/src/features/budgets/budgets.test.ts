@@ -5,9 +5,9 @@ import {
   type DecisionRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { mockCredentials } from '@backstage/backend-test-utils';
-import { ConflictError } from '@backstage/errors';
 import request from 'supertest';
 import { parse } from 'yaml';
+import { hasErrorName } from '../../core';
 import { toKubeTimestamp } from '../../core/domain/time';
 import { reconcile } from '../../core/reconciler/reconcile';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
@@ -89,7 +89,7 @@ async function start({
       { namespace: 'demo', name },
       new AbortController().signal,
     ).catch(error => {
-      if (!ConflictError.is(error)) throw error;
+      if (!hasErrorName(error, 'ConflictError')) throw error;
     });
   async function advanceRequests() {
     for (let turn = 0; turn < 6; turn += 1) {

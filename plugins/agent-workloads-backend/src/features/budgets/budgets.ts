@@ -3,13 +3,14 @@ import {
   pipelineEntityName,
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { InputError, stringifyError } from '@backstage/errors';
+import { stringifyError } from '@backstage/errors';
 import {
   assertCacheSynced,
   createTemplateLookup,
   findPipelineOwner,
   findWorkloadTemplate,
   getErrorMessage,
+  hasErrorName,
   ignoreNotFound,
   readBudget,
   toLocalDay,
@@ -273,7 +274,7 @@ async function askForMore(
     }),
     error => ({
       // After any other error, the request may exist.
-      request: InputError.is(error) ? undefined : request,
+      request: hasErrorName(error, 'InputError') ? undefined : request,
       problem: truncate(getErrorMessage(error), 400),
     }),
   );

@@ -1,5 +1,6 @@
-import { ConflictError, stringifyError } from '@backstage/errors';
+import { stringifyError } from '@backstage/errors';
 import {
+  hasErrorName,
   type ClusterStore,
   type CoreServices,
   createControllerService,
@@ -81,7 +82,10 @@ async function recordExternalRun(
       );
     await create(false);
   } catch (error) {
-    if (!ConflictError.is(error) || !(await store.readWorkload(key)))
+    if (
+      !hasErrorName(error, 'ConflictError') ||
+      !(await store.readWorkload(key))
+    )
       throw error;
   }
   return {};

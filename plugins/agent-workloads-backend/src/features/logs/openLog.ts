@@ -15,6 +15,7 @@ import type {
   ArtifactStore,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import {
+  hasErrorName,
   type AttemptRef,
   type AttemptSnapshot,
   type CoreServices,
@@ -127,7 +128,7 @@ async function openRaw(
     // The first error is more informative: the second source is only a fallback.
     const fallback = await second?.().catch(() => undefined);
     if (fallback) return fallback;
-    throw NotFoundError.is(error) && step.ended
+    throw hasErrorName(error, 'NotFoundError') && step.ended
       ? logNotFoundError(snapshot, step)
       : error;
   }

@@ -1,5 +1,10 @@
-import { NotAllowedError, ServiceUnavailableError } from '@backstage/errors';
-import { formatKubeApiError, KubeApiError, PLATFORM_MANAGER } from '../../core';
+import { ServiceUnavailableError } from '@backstage/errors';
+import {
+  formatKubeApiError,
+  hasErrorName,
+  KubeApiError,
+  PLATFORM_MANAGER,
+} from '../../core';
 
 /** Why something was not applied, as a message for the author. */
 export interface KubeFailure {
@@ -18,7 +23,7 @@ export async function tryKubeCall<T>(
     return { value: await act() };
   } catch (error) {
     if (error instanceof KubeApiError) return { failure: toKubeFailure(error) };
-    if (NotAllowedError.is(error))
+    if (hasErrorName(error, 'NotAllowedError'))
       return { failure: { message: error.message } };
     throw error;
   }
@@ -42,7 +47,7 @@ export async function tryKubeCallAfterWrite<T>(
   try {
     return await tryKubeCall(act);
   } catch (error) {
-    if (!ServiceUnavailableError.is(error)) throw error;
+    if (!hasErrorName(error, 'ServiceUnavailableError')) throw error;
     const message = `${error.message}. It's unknown whether this object was changed. Try again when the cluster answers`;
     return { failure: { message, unreachable: true } };
   }

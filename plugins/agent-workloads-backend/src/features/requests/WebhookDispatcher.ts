@@ -2,11 +2,12 @@ import {
   ANNOTATIONS,
   type Approval,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { InputError, NotFoundError, stringifyError } from '@backstage/errors';
+import { InputError, stringifyError } from '@backstage/errors';
 import { Webhook } from 'standardwebhooks';
 import {
   Controller,
   describeFetchError,
+  hasErrorName,
   repeat,
   type ApprovalsConfig,
   type CoreServices,
@@ -122,14 +123,14 @@ export class WebhookDispatcher {
       // The workload may be about to exist.
       const isLost = this.#timestampAfter(-DAY_MS) > request.createdAt;
       const problem = 'The workload of the request is gone';
-      if (NotFoundError.is(error) && isLost)
+      if (hasErrorName(error, 'NotFoundError') && isLost)
         await updateDelivery({ tries: 0, problem });
       else
         await updateDelivery({
           ...delivery,
           due: this.#timestampAfter(2 * REQUEST_TIMEOUT_MS),
         });
-      if (NotFoundError.is(error)) return;
+      if (hasErrorName(error, 'NotFoundError')) return;
       throw error;
     }
     const { event } = request.delivery;

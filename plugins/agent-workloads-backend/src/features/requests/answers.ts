@@ -10,6 +10,7 @@ import { NotAllowedError, NotFoundError } from '@backstage/errors';
 import {
   getWorkload,
   getErrorMessage,
+  hasErrorName,
   readRunFiles,
   loadAttempt,
   revokeApprovals,
@@ -54,7 +55,7 @@ export async function getApproval(
     throw missing;
   const ref = { cluster, namespace, name: id, uid: request?.workloadUid };
   return readAnswer(services, ref, request, caller).catch(error => {
-    throw NotFoundError.is(error) ? missing : error;
+    throw hasErrorName(error, 'NotFoundError') ? missing : error;
   });
 }
 

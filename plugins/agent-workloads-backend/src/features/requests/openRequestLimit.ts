@@ -1,6 +1,6 @@
 import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { NotAllowedError, ServiceUnavailableError } from '@backstage/errors';
-import type { CoreServices, OpenRequest } from '../../core';
+import { NotAllowedError } from '@backstage/errors';
+import { hasErrorName, type CoreServices, type OpenRequest } from '../../core';
 
 /** Longer than a call to the cluster can take. */
 const CREATE_TIMEOUT_MS = 2 * 60_000;
@@ -80,7 +80,7 @@ async function isOpen(
     );
   } catch (error) {
     // While its cluster is unavailable, a request counts as open.
-    if (ServiceUnavailableError.is(error)) return true;
+    if (hasErrorName(error, 'ServiceUnavailableError')) return true;
     throw error;
   }
 }

@@ -10,12 +10,7 @@ import {
   type LaunchPreview,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
-import {
-  ConflictError,
-  InputError,
-  NotAllowedError,
-  ServiceUnavailableError,
-} from '@backstage/errors';
+import { ConflictError, InputError, NotAllowedError } from '@backstage/errors';
 import {
   areSpecsEquivalent,
   assertCacheSynced,
@@ -24,6 +19,7 @@ import {
   buildRequestContent,
   computeDigest,
   computeLaunchId,
+  hasErrorName,
   type CoreServices,
   createWorkload,
   getClusterOrThrow,
@@ -131,7 +127,8 @@ export async function submitRequest(
   const { uid, isNew } = await createOrFind(services, launch).catch(
     async error => {
       // Without an answer from the cluster, the workload may still appear, and then it needs its row.
-      if (!ServiceUnavailableError.is(error)) await requests.discard(row);
+      if (!hasErrorName(error, 'ServiceUnavailableError'))
+        await requests.discard(row);
       throw error;
     },
   );
@@ -216,7 +213,7 @@ async function checkCall(
   try {
     await createRequestWorkload(services, launch, { dryRun: true });
   } catch (error) {
-    if (InputError.is(error)) {
+    if (hasErrorName(error, 'InputError')) {
       const message = `The cluster refuses its workload: ${error.message}`;
       return {
         ...launch,
@@ -224,7 +221,10 @@ async function checkCall(
       };
     }
     // Any other conflict means that a parallel call with this key was faster.
-    if (error instanceof NotAdmittedError || !ConflictError.is(error))
+    if (
+      error instanceof NotAdmittedError ||
+      !hasErrorName(error, 'ConflictError')
+    )
       throw error;
   }
   return launch;
@@ -388,7 +388,10 @@ async function createOrFind(
   } catch (error) {
     const existing = await launch.store.readWorkload(metadata);
     if (!existing || !isSameWorkload(launch, existing)) throw error;
-    return { uid: existing.metadata.uid, isNew: !ConflictError.is(error) };
+    return {
+      uid: existing.metadata.uid,
+      isNew: !hasErrorName(error, 'ConflictError'),
+    };
   }
 }
 

@@ -19,6 +19,7 @@ import {
   computeLaunchId,
   computeScheduleDigest,
   generateWorkloadName,
+  hasErrorName,
   listRepeatedSpecs,
   prepareLaunch,
   retryOnConflict,
@@ -123,7 +124,7 @@ export async function createSchedule(
       hasCreated(context, store, existing, { id, by, timing, prepared })
     )
       return { store, schedule: existing, warnings };
-    if (!existing || !ConflictError.is(error)) throw error;
+    if (!existing || !hasErrorName(error, 'ConflictError')) throw error;
     throw new ConflictError(
       `The schedule ${name} already exists in the namespace ${namespace}. Choose another name`,
     );

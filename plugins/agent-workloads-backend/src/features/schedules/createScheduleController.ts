@@ -2,11 +2,12 @@ import {
   LABELS,
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { ConflictError, stringifyError } from '@backstage/errors';
+import { stringifyError } from '@backstage/errors';
 import {
   createControllerService,
   getNamespaceState,
   getScheduledTime,
+  hasErrorName,
   parseQueueKey,
   toQueueKey,
   type ControllerOptions,
@@ -28,7 +29,7 @@ export function createScheduleController(ports: ScheduleDependencies): Service {
     clock,
     concurrency: CONCURRENCY,
     timeoutMs: RECONCILE_TIMEOUT_MS,
-    isConflict: error => ConflictError.is(error),
+    isConflict: error => hasErrorName(error, 'ConflictError'),
     onError: (key, error, retryInMs) =>
       loggerFor(key).warn('Failed to reconcile the schedule', {
         retryInMs,

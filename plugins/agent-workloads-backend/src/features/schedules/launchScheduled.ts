@@ -5,12 +5,13 @@ import {
   type AgentWorkload,
   type AgentWorkloadSchedule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { ConflictError, ForwardedError, InputError } from '@backstage/errors';
+import { ForwardedError, InputError } from '@backstage/errors';
 import {
   assertNoProblems,
   assertNotBeingRemoved,
   createWorkload,
   getScheduledTime,
+  hasErrorName,
   sealScheduledBy,
   validateRunStart,
   type ClusterStore,
@@ -99,7 +100,7 @@ export async function launchScheduled(
     await createScheduledWorkload(ports, schedule, { name, by });
     logger.info('Launched scheduled workload', { workload: name });
   } catch (error) {
-    const existing = ConflictError.is(error)
+    const existing = hasErrorName(error, 'ConflictError')
       ? await store.readWorkload({ namespace, name })
       : undefined;
     if (existing)
@@ -147,8 +148,8 @@ export function notLaunchedCondition(
 /** True if a person must change something first. */
 function requiresUserAction(error: unknown): error is Error {
   return (
-    ConflictError.is(error) ||
-    InputError.is(error) ||
+    hasErrorName(error, 'ConflictError') ||
+    hasErrorName(error, 'InputError') ||
     error instanceof ForwardedError
   );
 }

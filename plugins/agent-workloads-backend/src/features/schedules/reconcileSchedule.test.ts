@@ -3,7 +3,8 @@ import {
   type AgentWorkload,
   type AgentWorkloadSchedule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { ConflictError, InputError } from '@backstage/errors';
+import { InputError } from '@backstage/errors';
+import { hasErrorName } from '../../core';
 import { sealScheduleRequester } from '../../core/domain/seals/schedule';
 import { createWorkloadSeals } from '../../core/domain/seals/WorkloadSeals';
 import {
@@ -162,7 +163,9 @@ it('launches once if two replicas look at the same time', async () => {
   const { pass, launched } = aCluster();
   const passes = await Promise.allSettled([pass(), pass()]);
   const failed = passes.filter(
-    ended => ended.status === 'rejected' && !ConflictError.is(ended.reason),
+    ended =>
+      ended.status === 'rejected' &&
+      !hasErrorName(ended.reason, 'ConflictError'),
   );
   expect(failed).toEqual([]);
   expect(launched()).toEqual([TODAY]);

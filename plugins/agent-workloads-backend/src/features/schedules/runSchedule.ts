@@ -13,6 +13,7 @@ import {
   getNextMinute,
   getScheduledTime,
   getScheduledWorkloadName,
+  hasErrorName,
   listByLabel,
   toKubeTimestamp,
   type CallContext,
@@ -67,7 +68,7 @@ export async function runSchedule(
     const workload = await createScheduledWorkload(ports, schedule, run);
     return { store, workload, person };
   } catch (error) {
-    const existing = ConflictError.is(error)
+    const existing = hasErrorName(error, 'ConflictError')
       ? await store.readWorkload({ namespace, name })
       : undefined;
     if (!existing || getScheduledTime(ref.name, existing) === undefined)

@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
-import { ConflictError, NotFoundError } from '@backstage/errors';
+import { ConflictError } from '@backstage/errors';
 import type { StoredFile } from '../../domain/gate/evidence';
 import {
   hasRole,
   isInFolder,
   type RunArtifact,
 } from '../../domain/run/RunArtifact';
+import { hasErrorName } from '../../runtime/hasErrorName';
 import { readAll } from '../../storage/artifacts/readAll';
 import { FILE_LIST_ARTIFACT } from '../../storage/runFiles/fileList';
 import { MAX_FILES_PER_ARTIFACT } from '../../storage/runFiles/listNearestFiles';
@@ -96,7 +97,8 @@ async function read(
       return [{ problem: CHANGED }];
     return await previewFile(bytes);
   } catch (error) {
-    if (NotFoundError.is(error)) return [{ problem: NOT_IN_BUCKET }];
+    if (hasErrorName(error, 'NotFoundError'))
+      return [{ problem: NOT_IN_BUCKET }];
     if (error instanceof ConflictError) return [{ problem: CHANGED }];
     throw error;
   }

@@ -1,10 +1,10 @@
 import type { Router } from 'express';
-import { NotFoundError } from '@backstage/errors';
 import type {
   RequestResult,
   RunAgainRequest,
   StopRunRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { hasErrorName } from '../../runtime/hasErrorName';
 import {
   deleteWorkload,
   runWorkloadAgain,
@@ -65,7 +65,7 @@ export function addControlRoutes(
         const ref = parseObjectRefParams(req);
         return deleteWorkload(as(caller), ref, uid).catch(async error => {
           const revoked =
-            NotFoundError.is(error) &&
+            hasErrorName(error, 'NotFoundError') &&
             (await revokeRemovedRequest(as(caller), { ...ref, uid }));
           if (!revoked) throw error;
           return revoked;

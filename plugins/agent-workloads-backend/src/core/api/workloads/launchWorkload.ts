@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { ConflictError, InputError } from '@backstage/errors';
+import { ConflictError } from '@backstage/errors';
 import {
   ANNOTATIONS,
   API_VERSION,
@@ -15,6 +15,7 @@ import { computeDigest } from '../../domain/digest';
 import { listRepeatedSpecs } from '../../domain/workload/listRepeatedSpecs';
 import { findEnvironment, findWorkloadTemplate } from '../../kube/templates';
 import type { ClusterStore } from '../../kube/ClusterStore';
+import { hasErrorName } from '../../runtime/hasErrorName';
 import type { Person } from './CallerResolver';
 import { assertNoProblems } from './validateRunStart';
 import { createWorkload } from './createWorkload';
@@ -139,7 +140,7 @@ async function createIdempotently(
     // A simultaneous call may have created it, or this one has lost the response.
     const { repeated, conflict } = await findEarlierLaunch(services, launch);
     if (repeated) return repeated;
-    throw conflict && ConflictError.is(error) ? conflict : error;
+    throw conflict && hasErrorName(error, 'ConflictError') ? conflict : error;
   }
 }
 
@@ -227,10 +228,10 @@ async function tryDryRun(
     return [];
   } catch (error) {
     if (error instanceof NotAdmittedError) return [{ message: error.message }];
-    if (ConflictError.is(error)) {
+    if (hasErrorName(error, 'ConflictError')) {
       return [{ field: 'name', message: error.message }];
     }
-    if (InputError.is(error)) {
+    if (hasErrorName(error, 'InputError')) {
       return [{ message: error.message }];
     }
     throw error;

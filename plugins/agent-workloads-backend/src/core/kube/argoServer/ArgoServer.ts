@@ -1,5 +1,5 @@
-import { NotFoundError } from '@backstage/errors';
 import type { Workflow } from '../../domain/run/argo';
+import { hasErrorName } from '../../runtime/hasErrorName';
 import type { ObjectRef } from '../storedObjects';
 import { translateError } from '../errors';
 import type { KubeHttp, KubeRequest } from '../KubeHttp';
@@ -36,7 +36,7 @@ export class ArgoServer {
       });
       return workflow.metadata.uid === uid ? workflow : undefined;
     } catch (error) {
-      if (NotFoundError.is(error)) return undefined;
+      if (hasErrorName(error, 'NotFoundError')) return undefined;
       throw error;
     }
   }

@@ -1,14 +1,11 @@
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import {
-  ForwardedError,
-  NotFoundError,
-  ServiceUnavailableError,
-} from '@backstage/errors';
+import { ForwardedError, ServiceUnavailableError } from '@backstage/errors';
 import type { S3Config } from '../../config/artifactsConfig';
 import { getErrorMessage } from '../../domain/text';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import { OBJECT_STORE_SECRET } from '../../kube/parseObjectStoreSecret';
 import { findEnvironment } from '../../kube/templates';
+import { hasErrorName } from '../../runtime/hasErrorName';
 import { S3ArtifactStore } from './S3ArtifactStore';
 import {
   selectConnectedStore,
@@ -64,7 +61,11 @@ export class ArtifactStores {
       return [credentials.secretAccessKey];
     } catch (error) {
       // The backend can't redact a Secret that it can't read.
-      if (NotFoundError.is(error) || error instanceof ForwardedError) return [];
+      if (
+        hasErrorName(error, 'NotFoundError') ||
+        error instanceof ForwardedError
+      )
+        return [];
       throw error;
     }
   }

@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import { MAX_BOUND_FILE_BYTES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { NotFoundError } from '@backstage/errors';
 import type { Proposal } from '../../domain/contract/proposal';
 import {
   EVIDENCE_ARTIFACT,
   listGateProposals,
   type EvidenceSource,
 } from '../../domain/gate/evidence';
+import { hasErrorName } from '../../runtime/hasErrorName';
 import { mapLimited } from './mapLimited';
 import type { RunFiles } from './RunFiles';
 
@@ -93,7 +93,7 @@ async function compare(
       hash.update(chunk);
     }
   } catch (error) {
-    if (NotFoundError.is(error)) return missing;
+    if (hasErrorName(error, 'NotFoundError')) return missing;
     throw error;
   }
   return hash.digest('hex') === sha256

@@ -3,7 +3,7 @@ import type {
   ArtifactStore,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { readExactText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { NotFoundError } from '@backstage/errors';
+import { hasErrorName } from '../../runtime/hasErrorName';
 
 /** Why a file could not be read as text. */
 export type FileReadFailure =
@@ -54,7 +54,7 @@ export async function readBytes(
       return { packed: true };
     return bytes;
   } catch (error) {
-    if (NotFoundError.is(error)) return { missing: true };
+    if (hasErrorName(error, 'NotFoundError')) return { missing: true };
     throw error;
   }
 }

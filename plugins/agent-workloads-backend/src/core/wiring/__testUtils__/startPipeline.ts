@@ -8,7 +8,6 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { mockCredentials } from '@backstage/backend-test-utils';
-import { ConflictError } from '@backstage/errors';
 import type { Knex } from 'knex';
 import request from 'supertest';
 import { canonicalJson } from '../../domain/digest';
@@ -22,6 +21,7 @@ import {
   advanceWorkflow,
   type Task,
 } from '../../../testUtils/advanceWorkflow';
+import { hasErrorName } from '../../runtime/hasErrorName';
 import { startApi } from './startApi';
 import { migrate } from '../../storage/history/migrate';
 import type { TestBackendOptions } from '../../../testUtils/createTestBackend';
@@ -76,7 +76,7 @@ export async function startPipeline(
       advance();
       await reconcile(ports, { namespace: 'demo', name }, signal).catch(
         error => {
-          if (!ConflictError.is(error)) throw error;
+          if (!hasErrorName(error, 'ConflictError')) throw error;
         },
       );
     }

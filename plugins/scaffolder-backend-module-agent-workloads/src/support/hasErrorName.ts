@@ -1,0 +1,19 @@
+import { isError } from '@backstage/errors';
+
+type ErrorName =
+  | 'AuthenticationError'
+  | 'ConflictError'
+  | 'InputError'
+  | 'NotFoundError'
+  | 'ServiceUnavailableError';
+
+/**
+ * Recognizes one of Backstage's errors, even if it was forwarded or comes from another copy of the package. It replaces
+ * guards such as `NotFoundError.is`, which hosts before Backstage 1.57 lack.
+ */
+export function hasErrorName<Name extends ErrorName>(
+  error: unknown,
+  name: Name,
+): error is Error & { name: Name } {
+  return isError(error) && error.name === name;
+}
