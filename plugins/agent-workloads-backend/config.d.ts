@@ -7,8 +7,8 @@ export interface Config {
   agentWorkloads?: {
     /**
      * The Kubernetes clusters in which the backend runs workloads. List at least one, and give each
-     * exactly one of `kubeconfig`, `inCluster` and `url`. Otherwise, the plugin logs an error and
-     * stays disabled.
+     * exactly one of `kubeconfig`, `inCluster: true` and `url`. Otherwise, the plugin logs an error
+     * and stays disabled.
      */
     clusters: Array<{
       /**
@@ -25,7 +25,7 @@ export interface Config {
       context?: string;
       /**
        * Set it to `true` to connect to the cluster in which the backend runs, with the service
-       * account of its pod. Otherwise omit it, because `false` is a config error.
+       * account of its pod. Default: `false`.
        */
       inCluster?: boolean;
       /** The URL of the cluster's Kubernetes API server. It requires `serviceAccountToken`. */
@@ -631,7 +631,7 @@ export interface Config {
       file?: string;
       /**
        * Turns auto-approval back on for your own policy `file` after an upgrade. The backend pauses
-       * it if OPA may evaluate that file differently than the engine of earlier releases did.
+       * it if OPA may evaluate that file differently than the engine that it was written for.
        * Review the findings on the Setup page, and set this to the revision shown there. You can
        * remove it after one start.
        */

@@ -99,7 +99,7 @@ export const clusterSchema = z
     name: text.regex(DNS_LABEL, 'must be a DNS label'),
     kubeconfig: file.optional(),
     context: text.optional(),
-    inCluster: flag.unwrap().refine(Boolean, 'can only be true').optional(),
+    inCluster: flag,
     url: httpUrl.optional(),
     serviceAccountToken: text.optional(),
     caData: text.optional(),
@@ -109,7 +109,7 @@ export const clusterSchema = z
   })
   .refine(
     ({ kubeconfig, inCluster, url }) =>
-      countDefined(kubeconfig, inCluster, url) === 1,
+      countDefined(kubeconfig, url) === (inCluster ? 0 : 1),
     'must have exactly one of kubeconfig, inCluster: true, and url. A key is left out if its environment variable is not set',
   )
   .refine(({ url, serviceAccountToken }) => !url || serviceAccountToken, {

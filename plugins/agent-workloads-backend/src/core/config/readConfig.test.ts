@@ -67,6 +67,13 @@ it('gives every start an identity of its own in elections', () => {
   expect(read().reconciler.identity).not.toBe(read().reconciler.identity);
 });
 
+it.each([false, 'false'])('treats inCluster: %j as unset', inCluster => {
+  const clusters = [{ name: 'a', kubeconfig: 'kubeconfig', inCluster }];
+  expect(read({ clusters }).clusters).toMatchObject([
+    { access: { kind: 'kubeconfig' } },
+  ]);
+});
+
 it('reads every way to a cluster', () => {
   const clusters = [
     { name: 'a', kubeconfig: 'relative/kubeconfig' },
@@ -195,9 +202,9 @@ it.each<[string, JsonObject, RegExp]>([
     /clusters\[0\]\.name must be a DNS label/,
   ],
   [
-    'inCluster that is false',
+    'only inCluster: false',
     { clusters: [{ name: 'a', inCluster: false }] },
-    /inCluster can only be true/,
+    /must have exactly one of/,
   ],
   [
     'a URL that is none',
