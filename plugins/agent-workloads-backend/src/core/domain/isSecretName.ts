@@ -1,9 +1,13 @@
+/** As in `token-github`. Accepting any word there would also hide a `token-address` from approvers. */
+const SERVICES =
+  'github|gitlab|gitea|bitbucket|slack|jira|npm|pypi|openai|anthropic';
+
 /** The last words decide, so `secret-name` and `token-url` are no secrets. These suffixes don't change the meaning. */
 const endsWith = (words: readonly string[]): RegExp =>
   new RegExp(
     `(?:${words.join(
       '|',
-    )})(?:-(?:value|string|data|content|json|pem|b64|base64|old|new|prod|production|staging|stage|dev|test|qa))*-?\\d*$`,
+    )})(?:-(?:value|string|data|content|json|pem|b64|base64|old|new|prod|production|staging|stage|dev|test|qa|${SERVICES}))*-?\\d*$`,
   );
 
 const SECRET_NAME = endsWith([

@@ -8,6 +8,8 @@ it.each([
   ['PGPASSWORD', 'a b'],
   ['DB_PASSWORD_PROD', 'postgres'],
   ['githubToken', 'abc'],
+  ['token-github', SECRET],
+  ['API_KEY_OPENAI_PROD', SECRET],
   ['ssh_key_b64', SECRET],
   ['webhook-secret', SECRET],
   ['revoke-token', SECRET],
@@ -21,6 +23,9 @@ it.each([
 it.each([
   ['max_tokens', '128000'],
   ['secret-name', SECRET],
+  ['token-address', SECRET],
+  ['token-github-url', SECRET],
+  ['secret-github', 'ci-bot'],
   ['cache-key', SECRET],
   ['bypass', SECRET],
   ['rotate-token', 'true'],
