@@ -141,3 +141,16 @@ it('tells nothing to callers who may not read the workload', async () => {
   expect((await get()).status).toBe(404);
   expect(api.store.reportsRead).toEqual([]);
 });
+
+it('finds the events of a pod if Argo has POD_NAMES=v1', async () => {
+  const workflow = aWorkflow('scraping');
+  workflow.metadata.annotations = {
+    ...workflow.metadata.annotations,
+    'workflows.argoproj.io/pod-name-format': 'v1',
+  };
+  api.store.put(workflow);
+  api.store.reports.set(NODE_IDS.scraper, [event('01:00', 'Scheduled', 'x')]);
+  expect((await get()).body.items).toMatchObject([
+    { about: { name: NODE_IDS.scraper, step: 'scraper' } },
+  ]);
+});

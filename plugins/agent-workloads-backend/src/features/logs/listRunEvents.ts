@@ -25,7 +25,8 @@ export async function listRunEvents(
   if (!store) return [];
   const targets = listEventTargets(ref, attempt);
   const events = await store.listEvents(ref.namespace, targets, signal);
-  const { startedAt = '' } = attempt.view;
+  const { view, podNameFormat } = attempt;
+  const { startedAt = '' } = view;
   // A deleted run may have had pods of the same names.
   const own = events.filter(
     event =>
@@ -33,16 +34,18 @@ export async function listRunEvents(
       getLastEventTime(event).getTime() >= (Date.parse(startedAt) || 0),
   );
   const mask = await getLogMask(services, attempt);
-  return buildRunEvents(own, attempt.view, text => mask.maskText(text));
+  return buildRunEvents(own, { ...view, podNameFormat }, text =>
+    mask.maskText(text),
+  );
 }
 
 /** The latest pods come first, because on a busy cluster only the events of the first objects are returned. */
 function listEventTargets(
   { name }: AttemptRef,
-  { view, workloadUid }: AttemptSnapshot,
+  { view, workloadUid, podNameFormat }: AttemptSnapshot,
 ): EventTarget[] {
   const { workflowName, workflowUid } = view;
-  const pods = listRunPods(view).sort((a, b) =>
+  const pods = listRunPods({ ...view, podNameFormat }).sort((a, b) =>
     (b.node.startedAt ?? '').localeCompare(a.node.startedAt ?? ''),
   );
   return [

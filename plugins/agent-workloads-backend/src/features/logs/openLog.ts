@@ -88,7 +88,8 @@ async function loadAuthorizedStep(
       `You can't view the logs of ${ref.name}: the permission ${agentWorkloadLogReadPermission.name} is missing`,
     );
   }
-  const step = findTry(attempt.view, ref.nodeId);
+  const { view, podNameFormat } = attempt;
+  const step = findTry({ ...view, podNameFormat }, ref.nodeId);
   if (!step) {
     throw new NotFoundError(
       `Attempt ${ref.attempt} of ${ref.name} has no started step ${ref.nodeId}`,

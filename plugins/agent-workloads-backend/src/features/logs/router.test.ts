@@ -61,6 +61,17 @@ it('shows the log of a running step, without secrets', async () => {
   });
 });
 
+it('finds the pod if Argo has POD_NAMES=v1', async () => {
+  const workflow = aWorkflow('scraping');
+  workflow.metadata.annotations = {
+    ...workflow.metadata.annotations,
+    'workflows.argoproj.io/pod-name-format': 'v1',
+  };
+  api.store.put(workflow);
+  api.store.podLogs.set(NODE_IDS.scraper, () => lines('hello'));
+  expect((await get()).text).toBe('hello\n');
+});
+
 it('sends each line at once', async () => {
   const log = new Readable({ read() {} });
   let stopped: Promise<unknown> | undefined;

@@ -49,6 +49,7 @@ import { withArchivedGates } from '../../domain/gate/gateWindow';
 import type { RunTrace } from '../../domain/run/runTrace';
 import { getRunBucket } from '../../domain/run/getRunBucket';
 import { describeConnectionChange } from '../../domain/run/runKind';
+import { POD_NAME_FORMAT_ANNOTATION } from '../../domain/run/stepLog';
 
 /** The location of a run's files. Computed by the backend, never read from the run. */
 export interface RunFolder {
@@ -71,6 +72,8 @@ export interface AttemptSnapshot {
   /** Set if the run started outside Backstage. */
   external?: { name: string; creator?: string };
   view: AttemptView;
+  /** How Argo names its pods. The archive doesn't have it. */
+  podNameFormat?: string;
   files: RunFolder | undefined;
   /** What it runs with, unmasked. */
   values(): LastAttempt;
@@ -223,6 +226,7 @@ function buildLiveAttempt(
       archived: false,
       nodes: withBlockedStep(run.graph, status ?? {}),
     },
+    podNameFormat: workflow.metadata.annotations?.[POD_NAME_FORMAT_ANNOTATION],
     files: {
       bucket: run.request
         ? REQUEST_BUCKET

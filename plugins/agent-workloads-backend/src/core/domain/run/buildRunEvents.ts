@@ -1,7 +1,4 @@
-import type {
-  AttemptView,
-  RunEvent,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { RunEvent } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { describeKubeEvent } from '../pods/describeKubeEvent';
 import {
   getLastEventTime,
@@ -10,7 +7,7 @@ import {
   type KubeEvent,
 } from '../pods/KubeEvent';
 import { truncate } from '../text';
-import { listRunPods } from './stepLog';
+import { listRunPods, type PodNameSource } from './stepLog';
 
 const MAX_EVENTS = 500;
 const MAX_TEXT_LENGTH = 2048;
@@ -21,13 +18,12 @@ const FAILED_START = /^WorkflowNodeRunning: .+?: /s;
 /** The controller's own events need no rewording. */
 const WORKLOAD_KIND = 'AgentWorkload';
 
-type Run = Pick<AttemptView, 'nodes' | 'workflowName'>;
 type StepRef = Pick<RunEvent['about'], 'step' | 'nodeId'>;
 
 /** What happened in a run, newest first. Aggregates identical events. `mask` removes secrets. */
 export function buildRunEvents(
   events: readonly KubeEvent[],
-  run: Run,
+  run: PodNameSource,
   mask: (text: string) => string,
 ): RunEvent[] {
   const getStep = createStepFinder(run);
@@ -73,7 +69,7 @@ export function buildRunEvents(
 }
 
 /** Finds the step of an event by the pod, or by Argo's node id annotation. */
-function createStepFinder(run: Run): (event: KubeEvent) => StepRef {
+function createStepFinder(run: PodNameSource): (event: KubeEvent) => StepRef {
   const pods = listRunPods(run).map(({ podName, node, step }) => ({
     podName,
     ref: { step: step.displayName, nodeId: node.id },

@@ -5,6 +5,17 @@ import type {
 
 import type { RunArtifact } from './RunArtifact';
 
+/** Argo's controller records its setting `POD_NAMES` on each Workflow. */
+export const POD_NAME_FORMAT_ANNOTATION =
+  'workflows.argoproj.io/pod-name-format';
+
+/** What the names of a run's pods are derived from. */
+export interface PodNameSource
+  extends Pick<AttemptView, 'nodes' | 'workflowName'> {
+  /** Default: `v2`. */
+  podNameFormat?: string;
+}
+
 /** Longest name of an object in Kubernetes, less the hash and the hyphens around it. */
 const MAX_POD_PREFIX_LENGTH = 242;
 
@@ -34,7 +45,7 @@ export interface StepTry {
  * has no pod.
  */
 export function findTry(
-  { nodes, workflowName }: Pick<AttemptView, 'nodes' | 'workflowName'>,
+  { nodes, workflowName, podNameFormat }: PodNameSource,
   nodeId: string,
 ): StepTry | undefined {
   const step = nodes.find(
@@ -47,7 +58,7 @@ export function findTry(
   return {
     nodeId: own.id,
     ended: own.phase !== 'Pending' && own.phase !== 'Running',
-    podName: getPodName(workflowName, own.id, step.templateName),
+    podName: getPodName(workflowName, own.id, step.templateName, podNameFormat),
   };
 }
 
@@ -63,13 +74,19 @@ export interface StepPod {
 export function listRunPods({
   nodes,
   workflowName,
-}: Pick<AttemptView, 'nodes' | 'workflowName'>): StepPod[] {
+  podNameFormat,
+}: PodNameSource): StepPod[] {
   if (!workflowName) return [];
   return nodes.filter(hasPod).flatMap(step =>
     (step.tries ?? [step]).map(node => ({
       step,
       node,
-      podName: getPodName(workflowName, node.id, step.templateName),
+      podName: getPodName(
+        workflowName,
+        node.id,
+        step.templateName,
+        podNameFormat,
+      ),
     })),
   );
 }
@@ -78,9 +95,14 @@ function hasPod({ type, phase }: NodeView): boolean {
   return type === 'Pod' && phase !== 'NotStarted' && phase !== 'Omitted';
 }
 
-/** Argo's name format v2 (workflow/util/pod_name.go). The id of a node ends with the same hash. */
-function getPodName(workflow: string, nodeId: string, template = ''): string {
-  if (nodeId === workflow) return workflow;
+/** Argo's name formats (workflow/util/pod_name.go). In v2, the id of a node ends with the same hash. */
+function getPodName(
+  workflow: string,
+  nodeId: string,
+  template = '',
+  format = 'v2',
+): string {
+  if (format === 'v1' || nodeId === workflow) return nodeId;
   const hash = nodeId.slice(workflow.length + 1);
   // An inline template has no name.
   const prefix = template ? `${workflow}-${template}` : workflow;
