@@ -661,9 +661,9 @@ spec:
                         description: >-
                           Whether the gate is still `Waiting`, or how it ended. `Approved` and `Rejected`: the policy
                           or people decided. `Answered`: people supplied the values that the step asked for.
-                          `TimedOut`: nobody decided in time. `Bypassed`: the step was ended outside Backstage, or its
-                          `duration` passed. `Cancelled`: the run ended first or, in a connected namespace, the step
-                          failed without a decision.
+                          `TimedOut`: the deadline passed before it had all required approvals. `Bypassed`: the step
+                          was ended outside Backstage, or its `duration` passed. `Cancelled`: the run ended first or,
+                          in a connected namespace, the step failed without a decision.
                         enum: [Waiting, Approved, Answered, Rejected, TimedOut, Bypassed, Cancelled]
                       reason:
                         type: string
@@ -933,9 +933,10 @@ spec:
                           allowedBefore:
                             type: string
                             description: >-
-                              Marks the actions that the policy allowed earlier at this gate but no longer allows, so
-                              that approvers must look at them again. It has one letter per proposed action: `a` for
-                              such an action, and `r` for any other.
+                              Marks the actions that the policy allowed at first, but stopped allowing while the gate
+                              waited, for example because a daily limit was used up. Approvers must look at them again.
+                              It has one letter per action, in the proposal's order: `a` for such an action, and `r` for
+                              any other.
                             maxLength: 1000
                             pattern: '^[ar]*$'
                           actionReasons:

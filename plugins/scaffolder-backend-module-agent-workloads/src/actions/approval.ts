@@ -53,7 +53,7 @@ export const createApprovalAction = (
           z
             .array(z.string())
             .describe(
-              "The entity refs of the users and groups who can approve. If the approval floors (minimum requirements) in app-config or on the pipeline list approvers, other entries are ignored, and if none is left, the listed approvers decide. Default: the pipeline's default approvers, or else those of the floors, or else `agentWorkloads.defaults.approvers`.",
+              "The entity refs of up to 16 users and groups who can approve. If the approval floors (minimum requirements) in app-config or on the pipeline list approvers, other entries are ignored, and if none is left, the listed approvers decide. Default: the pipeline's default approvers, or else those of the floors, or else `agentWorkloads.defaults.approvers`.",
             )
             .optional(),
         requiredApprovals: z =>
@@ -70,7 +70,7 @@ export const createApprovalAction = (
           z
             .array(z.string())
             .describe(
-              'The entity refs of groups, such as `group:default/security`. At least one member of each must approve, unless the policy auto-approves. The groups are added to `approvers`, unless an approval floor lists approvers.',
+              'The entity refs of up to 4 groups, such as `group:default/security`. At least one member of each must approve, unless the policy auto-approves. The groups are added to `approvers`, unless an approval floor lists approvers.',
             )
             .optional(),
         mode: z =>

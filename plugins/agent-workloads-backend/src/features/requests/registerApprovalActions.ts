@@ -133,7 +133,7 @@ function registerRequestApproval(services: CoreServices): void {
               z,
               z.array(z.string().max(253)).max(40),
             ).describe(
-              'The entity refs of the users and groups who may decide. If app-config or the pipeline limits the approvers, other entries are ignored. Omit this to use the configured approvers',
+              'The entity refs of up to 16 users and groups who may decide. If app-config or the pipeline limits the approvers, other entries are ignored. Omit this to use the configured approvers',
             ),
             requiredApprovals: optional(
               z,
@@ -145,7 +145,7 @@ function registerRequestApproval(services: CoreServices): void {
               z,
               z.array(z.string().max(253)).max(12),
             ).describe(
-              'The entity refs of groups, such as group:default/security. At least one member of each must approve, unless the policy auto-approves. The groups are added to approvers, unless app-config or the pipeline limits the approvers',
+              'The entity refs of up to 4 groups, such as group:default/security. At least one member of each must approve, unless the policy auto-approves. The groups are added to approvers, unless app-config or the pipeline limits the approvers',
             ),
             mode: optional(z, z.enum(['Manual', 'PolicyThenManual'])).describe(
               'Who decides on the request. With Manual, the default, people always do. With PolicyThenManual, the approval policy can approve it automatically, and people are asked if it requires a review',
