@@ -1,5 +1,8 @@
 'use strict';
-/** Renders the JSON Schema of a CRD or of the config as Markdown, with one table for each object. */
+/** Renders the JSON Schema of a CRD or of the config as Markdown, with one heading for each field. */
+
+/** Deeper headings are smaller than the text below them. */
+const MAX_HEADING_LEVEL = 4;
 
 /** Returns the schema that has a field's subfields, which may be that of a list's items or of one alternative. */
 function findObjectSchema(schema) {
@@ -41,34 +44,50 @@ function getDescription({ description }, path) {
 const toAnchor = path => path.toLowerCase().replace(/\W/g, '');
 
 /**
- * Renders a section for the object at `path`, followed by one for each object in it, whose paths start with `prefix`.
+ * Renders a section for the field at `path`, followed by one for each field in it, whose paths start with `prefix`.
  * Throws if a field has no description, so that `npm test` fails without one.
  */
 function renderSections(schema, path, prefix = `${path}.`) {
-  const { properties, required = [] } = findObjectSchema(schema);
-  const rows = [];
-  const sections = [];
-  for (const [name, field] of Object.entries(properties)) {
-    const fieldPath = `${prefix}${name}${field.items ? '[]' : ''}`;
-    const hasSection = Boolean(findObjectSchema(field));
-    if (hasSection) sections.push(renderSections(field, fieldPath));
-    const notes = listConstraints(field);
-    if (required.includes(name)) notes.unshift('**required**');
-    const cells = [
-      hasSection ? `[\`${name}\`](#${toAnchor(fieldPath)})` : `\`${name}\``,
-      formatType(field) + (notes.length > 0 ? ` (${notes.join(', ')})` : ''),
-      getDescription(field, fieldPath).replaceAll('|', '\\|'),
-    ];
-    rows.push(`| ${cells.join(' | ')} |`);
-  }
-  return [
-    `${path.includes('.') ? '###' : '##'} \`${path}\``,
+  return renderField(schema, path, { prefix, rendered: new Map() });
+}
+
+/** `rendered` has the path at which each set of subfields first appeared, so that a repeated one is only a link. */
+function renderField(
+  schema,
+  path,
+  { prefix = `${path}.`, isRequired, rendered },
+) {
+  const notes = [
+    formatType(schema),
+    isRequired && '**required**',
+    ...listConstraints(schema),
+  ].filter(Boolean);
+  const level = Math.min(path.split('.').length + 1, MAX_HEADING_LEVEL);
+  const parts = [
+    `${'#'.repeat(level)} \`${path}\``,
+    notes.join('; '),
     getDescription(schema, path),
-    ['| Field | Type | Description |', '| --- | --- | --- |', ...rows].join(
-      '\n',
-    ),
-    ...sections,
-  ].join('\n\n');
+  ];
+  const { properties, required = [] } = findObjectSchema(schema) ?? {};
+  if (!properties) return parts.join('\n\n');
+
+  const key = JSON.stringify([properties, required]);
+  const first = rendered.get(key);
+  if (first)
+    parts.push(
+      `It has the same fields as [\`${first}\`](#${toAnchor(first)}).`,
+    );
+  else rendered.set(key, path);
+  const fields = Object.entries(properties)
+    // Every object keeps its heading, because links lead there.
+    .filter(([, field]) => !first || findObjectSchema(field))
+    .map(([name, field]) =>
+      renderField(field, `${prefix}${name}${field.items ? '[]' : ''}`, {
+        isRequired: required.includes(name),
+        rendered,
+      }),
+    );
+  return [...parts, ...fields].join('\n\n');
 }
 
 module.exports = { getDescription, renderSections };

@@ -19,17 +19,27 @@ const buildSchema = token => ({
   },
 });
 
-it('renders a linked table for each nested object', () => {
+it('renders a heading for each field', () => {
   const token = { type: 'string', visibility: 'secret', description: 'a |\nb' };
-  const lines = renderSections(buildSchema(token), 'spec').split('\n');
-  assert.deepEqual(
-    lines.filter(line => line.includes('`')),
-    [
-      '## `spec`',
-      '| [`apiServers`](#specapiservers) | list of string or object (up to 2 entries) | The servers. |',
-      '### `spec.apiServers[]`',
-      '| `token` | string (**required**, secret) | a \\| b |',
-    ],
+  assert.deepEqual(renderSections(buildSchema(token), 'spec').split('\n\n'), [
+    '## `spec`',
+    'object',
+    'The settings.',
+    '### `spec.apiServers[]`',
+    'list of string or object; up to 2 entries',
+    'The servers.',
+    '#### `spec.apiServers[].token`',
+    'string; **required**; secret',
+    'a | b',
+  ]);
+});
+
+it('links to fields that it has already rendered', () => {
+  const schema = buildSchema({ type: 'string', description: 'The token.' });
+  schema.properties.mirrors = schema.properties.apiServers;
+  assert.equal(
+    renderSections(schema, 'spec').split('\n').at(-1),
+    'It has the same fields as [`spec.apiServers[]`](#specapiservers).',
   );
 });
 
