@@ -87,7 +87,6 @@ nav:
       - reference/network.md
       - reference/monitoring.md
       - reference/recovery.md
-      - reference/upgrade-notes.md
       - reference/security.md
   - About the project:
       - reference/release-notes.md

@@ -6,12 +6,12 @@ const { join } = require('node:path');
 const { inRoot } = require('../lib/settings');
 
 const RELEASES = [
-  '0a21568',
-  'c36184e4',
-  '15110028',
-  '4aff8503',
-  '47d01907',
-  '0723820a',
+  '0a21568', // 0.1.0
+  'c36184e4', // 0.2.0
+  '15110028', // 0.2.0
+  '4aff8503', // 0.2.0
+  '47d01907', // 0.3.0
+  '0723820a', // 0.4.0
 ];
 /** The releases that tests upgrade from. CI takes only the oldest and the newest, so that releases don't slow it down. */
 const UPGRADED_RELEASES = process.env.AGENT_WORKLOADS_FEWER_VARIANTS
