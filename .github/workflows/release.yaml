@@ -111,9 +111,24 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes skopeo
       - run: scripts/release/start-images.sh
 
+  start-services:
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { persist-credentials: false }
+      - uses: ./.github/actions/setup
+      - run: sudo apt-get update && sudo apt-get install --yes netcat-openbsd
+      - name: Start the public images that an environment installs
+        run: npx tsx scripts/release/main.ts start-services
+
   publish:
     if: github.event_name == 'push'
-    needs: [test, preconditions, start-images]
+    needs: [test, preconditions, start-images, start-services]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     environment: release

@@ -9,6 +9,7 @@ const USAGE = `Usage, from the repository's root: npx tsx scripts/release/main.t
   check-npm [OPTION…]  checks that the release workflow can publish the packages
   files                writes the manifests and archives to dist/release
   publish [OPTION…]    publishes the packages; with --stage-new, it stages those that were never published
+  start-services       starts the public images that an environment installs, with Docker
 
 Other options are passed to npm.`;
 
@@ -20,13 +21,19 @@ function failOn(problems: string[]): void {
   if (problems.length > 0) throw new Error(problems.join('\n'));
 }
 
-try {
+async function main(): Promise<void> {
   if (command === 'check' && args[0]) failOn(findVersionProblems(args[0]));
   else if (command === 'check-npm') failOn(findNpmProblems(npmOptions));
   else if (command === 'files') writeFiles();
   else if (command === 'publish') publishPackages(npmOptions, { stageNew });
-  else throw new Error(USAGE);
-} catch (error) {
+  else if (command === 'start-services') {
+    // The other commands don't need the template engine, which is slow to load.
+    const { startEnvironmentImages } = await import('./startEnvironmentImages');
+    failOn(await startEnvironmentImages());
+  } else throw new Error(USAGE);
+}
+
+main().catch(error => {
   console.error(error instanceof Error ? error.message : error);
   process.exitCode = 1;
-}
+});

@@ -15,10 +15,12 @@ after(() => fs.rmSync(scratch, { recursive: true }));
 
 const MOCKED = [
   'cosign',
+  'curl',
   'docker',
   'gh',
   'git',
   'kubectl',
+  'nc',
   'npm',
   'shellcheck',
   'skopeo',
@@ -197,6 +199,56 @@ describe('images', () => {
       assert.equal(status, 1);
       assert.match(stderr, message);
     }
+  });
+});
+
+describe("an environment's public images", () => {
+  const start = replies =>
+    runWithMocks(
+      [
+        inRoot('node_modules/.bin/tsx'),
+        inRoot('scripts/release/main.ts'),
+        'start-services',
+      ],
+      {
+        'docker inspect --format={{.NetworkSettings': 'echo container.invalid',
+        ...replies,
+      },
+    );
+
+  it('start with the users, arguments, files and probes of their manifests', () => {
+    const { status, stderr, calls } = start({
+      'docker run':
+        'for arg; do case $arg in --volume=*) arg=${arg#*=}; ls "${arg%%:*}" >>calls ;; esac; done',
+    });
+    assert.equal(status, 0, stderr);
+    assert.equal(
+      calls.match(/^docker run .* --user=[1-9]\d*:\d+ --read-only/gm).length,
+      7,
+    );
+    for (const call of [
+      /--user=999:999 .*--env=POSTGRES_PASSWORD=\S+ .*\/postgres:/,
+      /exec smoke-test-postgres-\d+ pg_isready/,
+      /--entrypoint=sh \S+\/pgbouncer:\S+ \/config\/start.sh\npgbouncer.ini\nstart.sh/,
+      /nc -z container.invalid 6432/,
+      /--tmpfs=\/data:.*\/versitygw:\S+ --port :9000/,
+      /curl .*container.invalid:4000\/health\/readiness/,
+      /\/policy\/gate.rego\ngate.rego/,
+    ])
+      assert.match(calls, call);
+  });
+
+  it('are all tried and removed, even if one is missing and another crashes', () => {
+    const { status, stderr, calls } = start({
+      'docker run --detach --name=smoke-test-minio':
+        failWith('manifest unknown'),
+      'nc -z container.invalid 6432': 'exit 1',
+    });
+    assert.equal(status, 1);
+    assert.match(stderr, /pgbouncer:\S+ didn't start.*exited/);
+    assert.match(stderr, /minio:\S+ didn't start.*\nmanifest unknown/);
+    assert.equal(calls.match(/^docker logs/gm).length, 2);
+    assert.equal(calls.match(/^docker rm/gm).length, 7);
   });
 });
 
