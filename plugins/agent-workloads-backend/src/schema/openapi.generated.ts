@@ -456,7 +456,7 @@ export const spec = {
           "Policies"
         ],
         "summary": "Confirm a policy after an upgrade",
-        "description": "Confirms that a policy written for the Rego engine of earlier releases is still correct with OPA, so that it can auto-approve again. First review the differences in `upgradeReview`, which `getPolicy` returns. A policy that doesn't compile must be corrected instead.",
+        "description": "Confirms that a policy written for another Rego engine is still correct with OPA, so that it can auto-approve again. First review the differences in `upgradeReview`, which `getPolicy` returns. A policy that doesn't compile must be corrected instead.",
         "requestBody": {
           "required": true,
           "content": {
@@ -1404,6 +1404,57 @@ export const spec = {
         }
       }
     },
+    "/gates/previews": {
+      "get": {
+        "operationId": "listGatePreviews",
+        "tags": [
+          "Gates"
+        ],
+        "summary": "Preview the waiting gates of workloads",
+        "description": "Returns what a list needs to show the waiting gates of several workloads, with the same permissions as `getGate`. A workload that can't be read within five seconds has a `problem`, and doesn't affect the others.",
+        "parameters": [
+          {
+            "name": "workloads",
+            "in": "query",
+            "required": true,
+            "allowReserved": true,
+            "description": "Up to 25 workloads as `cluster/namespace/name`, separated by commas.",
+            "schema": {
+              "type": "string",
+              "maxLength": 10000,
+              "pattern": "^[^/,]+/[^/,]+/[^/,]+(,[^/,]+/[^/,]+/[^/,]+){0,24}$"
+            }
+          }
+        ],
+        "responses": {
+          "200": {
+            "description": "The waiting gates of each requested workload.",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "type": "object",
+                  "required": [
+                    "items"
+                  ],
+                  "properties": {
+                    "items": {
+                      "type": "array",
+                      "description": "One item for each requested workload, in the same order.",
+                      "items": {
+                        "$ref": "#/components/schemas/GatePreview"
+                      }
+                    }
+                  }
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
     "/gates/report": {
       "get": {
         "operationId": "getGateReport",
@@ -1934,7 +1985,7 @@ export const spec = {
           "Environments"
         ],
         "summary": "Preview network rules",
-        "description": "Says whether a new or existing environment would get the `strict` or the `legacy` network rules, and warns about what they would block or leave open. Changes nothing, and contacts none of the endpoints.",
+        "description": "Checks the values of a new or existing environment before you apply them. Warns about service endpoints that its NetworkPolicies would block or leave open to the internet, and says which set of policies it would get. Changes nothing, and contacts none of the endpoints.",
         "requestBody": {
           "required": true,
           "content": {
@@ -5395,7 +5446,7 @@ export const spec = {
       },
       "Standing": {
         "type": "string",
-        "description": "A more specific status, which the UI shows instead of the run's `state`. `Retrying`: Argo is retrying a failed step. `Blocked`: the run or one of its steps can't start. `Differs`: the run completed, but did not do exactly what was approved. `NothingFound`: the run completed, and the agent proposed nothing. `Stopped`: somebody stopped the run. `Expired`: nobody decided at a gate in time.",
+        "description": "A more specific status, which the UI shows instead of the run's `state`. `Retrying`: Argo is retrying a failed step. `Blocked`: the run or one of its steps can't start. `Differs`: the run completed, but did not do exactly what was approved. `NothingFound`: the run completed, and the agent proposed nothing. `Stopped`: somebody stopped the run. `Expired`: a gate didn't get all required approvals in time.",
         "enum": [
           "Retrying",
           "Blocked",
@@ -5434,7 +5485,7 @@ export const spec = {
           "Bypassed",
           "Cancelled"
         ],
-        "description": "Whether a gate is waiting, or how it ended. `Answered`: approvers entered the values that a team's own Argo suspend step asks for. `TimedOut`: nobody decided before the deadline. `Bypassed`: somebody ended the step outside Backstage. `Cancelled`: the run ended or was deleted first."
+        "description": "Whether a gate is waiting, or how it ended. `Answered`: approvers entered the values that a team's own Argo suspend step asks for. `TimedOut`: the deadline passed before it had all required approvals. `Bypassed`: somebody ended the step outside Backstage. `Cancelled`: the run ended or was deleted first."
       },
       "SetupReport": {
         "type": "object",
@@ -5826,7 +5877,7 @@ export const spec = {
               "error",
               "warning"
             ],
-            "description": "An `error` would make runs fail or get past a gate without review. A `warning` is advice."
+            "description": "An `error` makes the action `argo:workflow-template:apply` refuse the pipeline, for example because a run could fail, skip a gate or use unlimited resources. A `warning` is advice."
           },
           "path": {
             "type": "string",
@@ -6155,7 +6206,7 @@ export const spec = {
                   "strict",
                   "legacy"
                 ],
-                "description": "Which NetworkPolicies the environment gets: the current `strict` ones, or the `legacy` ones of earlier releases, which open more ports to public addresses. An existing environment keeps `legacy` unless the request sets `values.networkRules` to `strict`."
+                "description": "Which NetworkPolicies the environment gets: the `strict` ones, or the `legacy` ones, which open more ports to public addresses. An existing environment keeps `legacy` unless the request sets `values.networkRules` to `strict`."
               },
               "requireTrial": {
                 "type": "boolean",
@@ -6779,7 +6830,7 @@ export const spec = {
           "approvers": {
             "type": "array",
             "maxItems": 40,
-            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs.",
+            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. A launch or request can name up to 16.",
             "items": {
               "type": "string",
               "maxLength": 253
@@ -6793,7 +6844,7 @@ export const spec = {
           },
           "mustInclude": {
             "type": "array",
-            "description": "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers.",
+            "description": "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. A launch or request can name up to 4.",
             "maxItems": 12,
             "items": {
               "type": "string",
@@ -7387,7 +7438,7 @@ export const spec = {
                   "at": {
                     "type": "string",
                     "format": "date-time",
-                    "description": "When the request's approval was revoked. Absent if the time is unknown, because an earlier release didn't record it or a database restore lost it."
+                    "description": "When the request's approval was revoked. Absent if the time is unknown, for example because a database restore lost it."
                   }
                 }
               },
@@ -8068,6 +8119,37 @@ export const spec = {
           "mayBeStopped": {
             "type": "boolean",
             "description": "True if Argo may end the stopped run without waiting for this step of an exit handler."
+          }
+        }
+      },
+      "GatePreview": {
+        "type": "object",
+        "description": "The waiting gates of one workload, without the content of its files.",
+        "required": [
+          "dossiers"
+        ],
+        "properties": {
+          "uid": {
+            "type": "string",
+            "description": "The Kubernetes UID of the workload. Absent if its gates can't be read."
+          },
+          "dossiers": {
+            "type": "array",
+            "description": "The waiting gates. Their `context` lists no files or previous steps, and further gates are left out once these exceed 1 MiB. Use `getGate` for those.",
+            "items": {
+              "$ref": "#/components/schemas/GateDossier"
+            }
+          },
+          "artifacts": {
+            "type": "array",
+            "description": "The files that the attempt's steps stored. Absent in a connected namespace, if no gate is waiting, or if there is a `problem`.",
+            "items": {
+              "$ref": "#/components/schemas/Artifact"
+            }
+          },
+          "problem": {
+            "type": "string",
+            "description": "Why the gates or the list of files can't be read, such as a missing permission."
           }
         }
       },
@@ -8802,7 +8884,7 @@ export const spec = {
             "type": "array",
             "nullable": true,
             "maxItems": 40,
-            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs.",
+            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. A launch or request can name up to 16.",
             "items": {
               "type": "string",
               "maxLength": 253
@@ -8819,7 +8901,7 @@ export const spec = {
             "type": "array",
             "nullable": true,
             "maxItems": 12,
-            "description": "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers.",
+            "description": "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. A launch or request can name up to 4.",
             "items": {
               "type": "string",
               "maxLength": 253
@@ -10016,7 +10098,7 @@ export const spec = {
           },
           "upgradeReview": {
             "type": "object",
-            "description": "Present if the policy was written for the Rego engine of earlier releases, and OPA may evaluate it differently. The policy auto-approves nothing until somebody corrects it with `putPolicy`, or accepts the differences with `confirmPolicy`.",
+            "description": "Present if the policy was written for another Rego engine, and OPA may evaluate it differently. The policy auto-approves nothing until somebody corrects it with `putPolicy`, or accepts the differences with `confirmPolicy`.",
             "required": [
               "findings"
             ],
@@ -10588,7 +10670,7 @@ export const spec = {
               },
               "needsReview": {
                 "type": "boolean",
-                "description": "True if an earlier release drafted this auto-approval rule, and it may cover actions that approvers mostly rejected. Check the rule, then remove it, or clear the flag by calling `changeRule` with `keep` or `renew`."
+                "description": "True if a check after an upgrade found that this auto-approval rule may cover actions that approvers mostly rejected. Check the rule, then remove it, or clear the flag by calling `changeRule` with `keep` or `renew`."
               },
               "spotChecks": {
                 "type": "object",

@@ -170,7 +170,7 @@ paths:
       operationId: confirmPolicy
       tags: [Policies]
       summary: Confirm a policy after an upgrade
-      description: "Confirms that a policy written for the Rego engine of earlier releases is still correct with OPA, so that it can auto-approve again. First review the differences in `upgradeReview`, which `getPolicy` returns. A policy that doesn't compile must be corrected instead."
+      description: "Confirms that a policy written for another Rego engine is still correct with OPA, so that it can auto-approve again. First review the differences in `upgradeReview`, which `getPolicy` returns. A policy that doesn't compile must be corrected instead."
       requestBody:
         required: true
         content:
@@ -415,6 +415,25 @@ paths:
                   items: { type: array, description: 'One page of closed gates, newest first.', items: { $ref: '#/components/schemas/DecidedGate' } }
                   nextCursor: { type: string, description: Pass this value as `cursor` to get the next page. Absent on the last page. }
         default: { $ref: '#/components/responses/Error' }
+  /gates/previews:
+    get:
+      operationId: listGatePreviews
+      tags: [Gates]
+      summary: Preview the waiting gates of workloads
+      description: Returns what a list needs to show the waiting gates of several workloads, with the same permissions as `getGate`. A workload that can't be read within five seconds has a `problem`, and doesn't affect the others.
+      parameters:
+        - { name: workloads, in: query, required: true, allowReserved: true, description: 'Up to 25 workloads as `cluster/namespace/name`, separated by commas.', schema: { type: string, maxLength: 10000, pattern: '^[^/,]+/[^/,]+/[^/,]+(,[^/,]+/[^/,]+/[^/,]+){0,24}$' } }
+      responses:
+        '200':
+          description: The waiting gates of each requested workload.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items]
+                properties:
+                  items: { type: array, description: 'One item for each requested workload, in the same order.', items: { $ref: '#/components/schemas/GatePreview' } }
+        default: { $ref: '#/components/responses/Error' }
   /gates/report:
     get:
       operationId: getGateReport
@@ -583,7 +602,7 @@ paths:
       operationId: previewEnvironmentNetwork
       tags: [Environments]
       summary: Preview network rules
-      description: Says whether a new or existing environment would get the `strict` or the `legacy` network rules, and warns about what they would block or leave open. Changes nothing, and contacts none of the endpoints.
+      description: Checks the values of a new or existing environment before you apply them. Warns about service endpoints that its NetworkPolicies would block or leave open to the internet, and says which set of policies it would get. Changes nothing, and contacts none of the endpoints.
       requestBody:
         required: true
         content:
@@ -1497,10 +1516,10 @@ components:
     WorkloadState: { type: string, description: "The state of a run. It equals the phase, except that a run that ended because a gate wasn't approved is `Rejected` instead of `Failed`. `Suspended` means that it is waiting at a gate.", enum: [Pending, Running, Suspended, Completed, Failed, Rejected] }
     Standing:
       type: string
-      description: "A more specific status, which the UI shows instead of the run's `state`. `Retrying`: Argo is retrying a failed step. `Blocked`: the run or one of its steps can't start. `Differs`: the run completed, but did not do exactly what was approved. `NothingFound`: the run completed, and the agent proposed nothing. `Stopped`: somebody stopped the run. `Expired`: nobody decided at a gate in time."
+      description: "A more specific status, which the UI shows instead of the run's `state`. `Retrying`: Argo is retrying a failed step. `Blocked`: the run or one of its steps can't start. `Differs`: the run completed, but did not do exactly what was approved. `NothingFound`: the run completed, and the agent proposed nothing. `Stopped`: somebody stopped the run. `Expired`: a gate didn't get all required approvals in time."
       enum: [Retrying, Blocked, Differs, NothingFound, Stopped, Expired]
     ShownState: { type: string, description: 'The status that the UI displays for a run: its `standing` if it has one, and otherwise its `state`.', enum: [Pending, Running, Retrying, Blocked, Suspended, Completed, Differs, NothingFound, Failed, Rejected, Expired, Stopped] }
-    GateState: { type: string, enum: [Waiting, Approved, Answered, Rejected, TimedOut, Bypassed, Cancelled], description: "Whether a gate is waiting, or how it ended. `Answered`: approvers entered the values that a team's own Argo suspend step asks for. `TimedOut`: nobody decided before the deadline. `Bypassed`: somebody ended the step outside Backstage. `Cancelled`: the run ended or was deleted first." }
+    GateState: { type: string, enum: [Waiting, Approved, Answered, Rejected, TimedOut, Bypassed, Cancelled], description: "Whether a gate is waiting, or how it ended. `Answered`: approvers entered the values that a team's own Argo suspend step asks for. `TimedOut`: the deadline passed before it had all required approvals. `Bypassed`: somebody ended the step outside Backstage. `Cancelled`: the run ended or was deleted first." }
     SetupReport:
       type: object
       description: The results of checking the installation, as shown on the Setup page.
@@ -1621,7 +1640,7 @@ components:
       description: An error or warning that the linter found in a pipeline.
       required: [severity, path, message]
       properties:
-        severity: { type: string, enum: [error, warning], description: An `error` would make runs fail or get past a gate without review. A `warning` is advice. }
+        severity: { type: string, enum: [error, warning], description: 'An `error` makes the action `argo:workflow-template:apply` refuse the pipeline, for example because a run could fail, skip a gate or use unlimited resources. A `warning` is advice.' }
         path: { type: string, description: 'The path of the field with the problem, such as `spec.templates[2].dag.tasks[0].depends`.' }
         rule: { type: string, description: 'The stable name of the lint rule, such as `approval-mode`.' }
         message: { type: string, description: An explanation of the problem for the pipeline's author. }
@@ -1718,7 +1737,7 @@ components:
           description: "The network settings that the backend derives from the cluster. Merge them into the values from which you render the environment's manifests, as the `pipeline-environment` software template does."
           required: [networkRules, requireTrial, discoveredApiServer]
           properties:
-            networkRules: { type: string, enum: [strict, legacy], description: 'Which NetworkPolicies the environment gets: the current `strict` ones, or the `legacy` ones of earlier releases, which open more ports to public addresses. An existing environment keeps `legacy` unless the request sets `values.networkRules` to `strict`.' }
+            networkRules: { type: string, enum: [strict, legacy], description: 'Which NetworkPolicies the environment gets: the `strict` ones, or the `legacy` ones, which open more ports to public addresses. An existing environment keeps `legacy` unless the request sets `values.networkRules` to `strict`.' }
             requireTrial: { type: boolean, description: 'If true, the policy assumes that every step in the environment can reach the internet until a trial run (`startEnvironmentTrial`) has shown that the cluster enforces its NetworkPolicies.' }
             discoveredApiServer:
               type: object
@@ -1891,9 +1910,9 @@ components:
       description: Who approves at a workload's gates, and what happens at the deadline. The approval floors (minimum requirements) in app-config and on the pipeline override less strict values.
       properties:
         mode: { type: string, enum: [Policy, PolicyThenManual, Manual], description: "Who decides at a gate. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although they can't approve what the policy denies. A pipeline that works on a catalog component (`targetParameter`) always uses `Manual`, but a proposal without actions can still be auto-approved." }
-        approvers: { type: array, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs.', items: { type: string, maxLength: 253 } }
+        approvers: { type: array, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. A launch or request can name up to 16.', items: { type: string, maxLength: 253 } }
         requiredApprovals: { type: integer, minimum: 1, maximum: 10, description: "How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)." }
-        mustInclude: { type: array, description: "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers.", maxItems: 12, items: { type: string, maxLength: 253 } }
+        mustInclude: { type: array, description: "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. A launch or request can name up to 4.", maxItems: 12, items: { type: string, maxLength: 253 } }
         allowSelfApproval: { type: boolean, description: "Whether the requester may approve their own run. It takes effect only if app-config allows it, and the pipeline neither forbids it nor has a `targetParameter`." }
         onTimeout: { type: string, description: "What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting until the time limit of the run, which allows 7 days at gates by default (`agentWorkloads.reconciler.longestHoldSeconds`). `Escalate`: those in `escalateTo` can decide too, until a second deadline. A launch with `Escalate` needs `escalateTo`.", enum: [Reject, Hold, Escalate] }
         escalateTo: { type: array, maxItems: 16, description: 'The entity refs of the users and groups who can also decide after the first deadline, if `onTimeout` is `Escalate`.', items: { type: string, maxLength: 253 } }
@@ -2063,7 +2082,7 @@ components:
               required: [by]
               properties:
                 by: { type: string, description: "Who revoked the approval: a user's entity ref, or `service SUBJECT` for a service." }
-                at: { type: string, format: date-time, description: "When the request's approval was revoked. Absent if the time is unknown, because an earlier release didn't record it or a database restore lost it." }
+                at: { type: string, format: date-time, description: "When the request's approval was revoked. Absent if the time is unknown, for example because a database restore lost it." }
             workflowArtifacts: { type: object, additionalProperties: { type: string }, description: "The `s3://` URL of each step's stored artifacts, by step name." }
             controls: { $ref: '#/components/schemas/RunControls' }
             replacedByBatch: { type: string, description: "The ID of a newer batch, created with `copiedFrom` to correct this workload's batch, that has taken over its catalog entity. This workload then can't run again or be sent back to the agent." }
@@ -2252,6 +2271,15 @@ components:
         handler: { type: string, description: The exit handler that the step belongs to. }
         startsWithSuspend: { type: boolean, description: True if the step is a group that certainly does nothing until somebody resumes it. Only in the context of a waiting gate. }
         mayBeStopped: { type: boolean, description: "True if Argo may end the stopped run without waiting for this step of an exit handler." }
+    GatePreview:
+      type: object
+      description: The waiting gates of one workload, without the content of its files.
+      required: [dossiers]
+      properties:
+        uid: { type: string, description: "The Kubernetes UID of the workload. Absent if its gates can't be read." }
+        dossiers: { type: array, description: "The waiting gates. Their `context` lists no files or previous steps, and further gates are left out once these exceed 1 MiB. Use `getGate` for those.", items: { $ref: '#/components/schemas/GateDossier' } }
+        artifacts: { type: array, description: "The files that the attempt's steps stored. Absent in a connected namespace, if no gate is waiting, or if there is a `problem`.", items: { $ref: '#/components/schemas/Artifact' } }
+        problem: { type: string, description: "Why the gates or the list of files can't be read, such as a missing permission." }
     GateContext:
       type: object
       description: "What approvers review at a gate that has no agent proposal, such as a plain Argo suspend step: the run's parameters, and the outputs and files of earlier steps. Changes to them are detected with the gate's `evidenceDigest`. Secrets that the backend knows, and common token formats, are masked. Other secrets are not."
@@ -2465,9 +2493,9 @@ components:
               name: { type: string, minLength: 1, maxLength: 128, description: 'The file name that approvers see, such as `plan.md`.' }
               text: { type: string, nullable: true, description: The content of a text file. Set either this or `base64`. }
               base64: { type: string, nullable: true, description: The Base64-encoded content of a binary file. Set either this or `text`. }
-        approvers: { type: array, nullable: true, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs.', items: { type: string, maxLength: 253 } }
+        approvers: { type: array, nullable: true, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. A launch or request can name up to 16.', items: { type: string, maxLength: 253 } }
         requiredApprovals: { type: integer, nullable: true, minimum: 1, maximum: 10, description: "How many different people must approve, unless an approval floor requires more. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)." }
-        mustInclude: { type: array, nullable: true, maxItems: 12, description: "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers.", items: { type: string, maxLength: 253 } }
+        mustInclude: { type: array, nullable: true, maxItems: 12, description: "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. A launch or request can name up to 4.", items: { type: string, maxLength: 253 } }
         mode: { type: string, nullable: true, enum: [Manual, PolicyThenManual, null], description: 'Who decides. With `Manual`, approvers always do. With `PolicyThenManual`, the policy can auto-approve, unless an approval floor requires `Manual`. Default: `Manual`.' }
         timeout: { type: integer, nullable: true, minimum: 30, maximum: 604800, description: "How many seconds approvers have to decide. Default: the pipeline's setting, or else `agentWorkloads.defaults.gateSeconds` (three days)." }
         webhook: { type: string, nullable: true, maxLength: 2048, description: A URL to which the backend posts the decision. Its origin must be allowed in app-config. }
@@ -2810,7 +2838,7 @@ components:
         problem: { type: string, description: Why the backend can't read the pipeline's policy file. No gate of the pipeline passes until this is fixed. Errors in the Rego source aren't reported here. }
         upgradeReview:
           type: object
-          description: 'Present if the policy was written for the Rego engine of earlier releases, and OPA may evaluate it differently. The policy auto-approves nothing until somebody corrects it with `putPolicy`, or accepts the differences with `confirmPolicy`.'
+          description: 'Present if the policy was written for another Rego engine, and OPA may evaluate it differently. The policy auto-approves nothing until somebody corrects it with `putPolicy`, or accepts the differences with `confirmPolicy`.'
           required: [findings]
           properties:
             findings:
@@ -2968,7 +2996,7 @@ components:
             week: *passed
             examples: { type: array, description: "Examples of gates at which this auto-approval rule approved actions in the last seven days. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`.", items: { $ref: '#/components/schemas/GateLink' } }
             gates: { type: array, description: "The most recent of the manually approved gates on which this auto-approval rule was based. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`.", items: { $ref: '#/components/schemas/GateLink' } }
-            needsReview: { type: boolean, description: 'True if an earlier release drafted this auto-approval rule, and it may cover actions that approvers mostly rejected. Check the rule, then remove it, or clear the flag by calling `changeRule` with `keep` or `renew`.' }
+            needsReview: { type: boolean, description: 'True if a check after an upgrade found that this auto-approval rule may cover actions that approvers mostly rejected. Check the rule, then remove it, or clear the flag by calling `changeRule` with `keep` or `renew`.' }
             spotChecks:
               type: object
               description: "The results of the auto-approval rule's last 30 spot checks. A spot check sends a gate that the rule matches to approvers anyway, to measure how often they disagree with the rule. Absent if the rule has no spot checks."

@@ -160,6 +160,8 @@ export type GateView = Schemas['Gate'];
  * @public
  */
 export type GateDossier = Schemas['GateDossier'];
+/** The waiting gates of a workload, for a list. @public */
+export type GatePreview = Schemas['GatePreview'];
 /**
  * What an agent asks to have approved before its run continues: the actions that it wants to take, with an optional
  * summary, confidence and questions for approvers.

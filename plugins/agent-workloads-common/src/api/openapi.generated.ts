@@ -150,7 +150,7 @@ export interface paths {
         put?: never;
         /**
          * Confirm a policy after an upgrade
-         * @description Confirms that a policy written for the Rego engine of earlier releases is still correct with OPA, so that it can auto-approve again. First review the differences in `upgradeReview`, which `getPolicy` returns. A policy that doesn't compile must be corrected instead.
+         * @description Confirms that a policy written for another Rego engine is still correct with OPA, so that it can auto-approve again. First review the differences in `upgradeReview`, which `getPolicy` returns. A policy that doesn't compile must be corrected instead.
          */
         post: operations["confirmPolicy"];
         delete?: never;
@@ -453,6 +453,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/gates/previews": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Preview the waiting gates of workloads
+         * @description Returns what a list needs to show the waiting gates of several workloads, with the same permissions as `getGate`. A workload that can't be read within five seconds has a `problem`, and doesn't affect the others.
+         */
+        get: operations["listGatePreviews"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/gates/report": {
         parameters: {
             query?: never;
@@ -675,7 +695,7 @@ export interface paths {
         put?: never;
         /**
          * Preview network rules
-         * @description Says whether a new or existing environment would get the `strict` or the `legacy` network rules, and warns about what they would block or leave open. Changes nothing, and contacts none of the endpoints.
+         * @description Checks the values of a new or existing environment before you apply them. Warns about service endpoints that its NetworkPolicies would block or leave open to the internet, and says which set of policies it would get. Changes nothing, and contacts none of the endpoints.
          */
         post: operations["previewEnvironmentNetwork"];
         delete?: never;
@@ -1747,7 +1767,7 @@ export interface components {
          */
         WorkloadState: "Pending" | "Running" | "Suspended" | "Completed" | "Failed" | "Rejected";
         /**
-         * @description A more specific status, which the UI shows instead of the run's `state`. `Retrying`: Argo is retrying a failed step. `Blocked`: the run or one of its steps can't start. `Differs`: the run completed, but did not do exactly what was approved. `NothingFound`: the run completed, and the agent proposed nothing. `Stopped`: somebody stopped the run. `Expired`: nobody decided at a gate in time.
+         * @description A more specific status, which the UI shows instead of the run's `state`. `Retrying`: Argo is retrying a failed step. `Blocked`: the run or one of its steps can't start. `Differs`: the run completed, but did not do exactly what was approved. `NothingFound`: the run completed, and the agent proposed nothing. `Stopped`: somebody stopped the run. `Expired`: a gate didn't get all required approvals in time.
          * @enum {string}
          */
         Standing: "Retrying" | "Blocked" | "Differs" | "NothingFound" | "Stopped" | "Expired";
@@ -1757,7 +1777,7 @@ export interface components {
          */
         ShownState: "Pending" | "Running" | "Retrying" | "Blocked" | "Suspended" | "Completed" | "Differs" | "NothingFound" | "Failed" | "Rejected" | "Expired" | "Stopped";
         /**
-         * @description Whether a gate is waiting, or how it ended. `Answered`: approvers entered the values that a team's own Argo suspend step asks for. `TimedOut`: nobody decided before the deadline. `Bypassed`: somebody ended the step outside Backstage. `Cancelled`: the run ended or was deleted first.
+         * @description Whether a gate is waiting, or how it ended. `Answered`: approvers entered the values that a team's own Argo suspend step asks for. `TimedOut`: the deadline passed before it had all required approvals. `Bypassed`: somebody ended the step outside Backstage. `Cancelled`: the run ended or was deleted first.
          * @enum {string}
          */
         GateState: "Waiting" | "Approved" | "Answered" | "Rejected" | "TimedOut" | "Bypassed" | "Cancelled";
@@ -1902,7 +1922,7 @@ export interface components {
         /** @description An error or warning that the linter found in a pipeline. */
         LintProblem: {
             /**
-             * @description An `error` would make runs fail or get past a gate without review. A `warning` is advice.
+             * @description An `error` makes the action `argo:workflow-template:apply` refuse the pipeline, for example because a run could fail, skip a gate or use unlimited resources. A `warning` is advice.
              * @enum {string}
              */
             severity: "error" | "warning";
@@ -2028,7 +2048,7 @@ export interface components {
             /** @description The network settings that the backend derives from the cluster. Merge them into the values from which you render the environment's manifests, as the `pipeline-environment` software template does. */
             values: {
                 /**
-                 * @description Which NetworkPolicies the environment gets: the current `strict` ones, or the `legacy` ones of earlier releases, which open more ports to public addresses. An existing environment keeps `legacy` unless the request sets `values.networkRules` to `strict`.
+                 * @description Which NetworkPolicies the environment gets: the `strict` ones, or the `legacy` ones, which open more ports to public addresses. An existing environment keeps `legacy` unless the request sets `values.networkRules` to `strict`.
                  * @enum {string}
                  */
                 networkRules: "strict" | "legacy";
@@ -2271,11 +2291,11 @@ export interface components {
              * @enum {string}
              */
             mode?: "Policy" | "PolicyThenManual" | "Manual";
-            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. */
+            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. A launch or request can name up to 16. */
             approvers?: string[];
             /** @description How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`). */
             requiredApprovals?: number;
-            /** @description The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. */
+            /** @description The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. A launch or request can name up to 4. */
             mustInclude?: string[];
             /** @description Whether the requester may approve their own run. It takes effect only if app-config allows it, and the pipeline neither forbids it nor has a `targetParameter`. */
             allowSelfApproval?: boolean;
@@ -2514,7 +2534,7 @@ export interface components {
                 by: string;
                 /**
                  * Format: date-time
-                 * @description When the request's approval was revoked. Absent if the time is unknown, because an earlier release didn't record it or a database restore lost it.
+                 * @description When the request's approval was revoked. Absent if the time is unknown, for example because a database restore lost it.
                  */
                 at?: string;
             };
@@ -2807,6 +2827,17 @@ export interface components {
             /** @description True if Argo may end the stopped run without waiting for this step of an exit handler. */
             mayBeStopped?: boolean;
         };
+        /** @description The waiting gates of one workload, without the content of its files. */
+        GatePreview: {
+            /** @description The Kubernetes UID of the workload. Absent if its gates can't be read. */
+            uid?: string;
+            /** @description The waiting gates. Their `context` lists no files or previous steps, and further gates are left out once these exceed 1 MiB. Use `getGate` for those. */
+            dossiers: components["schemas"]["GateDossier"][];
+            /** @description The files that the attempt's steps stored. Absent in a connected namespace, if no gate is waiting, or if there is a `problem`. */
+            artifacts?: components["schemas"]["Artifact"][];
+            /** @description Why the gates or the list of files can't be read, such as a missing permission. */
+            problem?: string;
+        };
         /** @description What approvers review at a gate that has no agent proposal, such as a plain Argo suspend step: the run's parameters, and the outputs and files of earlier steps. Changes to them are detected with the gate's `evidenceDigest`. Secrets that the backend knows, and common token formats, are masked. Other secrets are not. */
         GateContext: {
             suspend?: components["schemas"]["SuspendDetails"];
@@ -3088,11 +3119,11 @@ export interface components {
                 /** @description The Base64-encoded content of a binary file. Set either this or `text`. */
                 base64?: string | null;
             }[] | null;
-            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. */
+            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. A launch or request can name up to 16. */
             approvers?: string[] | null;
             /** @description How many different people must approve, unless an approval floor requires more. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`). */
             requiredApprovals?: number | null;
-            /** @description The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. */
+            /** @description The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. A launch or request can name up to 4. */
             mustInclude?: string[] | null;
             /**
              * @description Who decides. With `Manual`, approvers always do. With `PolicyThenManual`, the policy can auto-approve, unless an approval floor requires `Manual`. Default: `Manual`.
@@ -3534,7 +3565,7 @@ export interface components {
             revision?: string;
             /** @description Why the backend can't read the pipeline's policy file. No gate of the pipeline passes until this is fixed. Errors in the Rego source aren't reported here. */
             problem?: string;
-            /** @description Present if the policy was written for the Rego engine of earlier releases, and OPA may evaluate it differently. The policy auto-approves nothing until somebody corrects it with `putPolicy`, or accepts the differences with `confirmPolicy`. */
+            /** @description Present if the policy was written for another Rego engine, and OPA may evaluate it differently. The policy auto-approves nothing until somebody corrects it with `putPolicy`, or accepts the differences with `confirmPolicy`. */
             upgradeReview?: {
                 /** @description The parts of the policy that OPA rejects, or may evaluate differently. */
                 findings: {
@@ -3744,7 +3775,7 @@ export interface components {
             examples: components["schemas"]["GateLink"][];
             /** @description The most recent of the manually approved gates on which this auto-approval rule was based. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`. */
             gates: components["schemas"]["GateLink"][];
-            /** @description True if an earlier release drafted this auto-approval rule, and it may cover actions that approvers mostly rejected. Check the rule, then remove it, or clear the flag by calling `changeRule` with `keep` or `renew`. */
+            /** @description True if a check after an upgrade found that this auto-approval rule may cover actions that approvers mostly rejected. Check the rule, then remove it, or clear the flag by calling `changeRule` with `keep` or `renew`. */
             needsReview?: boolean;
             /** @description The results of the auto-approval rule's last 30 spot checks. A spot check sends a gate that the rule matches to approvers anyway, to measure how often they disagree with the rule. Absent if the rule has no spot checks. */
             spotChecks?: {
@@ -5291,6 +5322,33 @@ export interface operations {
                         items: components["schemas"]["DecidedGate"][];
                         /** @description Pass this value as `cursor` to get the next page. Absent on the last page. */
                         nextCursor?: string;
+                    };
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    listGatePreviews: {
+        parameters: {
+            query: {
+                /** @description Up to 25 workloads as `cluster/namespace/name`, separated by commas. */
+                workloads: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The waiting gates of each requested workload. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description One item for each requested workload, in the same order. */
+                        items: components["schemas"]["GatePreview"][];
                     };
                 };
             };

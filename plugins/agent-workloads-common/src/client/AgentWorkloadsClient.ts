@@ -22,6 +22,7 @@ import type {
   Insights,
   DecisionView,
   GateDossier,
+  GatePreview,
   EnvironmentDetail,
   EnvironmentTrial,
   NetworkPreview,
@@ -490,6 +491,19 @@ export class AgentWorkloadsClient {
     options?: RequestOptions,
   ): Promise<WorkloadPage> {
     return this.#json('get', '/workloads', { query }, options);
+  }
+
+  /** Returns the waiting gates of up to 25 workloads, in the same order. */
+  async listGatePreviews(
+    refs: readonly WorkloadRef[],
+    options?: RequestOptions,
+  ): Promise<GatePreview[]> {
+    const workloads = refs
+      .map(({ cluster, namespace, name }) => `${cluster}/${namespace}/${name}`)
+      .join(',');
+    const query = { workloads };
+    return (await this.#json('get', '/gates/previews', { query }, options))
+      .items;
   }
 
   /** Returns the values by which the workload list can be filtered. */

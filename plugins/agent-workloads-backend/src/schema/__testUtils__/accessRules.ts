@@ -193,6 +193,12 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
   listWorkloads: list(['read']),
   listWorkloadFilters: list(['read']),
   listDecidedGates: list(['read']),
+  listGatePreviews: {
+    ...list(['read'], ({ findRun }) => ({
+      query: { workloads: `embedded/demo/${findRun('waiting').path.name}` },
+    })),
+    reveals: ['artifact.read'],
+  },
   getGateReport: list(['environment.read']),
   getInsights: list(['read']),
   createWorkload: users(['create'], { body: aLaunch('new') }),

@@ -36,6 +36,7 @@ export async function readGateContext(
   context: ReadContext,
   attempt: AttemptSnapshot,
   gate: WorkloadGate,
+  { skipFiles }: { skipFiles?: boolean } = {},
 ): Promise<GateContext | undefined> {
   const { nodeId } = gate;
   const { run } = getRunFiles(context, attempt);
@@ -60,7 +61,12 @@ export async function readGateContext(
       mayShow: (name, value) =>
         !isSecretValue(name, value) && mask(value, name) === value,
     });
-  const values = showGateValues(attempt, nodeId, mask);
+  const values = {
+    ...showGateValues(attempt, nodeId, mask),
+    suspend:
+      suspend && maskSuspend({ ...suspend, ...(next && { next }) }, mask),
+  };
+  if (skipFiles) return { ...values, files: [], previousSteps: [] };
   const readable = sortNearestFirst(
     listUpstreamArtifacts(run, nodeId),
     run,
@@ -90,8 +96,6 @@ export async function readGateContext(
   ];
   return {
     ...values,
-    suspend:
-      suspend && maskSuspend({ ...suspend, ...(next && { next }) }, mask),
     files: sortNearestFirst([...read.files, ...named], run, nodeId).map(
       file => ({ ...file, step: mask(getTitle(file.nodeId) ?? file.step) }),
     ),

@@ -101,3 +101,35 @@ it('says that nobody can read the proposal any more', async () => {
 it('answers 404 for a gate that does not exist', async () => {
   expect((await read('nowhere')).status).toBe(404);
 });
+
+describe('previews', () => {
+  const preview = (...names: string[]) =>
+    request(api.server)
+      .get('/api/agent-workloads/gates/previews')
+      .query({ workloads: names.map(name => `embedded/demo/${name}`).join() })
+      .set('Authorization', mockCredentials.user.header('user:default/grace'));
+
+  it("shows what the gate's own route does, and names each workload's problem", async () => {
+    expect((await preview('gone', 'competitors')).body.items).toEqual([
+      { dossiers: [], problem: expect.stringContaining('gone') },
+      {
+        uid: 'workload-uid-1',
+        dossiers: [(await read()).body],
+        artifacts: expect.any(Array),
+      },
+    ]);
+  });
+
+  it('answers although the bucket hangs', async () => {
+    jest
+      .spyOn(api.artifactStore, 'read')
+      .mockReturnValue(new Promise(() => {}));
+    expect((await preview('competitors')).body.items).toEqual([
+      { dossiers: [], problem: 'Reading took more than 5 seconds' },
+    ]);
+  });
+
+  it('refuses more workloads than a page has', async () => {
+    expect((await preview(...Array(26).fill('competitors'))).status).toBe(400);
+  });
+});

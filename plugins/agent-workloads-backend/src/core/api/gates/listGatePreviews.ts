@@ -1,0 +1,65 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { GatePreview } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { getErrorMessage } from '../../domain/text';
+import { listArtifacts, type ReadContext } from '../artifacts/readArtifacts';
+import { getWorkload } from '../workloads/readWorkloads';
+import { readGateDossier } from './readGateDossier';
+
+/** One bucket that hangs must not hold up the inbox. */
+const TIMEOUT_MS = 5_000;
+/** Bounds the response, because a run can wait at many gates with large proposals. */
+const MAX_LENGTH_PER_WORKLOAD = 1024 * 1024;
+
+/** The waiting gates of workloads that are named as `cluster/namespace/name`, in the same order. Each can fail alone. */
+export async function listGatePreviews(
+  context: ReadContext,
+  workloads: readonly string[],
+): Promise<{ items: GatePreview[] }> {
+  const end = new AbortController();
+  const signal = AbortSignal.any([context.signal, end.signal]);
+  const timeout = sleep(TIMEOUT_MS, undefined, { signal }).then(() => {
+    throw new Error(`Reading took more than ${TIMEOUT_MS / 1000} seconds`);
+  });
+  const items = await Promise.all(
+    workloads.map(workload =>
+      Promise.race([
+        readPreview({ ...context, signal }, workload),
+        timeout,
+      ]).catch(error => ({ dossiers: [], problem: getErrorMessage(error) })),
+    ),
+  );
+  end.abort();
+  return { items };
+}
+
+async function readPreview(
+  context: ReadContext,
+  workload: string,
+): Promise<GatePreview> {
+  const [cluster = '', namespace = '', name = ''] = workload.split('/');
+  const { uid, attempt, gates, connection } = await getWorkload(context, {
+    cluster,
+    namespace,
+    name,
+  });
+  const ref = { cluster, namespace, name, uid, attempt };
+  const preview: GatePreview = { uid, dossiers: [] };
+  let length = 0;
+  for (const { nodeId } of gates) {
+    context.signal.throwIfAborted();
+    if (length > MAX_LENGTH_PER_WORKLOAD) break;
+    const dossier = await readGateDossier(
+      context,
+      { ...ref, nodeId },
+      { skipFiles: true },
+    );
+    preview.dossiers.push(dossier);
+    length += JSON.stringify(dossier).length;
+  }
+  if (connection || gates.length === 0) return preview;
+  try {
+    return { ...preview, artifacts: await listArtifacts(context, ref) };
+  } catch (error) {
+    return { ...preview, problem: getErrorMessage(error) };
+  }
+}

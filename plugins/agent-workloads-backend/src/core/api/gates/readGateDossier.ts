@@ -1,0 +1,132 @@
+import { NotFoundError } from '@backstage/errors';
+import {
+  isFinalPhase,
+  type GateDossier,
+  type Objection,
+  type PortalAction,
+  type ProposedAction,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findActionDescriptor } from '../../domain/actions/actionDescriptors';
+import {
+  findCurrentAction,
+  toPortalResult,
+} from '../../domain/actions/actionRecords';
+import type { Dossier } from '../../domain/gate/dossier';
+import type { RequestContent } from '../../domain/request/requestContent';
+import { listOriginWarnings } from '../../domain/request/requiredActions';
+import {
+  type AttemptRef,
+  type ReadContext,
+  readRunFiles,
+} from '../artifacts/readArtifacts';
+import { readGateContext } from '../artifacts/readGateContext';
+import { getWorkload } from '../workloads/readWorkloads';
+import { mayContinueActions } from './continueActions';
+import { listObjections } from './listObjections';
+
+/** What an approver sees of a gate. Throws unless the caller may read the run's artifacts. */
+export async function readGateDossier(
+  context: ReadContext,
+  { nodeId, ...ref }: AttemptRef & { nodeId: string },
+  options?: { skipFiles: boolean },
+): Promise<GateDossier> {
+  const { snapshot, files } = await readRunFiles(context, ref);
+  const found = snapshot.gates().find(({ gate }) => gate.nodeId === nodeId);
+  const { gateHistory, phase, pipeline } = await getWorkload(context, ref);
+  const gate = gateHistory.find(view => view.nodeId === nodeId);
+  if (!found || !gate)
+    throw new NotFoundError(
+      `The attempt ${ref.attempt} of ${ref.name} has no gate ${nodeId}`,
+    );
+  const dossier = await files.loadDossier(found.trusted ?? found.gate);
+  const request = await files.getRequestContent();
+  const isEnded = isFinalPhase(phase);
+  const mayContinue =
+    !isEnded &&
+    findCurrentAction(
+      dossier.actionRecords?.filter(item => !item.otherGate) ?? [],
+    )?.state === 'waiting' &&
+    (await mayContinueActions(context, snapshot.resource, found));
+  const objected = await listObjections(
+    context,
+    { ...ref, pipeline: pipeline.name },
+    dossier,
+  );
+  const shown = await readGateContext(context, snapshot, dossier.gate, options);
+  return {
+    gate,
+    ...toDossierContent(dossier, objected, { isEnded }, request),
+    ...(shown && {
+      context: shown,
+      questions: shown.suspend?.questions ?? [],
+    }),
+    ...(mayContinue && { mayContinue }),
+  };
+}
+
+function toDossierContent(
+  dossier: Dossier,
+  objections: ReadonlyArray<Objection | undefined>,
+  run: { isEnded: boolean },
+  request: RequestContent | undefined,
+): Omit<GateDossier, 'gate'> {
+  const { proposal, actions } = dossier;
+  const {
+    summary,
+    confidence,
+    confidenceBasis,
+    incomplete,
+    questions = [],
+  } = proposal ?? {};
+  const required = new Set(request?.requiredActions);
+  const originWarnings = request ? listOriginWarnings(request) : [];
+  const warnings =
+    originWarnings.length > 0
+      ? [...(dossier.warnings ?? []), ...originWarnings]
+      : dossier.warnings;
+  return {
+    isReadable: proposal !== undefined,
+    ...(summary !== undefined && { summary }),
+    ...(confidence !== undefined && { confidence }),
+    ...(confidenceBasis && { confidenceBasis }),
+    ...(incomplete && { incomplete }),
+    ...(warnings && { warnings: [...warnings] }),
+    questions,
+    actions: actions.map(
+      ({ proposed, verdict, reason, before, effective }, index) => ({
+        proposed,
+        ...toBackendActionView(proposed, index, dossier, run),
+        ...(required.has(proposed.id) && { isRequired: true }),
+        ...(verdict && { verdict }),
+        ...(reason && { reason }),
+        ...(before && { before }),
+        ...(objections[index] && { objection: objections[index] }),
+        ...(effective && { runs: effective }),
+      }),
+    ),
+  };
+}
+
+function toBackendActionView(
+  action: ProposedAction,
+  index: number,
+  { descriptors = {}, actionRecords = [], otherGates = [] }: Dossier,
+  run: { isEnded: boolean },
+): { portal?: PortalAction } {
+  const descriptor = findActionDescriptor(action, descriptors);
+  if (!descriptor) return {};
+  const item = actionRecords.find(entry => entry.action.id === action.id);
+  const sharingGates = otherGates.filter(({ indexes }) => indexes.has(index));
+  return {
+    portal: {
+      title: descriptor.title,
+      ...(descriptor.template && { template: descriptor.template }),
+      ...(descriptor.readsUser && { readsUser: true }),
+      ...(sharingGates.length > 0 && {
+        otherGates: sharingGates.map(entry => entry.name),
+      }),
+      ...(item && { result: toPortalResult(item, run) }),
+      ...(item?.isEarly && item.state !== 'notDone' && { isEarly: true }),
+    },
+  };
+}
