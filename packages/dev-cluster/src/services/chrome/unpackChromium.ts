@@ -25,12 +25,20 @@ export FONTCONFIG_PATH='${join(cacheDir, 'fonts')}'
 exec '${join(cacheDir, 'chromium')}' "$@"
 `;
 
-/** The file of the package uses fixed folders under /tmp. */
+/** The file of the package uses fixed folders under /tmp. Without the alias, `monospace` is a proportional font. */
 const fontsConfig = (cacheDir: string) => `<?xml version="1.0"?>
 <!DOCTYPE fontconfig SYSTEM "fonts.dtd">
 <fontconfig>
   <dir>${join(cacheDir, 'fonts')}</dir>
   <dir>/usr/share/fonts</dir>
+  <alias binding="same">
+    <family>monospace</family>
+    <prefer>
+      <family>DejaVu Sans Mono</family>
+      <family>Liberation Mono</family>
+      <family>Noto Sans Mono</family>
+    </prefer>
+  </alias>
   <cachedir>${join(cacheDir, 'fonts-cache')}</cachedir>
 </fontconfig>
 `;
