@@ -98,7 +98,7 @@ spec:
           properties:
             image:
               title: Image
-              description: For example `ghcr.io/acme/my-agent:1.0`. `npm start` ignores images, so use full paths there.
+              description: For example `ghcr.io/acme/my-agent:1.0`.
               type: string
               maxLength: 255
               pattern: &image '^[a-z0-9][-a-z0-9._/:@]*(:[-A-Za-z0-9._]+|@sha256:[0-9a-f]{64})$'
@@ -390,7 +390,9 @@ spec:
         if: ${{ parameters.delivery == 'apply' and steps.apply.output.managers == '' }}
         content: |
           **${{ parameters.name }}** is ready.
-          {% if not steps.apply.output.mayLaunch %}
+          {% if steps.apply.output.mayLaunch %}
+          To try it, select **Launch a workload**.
+          {% else %}
           You don't have permission to launch workloads here. Ask the environment's owner, **${{ steps.apply.output.environmentOwner }}**.
           {% endif %}
           {% for problem in steps.apply.output.problems %}

@@ -948,6 +948,8 @@ spec:
           You don't have permission to add pipelines here. Ask the environment's owner, **${{ steps.trial.output.environmentOwner }}**.
           {% elif parameters.pipeline != "none" and not steps.trial.output.mayLaunch %}
           You don't have permission to launch workloads here. Ask the environment's owner, **${{ steps.trial.output.environmentOwner }}**.
+          {% elif parameters.pipeline == "none" %}
+          To run your agent here, select **Add a pipeline**.
           {% endif %}
           {% if steps.apply.output.lacking.length %}
           **Before runs can work:**

@@ -1,14 +1,21 @@
+import { lazy } from 'react';
 import { createFrontendModule } from '@backstage/frontend-plugin-api';
 import { SwappableComponentBlueprint } from '@backstage/plugin-app-react';
-import { TemplateCard } from '@backstage/plugin-scaffolder-react/alpha';
+import {
+  scaffolderTemplateOutputsBlueprint,
+  TemplateCard,
+} from '@backstage/plugin-scaffolder-react/alpha';
 
-/**
- * Leaves templates that the user may not use off the Create page. Denying to read them in the catalog would do that too,
- * but their owners' pages would then warn about missing entities.
- */
+const NextStepOutputs = lazy(() =>
+  import('./NextStepOutputs').then(m => ({ default: m.NextStepOutputs })),
+);
+
+/** Adapts the Create pages to the templates of Agent Workloads. */
 export const createModule = createFrontendModule({
   pluginId: 'app',
   extensions: [
+    // Leaves out templates that the user may not use. Denying to read them in the catalog would do that too, but their
+    // owners' pages would then warn about missing entities.
     SwappableComponentBlueprint.make({
       name: 'usable-template-card',
       params: define =>
@@ -17,6 +24,16 @@ export const createModule = createFrontendModule({
           loader: () =>
             import('./UsableTemplateCard').then(m => m.UsableTemplateCard),
         }),
+    }),
+    scaffolderTemplateOutputsBlueprint.make({
+      name: 'next-step',
+      params: {
+        component: NextStepOutputs,
+        templateRefs: [
+          'template:default/new-pipeline',
+          'template:default/pipeline-environment',
+        ],
+      },
     }),
   ],
 });
