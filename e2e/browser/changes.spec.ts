@@ -29,7 +29,7 @@ test('a batch tries one component, launches the rest, and stops them', async ({
   await expect(button(rita, 'Not launched 2')).toBeVisible();
 
   await button(rita, 'Launch the rest').click();
-  await expect(button(rita, 'Needs approval 2')).toBeVisible(RUN);
+  await expect(button(rita, 'Waiting 2')).toBeVisible(RUN);
   await open(adam, new URL(rita.url()).pathname);
   await expect(button(adam, 'Waiting for you 1')).toBeVisible();
 

@@ -18,7 +18,7 @@ test('a plain Argo workflow is launched, and its plan is reviewed and applied', 
   ).toBeVisible();
   await adam.getByRole('button', { name: 'Approve', exact: true }).click();
 
-  await step(rita, 'apply Succeeded').click();
+  await step(rita, 'apply Completed').click();
   await openTab(rita, 'Logs');
   await expect(rita.getByRole('log')).toContainText('was destroyed');
 });
@@ -41,7 +41,7 @@ test('a release needs one approver for staging, and two release managers for pro
     adam.getByRole('listitem').filter({ hasText: 'its own suspend step' }),
   ).toHaveText(/^production/);
   await adam.getByRole('button', approve).click();
-  await expect(step(rita, 'staging / deploy Succeeded')).toBeVisible();
+  await expect(step(rita, 'staging / deploy Completed')).toBeVisible();
   await expect(step(rita, 'production / approve Waiting')).toBeVisible();
 
   await open(petra, gate);
@@ -56,6 +56,6 @@ test('a release needs one approver for staging, and two release managers for pro
   ).toBeVisible();
   await adam.getByRole('button', approve).click();
   await expect(
-    rita.getByRole('button', { name: 'deploy Succeeded' }),
+    rita.getByRole('button', { name: 'deploy Completed' }),
   ).toHaveCount(2);
 });

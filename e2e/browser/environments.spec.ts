@@ -23,6 +23,7 @@ async function describeEnvironment(
 ): Promise<void> {
   await page.getByRole('textbox', { name: /^Title/ }).fill(title);
   await pick(page, /^Owner/, owner);
+  await page.getByRole('radio', { name: 'Visual analysis' }).click();
 }
 
 const nameNamespace = (page: Page, namespace: string) =>
@@ -110,9 +111,9 @@ test('a new environment runs Visual analysis, is in the catalog until it is remo
   await untilEntity(petra, pipeline, 'Visual analysis');
 
   // Steps turn green without a reload.
-  await expect(step(rita, 'Read the sites Succeeded')).toBeVisible(PIPELINE);
-  await expect(step(rita, 'Take screenshots Succeeded')).toBeVisible(PIPELINE);
-  await expect(step(rita, 'Extract prices Succeeded')).toBeVisible(PIPELINE);
+  await expect(step(rita, 'Read the sites Completed')).toBeVisible(PIPELINE);
+  await expect(step(rita, 'Take screenshots Completed')).toBeVisible(PIPELINE);
+  await expect(step(rita, 'Extract prices Completed')).toBeVisible(PIPELINE);
   await expect(step(rita, 'Approval Waiting')).toBeVisible(PIPELINE);
   await expect(step(rita, 'Write the report Not started')).toBeVisible();
 
@@ -133,7 +134,7 @@ test('a new environment runs Visual analysis, is in the catalog until it is remo
 
   // The requester's page updates without a reload.
   await openTab(rita, 'Overview');
-  await expect(step(rita, 'Write the report Succeeded')).toBeVisible(PIPELINE);
+  await expect(step(rita, 'Write the report Completed')).toBeVisible(PIPELINE);
   await expect(
     rita.getByRole('region', { name: 'Result' }).getByRole('article'),
   ).toContainText(/product/);
@@ -171,7 +172,7 @@ test('a new environment runs Visual analysis, is in the catalog until it is remo
   await untilNoEntity(petra, pipeline);
   // The archive keeps the run after its environment is gone.
   await open(rita, run);
-  await expect(step(rita, 'Write the report Succeeded')).toBeVisible();
+  await expect(step(rita, 'Write the report Completed')).toBeVisible();
 });
 
 test('the review has the titles of the form, and no answers that people took back', async ({
@@ -212,8 +213,8 @@ test('the form for a change environment asks about Git, and not about a database
   petra,
 }) => {
   await openTemplate(petra, 'pipeline-environment');
-  await petra.getByRole('radio', { name: 'Change a component' }).click();
   await describeEnvironment(petra, 'Changes');
+  await petra.getByRole('radio', { name: 'Change a component' }).click();
   await petra
     .getByRole('textbox', { name: /^Allowed repositories/ })
     .fill('https://git.example/acme');

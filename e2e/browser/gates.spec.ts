@@ -17,8 +17,10 @@ async function approve(page: Page, actions: number) {
 }
 
 async function expectDone(page: Page, actions: number) {
-  const outcome = page.getByRole('region', { name: 'What was done' });
-  await expect(outcome.getByText('Done', { exact: true })).toHaveCount(actions);
+  const outcome = page.getByRole('region', { name: 'Results' });
+  await expect(outcome.getByText('Completed', { exact: true })).toHaveCount(
+    actions,
+  );
 }
 
 // It waits for the shortest deadline that a gate can have, so it starts before the others.

@@ -25,7 +25,7 @@ test('a team adds a pipeline to its environment, and a platform engineer changes
   await unfold(petra, 'Details');
   await petra.getByRole('textbox', { name: /^Namespace/ }).fill(namespace);
   await unfold(petra, 'Services');
-  // The services of Visual analysis, which is selected so far, must not stay.
+  // The services of Visual analysis, which is the schema's default, must not stay.
   await expect(petra.getByText('Model for reports')).toBeVisible();
   await petra.getByRole('radio', { name: 'Our own agents' }).click();
   await expect(petra.getByRole('radio', { name: 'No model' })).toBeChecked();

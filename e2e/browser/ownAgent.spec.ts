@@ -31,17 +31,17 @@ test('an agent that is one file proposes refunds, and exactly the approved ones 
   await adam.getByRole('button', { name: 'Approve 3 actions' }).click();
   await expect(adam.getByText('You approved.')).toBeVisible();
 
-  const outcome = adam.getByRole('region', { name: 'What was done' });
-  await expect(outcome.getByText('Done', { exact: true })).toHaveCount(3);
+  const outcome = adam.getByRole('region', { name: 'Results' });
+  await expect(outcome.getByText('Completed', { exact: true })).toHaveCount(3);
   await openTab(adam, 'Overview');
   await expect(outcome).toContainText('Total 62.00 EUR');
   await expect(outcome).toContainText(
     /Refund 45.5 EUR to Sam\s*Edited\s*Amount\s*45.5 → 30/,
   );
   await expect(outcome).toContainText(
-    /Not done\s*Refund 900 EUR to Kim\s*Excluded by Adam Osei/,
+    /Not run\s*Refund 900 EUR to Kim\s*Excluded by Adam Osei/,
   );
-  await step(adam, 'Pay refunds Succeeded').click();
+  await step(adam, 'Pay refunds Completed').click();
   await openTab(adam, 'Details');
   await expect(adam.getByRole('region', { name: 'Timeline' })).toContainText(
     'Approval',
@@ -66,8 +66,8 @@ test('what an attempt has paid is not paid again, unless a person asks for it', 
   );
   await open(adam, `${pageOf(run)}/gate`);
   await adam.getByRole('button', { name: 'Approve 5 actions' }).click();
-  const outcome = adam.getByRole('region', { name: 'What was done' });
-  await expect(outcome.getByText('Done', { exact: true })).toHaveCount(5);
+  const outcome = adam.getByRole('region', { name: 'Results' });
+  await expect(outcome.getByText('Completed', { exact: true })).toHaveCount(5);
 
   await open(rita, pageOf(run));
   await rita.getByRole('button', { name: 'Run again' }).click();
@@ -77,10 +77,10 @@ test('what an attempt has paid is not paid again, unless a person asks for it', 
   );
   await dialog.getByRole('button', { name: 'Run again' }).click();
 
-  await expect(adam.getByText('Done in attempt 1')).toHaveCount(5);
+  await expect(adam.getByText('Completed in attempt 1')).toHaveCount(5);
   await adam.getByRole('checkbox', { name: 'Refund 12 EUR to Lee' }).click();
   await adam.getByRole('button', { name: 'Approve 1 action' }).click();
-  await expect(outcome.getByText('Done', { exact: true })).toHaveCount(1);
+  await expect(outcome.getByText('Completed', { exact: true })).toHaveCount(1);
   await openTab(adam, 'Logs');
   const log = adam.getByRole('log');
   await expect(log).toContainText('Paid 12 EUR to Lee for T-4');

@@ -244,8 +244,8 @@ test('an approver asks for an offered rule, and it counts after its own gate', a
   await openGate(petra, PORTAL + (await link.getAttribute('href')));
   await expect(petra.getByText('pass_alone').first()).toBeVisible();
   await approve(petra);
-  const outcome = petra.getByRole('region', { name: 'What was done' });
-  await expect(outcome.getByText('Done', { exact: true })).toBeVisible();
+  const outcome = petra.getByRole('region', { name: 'Results' });
+  await expect(outcome.getByText('Completed', { exact: true })).toBeVisible();
 
   await expectAutoApproval(rita, () => asks([refund(50)]));
   const large = await asks([refund(50.01)]);
@@ -283,7 +283,7 @@ test('sixty actions fit on one screen, and allowed ones do not wait', async ({
   await adam.setViewportSize({ width: 1440, height: 900 });
   await openGate(adam, url);
   await expect(
-    adam.getByText('4 auto-approved actions are done. 5 need approval.'),
+    adam.getByText('4 auto-approved actions have completed. 5 need approval.'),
   ).toBeVisible();
   const folded = adam.getByText(/^55 allowed by policy/);
   await expect(folded).toContainText('510.00 EUR');

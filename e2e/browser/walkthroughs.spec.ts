@@ -69,7 +69,7 @@ test('Monitor a competitor’s prices', async ({ page }) => {
   await docs.signIn('Rita Reyes');
   await describeAnalysis(page, docs);
   // It is open, because it has preselected values.
-  await docs.see('Parameters', page.getByRole('button'));
+  await docs.select('Parameters', 'button');
   await docs.fill('Notify threshold');
   await docs.see('Analyze site', page.locator('label'));
   await page.getByRole('button', { name: /^Analyze site/ }).click();

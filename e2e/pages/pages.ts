@@ -199,7 +199,7 @@ export const PAGES: Shown[] = [
     name: 'budget',
     user: USERS.platform,
     path: own(`/pipelines${pathOf('price-watch')}/budget`),
-    says: 'A budget limits what the pipeline spends',
+    says: '$2.00 a run',
     inDocs: 'budget.png',
   },
   {

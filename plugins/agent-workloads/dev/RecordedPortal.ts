@@ -194,6 +194,13 @@ class Answers {
     if (path.endsWith('/rules/offer'))
       return { isKnown: true, offer, actionIds: offer && [offer.actionId] };
     if (path === '/workloads') return this.#list(query);
+    if (path === '/gates/previews')
+      return {
+        items: query
+          .get('workloads')
+          ?.split(',')
+          .map(ref => this.#preview(ref)),
+      };
     if (path === '/schedules') return pageOf(this.#schedules, query);
     if (subject === 'schedules') return named(this.#schedules, path);
     if (part === 'attempts') return this.#ofAttempt(path, query);
@@ -233,6 +240,20 @@ class Answers {
     );
     const waitingForMe = this.#workloads.filter(isMine).length;
     return { ...pageOf(found, query), counts: { ...counts, waitingForMe } };
+  }
+
+  #preview(ref: string): unknown {
+    const { uid, attempt, gates } = named(this.#workloads, ref);
+    const read = (part: string) =>
+      this.#ofAttempt(
+        `/workloads/${ref}/attempts/${attempt}/${part}`,
+        new URLSearchParams(),
+      );
+    return {
+      uid,
+      dossiers: gates.map(({ nodeId }) => read(`gates/${nodeId}`)),
+      artifacts: (read('artifacts') as { items: ArtifactView[] }).items,
+    };
   }
 
   /** Runs without recorded steps have those of the run that waits. */

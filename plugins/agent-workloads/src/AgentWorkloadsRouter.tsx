@@ -6,11 +6,9 @@ import {
   useLocation,
   useParams,
 } from 'react-router-dom';
-import {
-  useNotificationCleanup,
-  useRunPath,
-} from './approvals/useNotificationCleanup';
-import { type MainTab, MAIN_TABS, MainTabs } from './list/MainTabs';
+import { useNotificationCleanup } from './approvals/useNotificationCleanup';
+import { MainTabs } from './list/MainTabs';
+import { type MainTab, MAIN_TABS } from './list/useMainTabs';
 import { batchRouteRef } from './routes';
 import { PageContent } from './shared/components/PageContent';
 import { RunSkeleton } from './shared/components/RunSkeleton';
@@ -45,7 +43,6 @@ const TABS: Record<MainTab, JSX.Element> = {
   insights: lazyPage(() =>
     import('./insights/InsightsPage').then(m => m.InsightsPage),
   ),
-  setup: lazyPage(() => import('./setup/SetupPage').then(m => m.SetupPage)),
 };
 
 const workloadPage = lazyPage(() =>
@@ -64,6 +61,7 @@ const PAGES = {
     import('./tasks/RetryPage').then(m => m.RetryPage),
   ),
 
+  '/setup': lazyPage(() => import('./setup/SetupPage').then(m => m.SetupPage)),
   '/emergency-stops': lazyPage(() =>
     import('./workloads/StoppedRunsPage').then(m => m.StoppedRunsPage),
   ),
@@ -84,7 +82,7 @@ const PAGES = {
 /** The plugin's pages. */
 export const AgentWorkloadsRouter = () => {
   const { search } = useLocation();
-  useNotificationCleanup(useRunPath());
+  useNotificationCleanup();
   const segment = useParams()['*'];
   const name = segment === '' ? 'workloads' : segment;
   const isList = name === 'workloads' || name === 'approvals';

@@ -11,7 +11,7 @@ import { useNotificationCleanup } from './useNotificationCleanup';
  */
 export const AgentApprovalsIcon = () => {
   const waiting = useWaitingCount();
-  useNotificationCleanup(waiting?.toString());
+  useNotificationCleanup();
   return (
     <Badge badgeContent={waiting} color="primary" overlap="rectangular">
       <DoneAllIcon />

@@ -16,7 +16,7 @@ export const AgentApprovalsSidebarItem = () => {
   const t = useText();
   const waiting = useWaitingCount();
   const count = waiting ?? 0;
-  useNotificationCleanup(waiting?.toString());
+  useNotificationCleanup();
   const { isOpen } = useSidebarOpenState();
   const title = t('approvals.title');
   return (

@@ -1,75 +1,47 @@
 import { EntityDisplayName } from '@backstage/plugin-catalog-react';
-import { useEffect, useRef } from 'react';
 import Checkbox from '@material-ui/core/Checkbox';
 import { makeStyles } from '@material-ui/core/styles';
-import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { WHITE_BACKGROUND } from '../files/ArtifactImage';
 import { RowFacts } from '../list/RowFacts';
-import { ButtonRow } from '../shared/components/ButtonRow';
 import { Muted } from '../shared/components/Muted';
 import { TimeLeft } from '../shared/components/Times';
 import { toHeadline } from '../shared/format/headline';
 import { toneColor } from '../shared/theme/toneColors';
 import { ApprovableDetails } from './ApprovableDetails';
 import { formatTotal } from './formatTotal';
-import { useThumbnail, useWaitingFiles, useWaitingGate } from './useGates';
-import { useInView } from '../shared/hooks/useInView';
 import { useLinks } from '../shared/hooks/useLinks';
 import { type ChosenGate, getReasonToOpenGate } from './approvable';
 import { listFailedChecks } from '../gate/evidence/boundEvidence';
-import { GateChip, type WaitingGate } from '../list/GateChip';
+import { GateChip } from '../list/GateChip';
 import { ListRow } from '../list/ListRow';
 import { getDraftKey, parseDraft } from '../gate/decision/draftStorage';
 import { getStoredItem } from '../shared/browserStorage';
 import { useUserEntityRef } from '../shared/hooks/usePeople';
 import { useText } from '../shared/hooks/useText';
-import { listRowValues, type RowValues } from './rowValues';
+import type { InboxRow } from './inboxRows';
 import { ValueFacts } from './ValueFacts';
 
 const useStyles = makeStyles(theme => ({
   box: { padding: 0, marginRight: theme.spacing(1.5) },
   warning: { color: toneColor(theme, 'waiting') },
   danger: { color: toneColor(theme, 'failed'), fontWeight: 600 },
-  picture: {
-    width: 72,
-    height: 36,
-    objectFit: 'cover',
-    objectPosition: 'top',
-    borderRadius: theme.shape.borderRadius,
-  },
 }));
 
-/** What a gate waits for, with enough facts for a simple decision. Loads them when the row is in view. */
+/** What a gate waits for, with enough facts for a simple decision. */
 export const ApprovalRow = (props: {
-  workload: WorkloadSummary;
-  waiting: WaitingGate;
+  row: InboxRow;
   /** Only if another row has the same title. */
   id?: string;
-  rowKey: string;
-  /** Those of the loaded values that the row shows. */
-  values: RowValues;
-  onValues(rowKey: string, values: RowValues | undefined): void;
   isChosen: boolean;
   /** Undefined if the user can't decide here. */
   onChoose?(gate: ChosenGate | undefined): void;
 }) => {
-  const { workload, waiting, rowKey, values, onValues, isChosen, onChoose } =
-    props;
+  const { row, isChosen, onChoose } = props;
+  const { workload, waiting, dossier, files, problem, values } = row;
   const t = useText();
   const classes = useStyles();
 
   const links = useLinks();
-  const row = useRef<HTMLLIElement>(null);
-  const isInView = useInView(row);
-  const dossier = useWaitingGate(workload, waiting, isInView);
   const isConnected = workload.connection !== undefined;
-  useEffect(() => {
-    if (!dossier || !isConnected) return undefined;
-    onValues(rowKey, listRowValues(dossier));
-    return () => onValues(rowKey, undefined);
-  }, [dossier, isConnected, rowKey, onValues]);
-  const files = useWaitingFiles(workload, waiting, isInView && !isConnected);
-  const thumbnail = useThumbnail(workload, files.data);
   const me = useUserEntityRef();
   // Somebody who excluded an action on the gate's page must not approve it here.
   const hasDraft =
@@ -77,15 +49,12 @@ export const ApprovalRow = (props: {
     dossier &&
     parseDraft(getStoredItem(getDraftKey(me, workload, dossier.gate))) !==
       undefined;
-  const isLoaded = dossier && (isConnected || files.data || files.error);
-  const knownReason = waiting.hasQuestions ? 'question' : undefined;
-  const reason = isLoaded
-    ? getReasonToOpenGate(dossier, files.data) ??
-      (hasDraft ? 'draft' : undefined)
-    : knownReason;
+  const reason = dossier
+    ? getReasonToOpenGate(dossier, files) ?? (hasDraft ? 'draft' : undefined)
+    : 'details';
   const to = links.gate(workload, waiting);
   const actions = dossier?.actions.flatMap(({ runs }) => runs ?? []);
-  const isApprovable = Boolean(onChoose && me && isLoaded && !reason);
+  const isApprovable = Boolean(onChoose && me && !reason);
   const isSelectable =
     isApprovable || (isConnected && dossier?.gate.viewer.mayDecide);
   const destructive = actions?.filter(one => one.destructive).length ?? 0;
@@ -93,7 +62,9 @@ export const ApprovalRow = (props: {
     onChoose &&
     reason &&
     !(destructive && reason === 'destructive') &&
-    t(`approvals.needsPage.${reason}`);
+    (problem
+      ? t('approvals.unread', { problem })
+      : t(`approvals.needsPage.${reason}`));
   const isPlain = isConnected || (dossier && !dossier.gate.proposalDigest);
   const count = isPlain ? undefined : actions?.length ?? waiting.actions;
   // A change is always one action, so only its summary says how large it is.
@@ -111,7 +82,6 @@ export const ApprovalRow = (props: {
   const label = `${workload.objective} (${id})`;
   return (
     <ListRow
-      rowRef={row}
       title={workload.objective}
       to={to}
       start={
@@ -142,26 +112,13 @@ export const ApprovalRow = (props: {
         )
       }
       end={
-        <ButtonRow gap={12}>
-          {thumbnail && (
-            <img
-              src={thumbnail}
-              alt=""
-              className={classes.picture}
-              style={WHITE_BACKGROUND}
-            />
-          )}
-          {onChoose ? (
-            <Muted>
-              <TimeLeft
-                deadline={waiting.deadline}
-                openedAt={waiting.openedAt}
-              />
-            </Muted>
-          ) : (
-            <GateChip gate={waiting} to={to} />
-          )}
-        </ButtonRow>
+        onChoose ? (
+          <Muted>
+            <TimeLeft deadline={waiting.deadline} openedAt={waiting.openedAt} />
+          </Muted>
+        ) : (
+          <GateChip gate={waiting} to={to} />
+        )
       }
     >
       <ValueFacts values={values} />

@@ -154,15 +154,36 @@ describe('ApprovalsPage', () => {
     ).toHaveAttribute('href', '/agent-workloads/approvals?q=compare');
   });
 
-  it('shows the first picture of a run', async () => {
-    await renderPages(PATH);
-    const gates = await screen.findByRole('list', { name: 'Approvals' });
-    await waitFor(() =>
-      expect(gates.querySelector('img')).toHaveAttribute(
-        'src',
-        expect.stringMatching(/^data:image/),
-      ),
+  it('loads the details of all rows with one request, before it shows them', async () => {
+    const workloads = Array.from({ length: 25 }, (_, index) =>
+      aWorkload(Date.now(), { name: `run-${index}`, uid: `run-${index}` }),
     );
+    const { api, signals } = await renderPages(PATH, { workloads, ...SIMPLE });
+    await screen.findByRole('list', { name: 'Approvals' });
+    expect(screen.getAllByText('Refund')).toHaveLength(25);
+    const lists = api.queries.length;
+    act(() => signals.send({ uid: 'another' }));
+    await waitFor(() => expect(api.queries.length).toBeGreaterThan(lists));
+    expect(
+      api.asked
+        .map(({ path }) => path)
+        .filter(path => /gates|attempts/.test(path)),
+    ).toEqual(['/gates/previews']);
+  });
+
+  it("names details that can't be read, and offers no approval until they can", async () => {
+    const items = TWO.map(() => ({ dossiers: [], problem: 'S3 is down' }));
+    const answers = new Map([['/gates/previews', { items }]]);
+    const { signals } = await renderPages(PATH, {
+      workloads: TWO,
+      answers,
+      ...SIMPLE,
+    });
+    expect(await screen.findAllByText(/S3 is down/)).toHaveLength(2);
+    expect(screen.queryByRole('checkbox')).toBeNull();
+    answers.clear();
+    act(() => signals.send({ uid: 'another' }));
+    expect(await screen.findAllByRole('checkbox')).toHaveLength(2);
   });
 
   it('asks for the next decided gates only in their own list', async () => {

@@ -26,6 +26,9 @@ import { toHeadline } from '../shared/format/headline';
 
 const FILTERS = ['pipeline', 'namespace', 'cluster'] as const;
 
+/** What the included and generated pipelines call their only gate. */
+const GENERIC_GATE_NAMES = ['gate', 'suspend-gate'];
+
 const useStyles = makeStyles({ field: { flex: '1 1 140px', maxWidth: 220 } });
 
 function DecidedRow({ gate, id }: { gate: DecidedGate; id?: string }) {
@@ -51,8 +54,8 @@ function DecidedRow({ gate, id }: { gate: DecidedGate; id?: string }) {
       <RowFacts
         target={target}
         items={[
-          gateName !== 'gate' &&
-            gateName &&
+          gateName &&
+            !GENERIC_GATE_NAMES.includes(gateName) &&
             t('workload.banner.gate', { gate: gateName }),
           answers && <strong>{toHeadline(formatAnswers(t, answers))}</strong>,
           !nothingProposed && gate.by.length > 0 && <RefText text={by} />,

@@ -1,8 +1,6 @@
 import { type KeyboardEvent, useRef, useState } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
-import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findNeededIds } from '../list/rowIds';
-import { useWorkloads } from '../list/useWorkloads';
 import { DividedList } from '../shared/components/DividedList';
 import { Muted } from '../shared/components/Muted';
 import { ApprovalRow } from './ApprovalRow';
@@ -18,7 +16,9 @@ import { useText } from '../shared/hooks/useText';
 import { useCursorPagination } from '../shared/hooks/useCursorPagination';
 import type { ChosenGate } from './approvable';
 import { hasActiveFilters, type ListFilters } from '../list/listFilters';
-import { useRowValues } from './useRowValues';
+import { isEqual } from '../shared/isEqual';
+import { type InboxRow, toInboxRows } from './inboxRows';
+import { useInbox } from './useInbox';
 
 const useStyles = makeStyles(theme => ({
   keys: {
@@ -31,18 +31,6 @@ const useStyles = makeStyles(theme => ({
   },
 }));
 
-/** A run can wait at several gates. */
-const toRows = (workloads: readonly WorkloadSummary[], forMe: boolean) =>
-  workloads.flatMap(workload =>
-    workload.gates
-      .filter(({ waitingForMe }) => waitingForMe === forMe)
-      .map(gate => ({
-        key: [workload.uid, workload.attempt, gate.nodeId].join('/'),
-        workload,
-        gate,
-      })),
-  );
-
 /** The gates that wait for the user or for others, with filters. */
 export const WaitingGates = (props: {
   forMe: boolean;
@@ -51,10 +39,7 @@ export const WaitingGates = (props: {
   onChange(filters: ListFilters): void;
 }) => {
   const { forMe, filters, onChange } = props;
-  const query = useWorkloads(filters, {
-    waitingForMe: forMe,
-    sort: 'deadline',
-  });
+  const query = useInbox(filters, forMe);
   const t = useText();
   const classes = useStyles();
 
@@ -64,9 +49,11 @@ export const WaitingGates = (props: {
     new Map(),
   );
   const [showsKeys, setShowsKeys] = useState(false);
-  const rows = toRows(query.data?.items ?? [], forMe);
+  const rows = query.data ? toInboxRows(query.data, forMe) : [];
   const getId = findNeededIds(query.data?.items ?? []);
-  const { setValues, pickValues } = useRowValues(rows);
+  // A selection covers only what the row showed when the user made it.
+  const findChosen = ({ key, dossier }: InboxRow) =>
+    isEqual(chosen.get(key)?.gate, dossier?.gate) ? chosen.get(key) : undefined;
   const choose = (key: string, gate: ChosenGate | undefined) =>
     setChosen(before => {
       const after = new Map(before);
@@ -90,7 +77,7 @@ export const WaitingGates = (props: {
       <ListFilterBar onlyWaiting filters={filters} onChange={onChange} />
       <BulkDecision
         // A gate that ended meanwhile is no longer on the page.
-        gates={rows.flatMap(({ key }) => chosen.get(key) ?? [])}
+        gates={rows.flatMap(row => findChosen(row) ?? [])}
         onDone={() => {
           setChosen(new Map());
 
@@ -116,17 +103,13 @@ export const WaitingGates = (props: {
                   aria-label={t('approvals.title')}
                   tabIndex={-1}
                 >
-                  {rows.map(({ key, workload, gate }) => (
+                  {rows.map(row => (
                     <ApprovalRow
-                      key={key}
-                      workload={workload}
-                      waiting={gate}
-                      id={getId(workload)}
-                      rowKey={key}
-                      values={pickValues({ key, workload })}
-                      onValues={setValues}
-                      isChosen={chosen.has(key)}
-                      onChoose={forMe ? one => choose(key, one) : undefined}
+                      key={row.key}
+                      row={row}
+                      id={getId(row.workload)}
+                      isChosen={findChosen(row) !== undefined}
+                      onChoose={forMe ? one => choose(row.key, one) : undefined}
                     />
                   ))}
                 </DividedList>

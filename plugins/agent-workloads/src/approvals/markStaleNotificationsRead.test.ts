@@ -9,7 +9,7 @@ const run = (name: string, ...gates: Array<[string, boolean]>) => ({
 
 async function getMarkedAsRead(
   notices: Record<string, [topic: string, link: string]>,
-  options: { pathname?: string; cluster?: object } = {},
+  options: { pathname?: string; cluster?: object; nextCursor?: string } = {},
 ) {
   const { pathname = '/catalog', cluster = { healthy: true } } = options;
   const updateNotifications = jest.fn().mockResolvedValue([]);
@@ -17,9 +17,9 @@ async function getMarkedAsRead(
     id,
     payload: { topic, link },
   }));
-  const pages = [
-    { items: [run('a', ['one', true])], nextCursor: 'next' },
-    { items: [run('b', ['one', true], ['two', false])] },
+  const items = [
+    run('a', ['one', true]),
+    run('b', ['one', true], ['two', false]),
   ];
   await markStaleNotificationsRead(
     {
@@ -35,8 +35,8 @@ async function getMarkedAsRead(
       },
       api: {
         listClusters: async () => [{ name: 'main', ...cluster }] as never,
-        listWorkloads: async ({ cursor } = {}) =>
-          pages[cursor ? 1 : 0] as never,
+        listWorkloads: async () =>
+          ({ items, nextCursor: options.nextCursor } as never),
       },
     },
     { signal: new AbortController().signal },
@@ -48,7 +48,7 @@ const gate = (name: string, node: string) =>
   `/agent-workloads/main/demo/${name}/gate?attempt=1&gate=${node}`;
 const APPROVAL_NOTIFICATIONS: Parameters<typeof getMarkedAsRead>[0] = {
   waits: ['gate-waiting', gate('a', 'one')],
-  waitsOnNextPage: ['gate-reminder', gate('b', 'one')],
+  waitsToo: ['gate-reminder', gate('b', 'one')],
   decided: ['gate-waiting', gate('b', 'two')],
   over: ['gate-reminder', gate('gone', 'one')],
 };
@@ -58,6 +58,12 @@ it('reads what asks for a decision that nobody needs any more', async () => {
     'decided',
     'over',
   ]);
+});
+
+it('reads nothing while more gates wait than one page lists', async () => {
+  expect(
+    await getMarkedAsRead(APPROVAL_NOTIFICATIONS, { nextCursor: 'next' }),
+  ).toEqual([]);
 });
 
 it.each([

@@ -64,16 +64,16 @@ async function loadStaleGateCheck(
   { api, links }: InboxDependencies,
   options: { signal: AbortSignal },
 ): Promise<(link: string) => boolean> {
+  const { items, nextCursor } = await api.listWorkloads(
+    { waitingForMe: true, limit: PAGE_SIZE },
+    options,
+  );
+  // Paging would make each page load cost more as the inbox grows. The cleanup can wait until it has shrunk.
+  if (nextCursor) return () => false;
   const waiting = new Set<string>();
-  let cursor: string | undefined;
-  do {
-    const query = { waitingForMe: true, limit: PAGE_SIZE, cursor };
-    const page = await api.listWorkloads(query, options);
-    for (const run of page.items)
-      for (const { nodeId, waitingForMe } of run.gates)
-        if (waitingForMe) waiting.add(`${links.workload(run)} ${nodeId}`);
-    cursor = page.nextCursor;
-  } while (cursor);
+  for (const run of items)
+    for (const { nodeId, waitingForMe } of run.gates)
+      if (waitingForMe) waiting.add(`${links.workload(run)} ${nodeId}`);
   const clusters = (await api.listClusters(options)).filter(
     ({ healthy, problems, writeProblem }) =>
       healthy && !problems && !writeProblem,

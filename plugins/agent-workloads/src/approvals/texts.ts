@@ -24,6 +24,7 @@ export const approvalMessages = {
   total_one: '{{count}} approval',
   total_other: '{{count}} approvals',
   failed: 'Couldn’t load approvals',
+  unread: 'Couldn’t load the details: {{problem}}',
   approve_one: 'Approve {{count}}',
   approve_other: 'Approve {{count}}',
   reject_one: 'Reject {{count}}',

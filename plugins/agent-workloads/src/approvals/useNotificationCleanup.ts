@@ -1,6 +1,7 @@
 import { useApiHolder } from '@backstage/core-plugin-api';
 import { notificationsApiRef } from '@backstage/plugin-notifications';
 import { useLocation } from 'react-router-dom';
+import { useWaitingCount } from '../list/useWorkloads';
 import {
   useLinks,
   createLinks,
@@ -12,25 +13,26 @@ import {
   getRunPath,
 } from './markStaleNotificationsRead';
 
-/** Marks stale notifications as read whenever `trigger` changes. */
-export function useNotificationCleanup(trigger: string | undefined): void {
+/** Marks stale notifications as read when the inbox or the plugin's page changes. All callers share one query. */
+export function useNotificationCleanup(): void {
   // Not every app has notifications.
   const inbox = useApiHolder().get(notificationsApiRef);
   // Notifications link to runs outside of Approvals.
   const links = createLinks(useLinks().workloads());
   const pathname = useRunPath();
+  const waiting = useWaitingCount();
   useServerQuery(
-    ['inbox', trigger],
+    ['inbox', waiting, pathname.startsWith(links.workloads()) && pathname],
     async (api, options) =>
       inbox
         ? markStaleNotificationsRead(inbox, { api, links, pathname }, options)
         : 0,
-    { enabled: inbox !== undefined && trigger !== undefined },
+    { enabled: inbox !== undefined && waiting !== undefined },
   );
 }
 
 /** The current run's path, in the form that notifications link to. */
-export function useRunPath(): string {
+function useRunPath(): string {
   const links = useLinks();
   const { pathname } = useLocation();
   return getRunPath(

@@ -86,9 +86,9 @@ describe('BatchPage', () => {
     expect(getRows()).toEqual([
       'mineWaiting for youCheck failed',
       'brokenFailedThe token has expired.',
-      expect.stringMatching(/^stuckDoneConflicting#7/),
-      'theirsNeeds approvalWaiting for group:default/risk',
-      expect.stringMatching(/^doneDoneMerged#7/),
+      expect.stringMatching(/^stuckCompletedConflicting#7/),
+      'theirsWaitingWaiting for group:default/risk',
+      expect.stringMatching(/^doneCompletedMerged#7/),
       expect.stringMatching(/^declinedFailedClosed#7/),
       'sameNothing to change',
       'laterNot launched',

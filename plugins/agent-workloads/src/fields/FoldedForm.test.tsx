@@ -74,7 +74,10 @@ const listOpenFolds = () =>
 beforeEach(() => {
   jest.spyOn(console, 'warn').mockImplementation(() => {});
 });
-afterEach(() => jest.restoreAllMocks());
+afterEach(() => {
+  jest.restoreAllMocks();
+  window.history.replaceState(null, '', '/');
+});
 
 describe('the environment template', () => {
   it('says first that GitOps manages it, and leads to the manifests', async () => {
@@ -178,6 +181,19 @@ describe('the environment template', () => {
     await waitFor(() => expect(listOpenFolds()).toContain('Secrets'));
   });
 
+  it('asks what will run there, and remembers it after the review', async () => {
+    await renderTemplate('pipeline-environment');
+    await fill(/^Title/, 'Prices');
+    const choice = screen.getByLabelText('Visual analysis');
+    expect(choice).not.toBeChecked();
+    expect(choice).toBeInvalid();
+    await userEvent.click(choice);
+    await press('Review');
+    await screen.findByText('Create');
+    await press('Back');
+    expect(await screen.findByLabelText('Visual analysis')).toBeChecked();
+  });
+
   it('opens a fold that has an error', async () => {
     await renderTemplate('pipeline-environment', {
       initial: { ...PRICES, cpu: 'many' },
@@ -190,6 +206,7 @@ describe('the environment template', () => {
     await renderTemplate('pipeline-environment', WITH_PRICES);
     await fill(/^Title/, 'Prices');
     await screen.findByText(/already has this name/);
+    await userEvent.click(screen.getByLabelText('Visual analysis'));
     await press('Review');
     await screen.findAllByText(/This name is taken/);
     expect(listOpenFolds()).toEqual(['Details']);

@@ -7,6 +7,7 @@ import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { RefText } from '../shared/components/RefText';
 import { useText } from '../shared/hooks/useText';
 import { isEqual } from '../shared/isEqual';
+import { ExplicitChoice } from './ExplicitChoice';
 import { type FormSources, isChange, readLinkedValues } from './fieldProps';
 import { findForbiddenChanges, isApplied } from './findForbiddenChanges';
 import { Fold, useReveal } from './Fold';
@@ -71,11 +72,19 @@ export const FoldedForm = (props: Props) => {
   const findFold = ({ path }: FormField) =>
     folds.find(fold => fold.fields.some(each => matchesPath(each, path)));
   const unfolded = fields.filter(field => !findFold(field));
+  const renderInput = (field: FormField) => (
+    <div className={classes.field}>
+      <Field page={page} field={field} />
+    </div>
+  );
   const renderField = (field: FormField) => (
     <div key={field.path}>
-      <div className={classes.field}>
-        <Field page={page} field={field} />
-      </div>
+      {fixedFields.includes(field.path) &&
+      field.uiSchema['ui:widget'] === 'radio' ? (
+        <ExplicitChoice field={field}>{renderInput}</ExplicitChoice>
+      ) : (
+        renderInput(field)
+      )}
       {problems.has(field.path) && <Problem text={problems.get(field.path)} />}
     </div>
   );

@@ -231,7 +231,9 @@ export const form = {
           .optional(),
         fixedFields: z
           .array(z.string())
-          .describe('Fields that are hidden in a change')
+          .describe(
+            'Fields that are hidden in a change. Their radio buttons start without a selection',
+          )
           .optional(),
         folds: z
           .array(z.object({ title: z.string(), fields: z.array(z.string()) }))

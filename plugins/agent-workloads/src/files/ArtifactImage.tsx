@@ -10,7 +10,7 @@ import { useText } from '../shared/hooks/useText';
 const useStyles = makeStyles({ waiting: { height: '100%', minHeight: 124 } });
 
 /** Charts often have black lines and no background. */
-export const WHITE_BACKGROUND = { backgroundColor: 'white' };
+const WHITE_BACKGROUND = { backgroundColor: 'white' };
 
 type Props = {
   artifact: Artifact;

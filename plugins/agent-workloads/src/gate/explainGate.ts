@@ -10,7 +10,7 @@ import { type EvaluatedAction, isEarly } from './proposal/proposal';
 type Reason = NonNullable<EvaluatedAction['reason']>;
 
 /** These only say why something was not auto-approved. At a manual gate, nothing ever is. */
-const AUTO_APPROVAL_CODES =
+export const AUTO_APPROVAL_CODES =
   /^(team-.*|(action-)?confidence-.*|threshold-unknown|destructive-action|needs-person|question|sent-back|policy-updated|objected|not-isolated)$/;
 
 /** Translation keys for reason codes, used if all flagged actions have the same code. */
@@ -29,6 +29,20 @@ const GATE_REASON_KEYS = {
 
 export const isSpotCheck = (policy: GateView['policy']): boolean =>
   policy?.reasons.some(({ code }) => code === SPOT_CHECK_REASON_CODE) ?? false;
+
+/** The policy's reasons. At a manual gate, those for or against an auto-approval are left out. */
+export function listRelevantReasons({
+  terms,
+  policy,
+}: Pick<GateView, 'terms' | 'policy'>): NonNullable<
+  GateView['policy']
+>['reasons'] {
+  const { reasons = [], verdict } = policy ?? {};
+  if (terms.mode !== 'Manual' || verdict === 'deny') return reasons;
+  return verdict === 'allow'
+    ? []
+    : reasons.filter(({ code }) => !AUTO_APPROVAL_CODES.test(code));
+}
 
 /** The reason that belongs beside an action: why it is denied, or why it needs a look now. */
 export function getActionReason(

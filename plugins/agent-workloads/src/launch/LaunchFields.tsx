@@ -140,7 +140,11 @@ export const LaunchFields = (
             }
             isFilled={
               props.showsDefaults ||
-              collapsed.some(({ name }) => Object.hasOwn(form.parameters, name))
+              collapsed.some(
+                ({ name, preselected }) =>
+                  Object.hasOwn(form.parameters, name) &&
+                  form.parameters[name] !== preselected,
+              )
             }
             hasProblem={collapsed.some(({ name }) =>
               getProblem(`parameters.${name}`),

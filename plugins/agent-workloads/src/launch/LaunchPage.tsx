@@ -22,11 +22,7 @@ export const LaunchPage = () => {
   return (
     <div style={{ maxWidth: 860 }}>
       <PageHeader
-        title={
-          scheduleRef
-            ? t('schedule.change.title', { name: scheduleRef.name })
-            : t('launch.title')
-        }
+        title={scheduleRef ? t('schedule.change.title') : t('launch.title')}
         back={
           scheduleRef
             ? {

@@ -1,5 +1,5 @@
 import Skeleton from '@material-ui/lab/Skeleton';
-import type { ReactNode, Ref } from 'react';
+import type { ReactNode } from 'react';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { TitleLink } from '../shared/components/TitleLink';
 
@@ -9,10 +9,9 @@ export const ListRow = (props: {
   to: string;
   start?: ReactNode;
   end: ReactNode;
-  rowRef?: Ref<HTMLLIElement>;
   children?: ReactNode;
 }) => (
-  <li ref={props.rowRef} style={{ display: 'flex', alignItems: 'start' }}>
+  <li style={{ display: 'flex', alignItems: 'start' }}>
     {props.start}
     <ButtonRow gap={12} style={{ flex: 1, minWidth: 0, alignItems: 'start' }}>
       <div style={{ flex: '1 1 240px', minWidth: 0 }}>

@@ -8,6 +8,8 @@ import { useText } from '../shared/hooks/useText';
 import { StopBanner } from '../stop/StopBanner';
 import { StopButton } from '../stop/StopButton';
 import { useStops } from '../stop/useStops';
+import { MainMenu } from './MainMenu';
+import { type MainTab, useMainTabs } from './useMainTabs';
 import { useWaitingCount } from './useWorkloads';
 import { WaitingCount } from './WaitingCount';
 
@@ -18,11 +20,7 @@ const TITLES = {
   batches: 'batch.title',
   pipelines: 'pipelines.title',
   insights: 'insights.title',
-  setup: 'setup.title',
 } as const;
-
-export type MainTab = keyof typeof TITLES;
-export const MAIN_TABS = Object.keys(TITLES) as MainTab[];
 
 /** The plugin's title and tabs, around the content of one tab. */
 export const MainTabs = (props: { value: MainTab; children: ReactNode }) => {
@@ -30,6 +28,7 @@ export const MainTabs = (props: { value: MainTab; children: ReactNode }) => {
   const links = useLinks();
   const waiting = useWaitingCount();
   const stops = useStops();
+  const tabs = useMainTabs(props.value);
   return (
     <>
       <PageHeader
@@ -37,20 +36,22 @@ export const MainTabs = (props: { value: MainTab; children: ReactNode }) => {
         documentTitle={t(TITLES[props.value])}
         actions={
           <>
-            {(stops.error || Boolean(stops.data?.items.length)) && (
+            {stops.error && (
               <ButtonLink to={links.emergencyStops()} color="primary">
-                {t(stops.error ? 'stop.unavailable' : 'stop.recent')}
+                {t('stop.unavailable')}
               </ButtonLink>
             )}
             <StopButton />
             <LaunchLink to={links.launch()} />
+            <MainMenu />
           </>
         }
       />
       <LinkTabs
         {...props}
         label={t('common.title')}
-        tabs={MAIN_TABS}
+        tabs={tabs}
+        isWide
         getLabel={tab => (
           <span>
             {t(TITLES[tab])}{' '}

@@ -35,6 +35,7 @@ export const WorkloadTable = (props: {
   selection?: Selection;
   /** If set, each batch is shown as a single row. */
   batches?: BatchCounts;
+  hidesPipeline?: boolean;
   sort?: ListSort;
   /** Without it, people can't change the order. */
   onSort?(sort: ListSort): void;
@@ -66,6 +67,13 @@ export const WorkloadTable = (props: {
         </TableSortLabel>
       ),
     } as const;
+  };
+  const pipelineColumn: Column<WorkloadSummary> = {
+    ...heading('pipeline'),
+    width: '15%',
+    render: ({ pipeline }) => (
+      <TruncatedText text={pipeline.title ?? pipeline.name} />
+    ),
   };
   const columns: Array<Column<WorkloadSummary>> = [
     {
@@ -109,13 +117,7 @@ export const WorkloadTable = (props: {
           </div>
         ),
     },
-    {
-      ...heading('pipeline'),
-      width: '15%',
-      render: ({ pipeline }) => (
-        <TruncatedText text={pipeline.title ?? pipeline.name} />
-      ),
-    },
+    ...(props.hidesPipeline ? [] : [pipelineColumn]),
     {
       ...heading('owner'),
       width: '12%',

@@ -1,5 +1,9 @@
-import type { ListWorkloadsQuery } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  ListWorkloadsQuery,
+  WorkloadPage,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  type QueryFunction,
   useLiveQuery,
   useQueryClient,
   useInvalidate,
@@ -11,18 +15,29 @@ const WAITING = ['workloads', 'waiting for me'];
 /** Limits the load on the backend from users with many open tabs. */
 const COUNT_EVERY_MS = 15_000;
 
-/** One page of workloads, live. Each request computes "the last 24 hours" again. */
-export function useWorkloads(
+/** Each request computes "the last 24 hours" again, and updates the number of waiting workloads. */
+export function useFetchWorkloads(
   filters: ListFilters,
-  more: ListWorkloadsQuery = {},
-) {
+  more: ListWorkloadsQuery,
+): QueryFunction<WorkloadPage> {
   const client = useQueryClient();
-  return useLiveQuery(['workloads', filters, more], async (api, options) => {
+  return async (api, options) => {
     const query = { ...toListQuery(filters, Date.now()), ...more };
     const page = await api.listWorkloads(query, options);
     client.setQueryData(WAITING, page.counts.waitingForMe);
     return page;
-  });
+  };
+}
+
+/** One page of workloads, live. */
+export function useWorkloads(
+  filters: ListFilters,
+  more: ListWorkloadsQuery = {},
+) {
+  return useLiveQuery(
+    ['workloads', filters, more],
+    useFetchWorkloads(filters, more),
+  );
 }
 
 /**

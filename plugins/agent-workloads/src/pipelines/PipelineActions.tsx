@@ -2,7 +2,7 @@ import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workl
 import Button from '@material-ui/core/Button';
 import { useState } from 'react';
 import { useEnvironmentLinks } from '../entity/useEnvironmentLinks';
-import { canLaunch } from '../entity/useCanLaunchFromEntity';
+import { canLaunch } from '../shared/canLaunch';
 import { RemovePipelineDialog } from './RemovePipelineDialog';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { toPipelineKey, useLinks } from '../shared/hooks/useLinks';

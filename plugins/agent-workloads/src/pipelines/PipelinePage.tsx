@@ -1,12 +1,12 @@
 import type { PipelineRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useState } from 'react';
 import { useParams } from 'react-router-dom';
-import { canLaunch } from '../entity/useCanLaunchFromEntity';
+import { canLaunch } from '../shared/canLaunch';
+import { mayHaveItems } from '../list/useMainTabs';
 import { PolicyTab } from '../policies/PolicyTab';
 import { ScheduleList } from '../schedules/ScheduleList';
 import { StopBanner } from '../stop/StopBanner';
 import { PipelineActions } from './PipelineActions';
-import { PipelineBudget } from './PipelineBudget';
 import { PipelineRuns } from './PipelineRuns';
 import { PipelineSummary } from './PipelineSummary';
 import { Await } from '../shared/components/Await';
@@ -18,19 +18,19 @@ import { PageHeader } from '../shared/components/PageHeader';
 import { filterGaps } from '../shared/format/gaps';
 import { toPipelineKey, useLinks } from '../shared/hooks/useLinks';
 import { usePipeline, usePipelines } from '../shared/hooks/usePipelines';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
 
-const TABS = ['runs', 'schedules', 'policy', 'budget'] as const;
+const TABS = ['runs', 'schedules', 'policy'] as const;
 type Tab = (typeof TABS)[number];
 
 const TITLES = {
   runs: 'pipelines.runs.title',
   schedules: 'schedule.title',
   policy: 'policy.title',
-  budget: 'pipelines.budget.title',
 } as const;
 
-/** One pipeline with its runs, schedules, policy and budget. A removed one still has its runs. */
+/** One pipeline with its runs, schedules and policy. A removed one still has its runs. */
 export const PipelinePage = () => {
   const t = useText();
   const links = useLinks();
@@ -43,10 +43,26 @@ export const PipelinePage = () => {
   // The backend's cache can list a removed pipeline for another moment.
   const pipeline = isRemoved ? null : query.data;
   const value = TABS.find(each => each === tab) ?? 'runs';
-  const hasSettings = pipeline !== null && !pipeline?.connected;
-  const tabs = TABS.filter(
-    each => hasSettings || ['runs', 'schedules', value].includes(each),
+  const mayAddSchedule = Boolean(pipeline && canLaunch(pipeline));
+  const schedules = useServerQuery(
+    ['has schedules', ref],
+    (api, options) =>
+      api
+        .listSchedules(
+          { cluster, namespace, pipeline: name, limit: 1 },
+          options,
+        )
+        .then(mayHaveItems),
+    { enabled: pipeline !== undefined && !mayAddSchedule },
   );
+  const isUsable: Record<Tab, boolean> = {
+    runs: true,
+    schedules:
+      mayAddSchedule ||
+      Boolean(schedules.data ?? schedules.error ?? query.error),
+    policy: pipeline !== null && !pipeline?.connected,
+  };
+  const tabs = TABS.filter(each => each === value || isUsable[each]);
   return (
     <>
       <PageHeader
@@ -136,6 +152,5 @@ function TabContent({ tab, ...ref }: PipelineRef & { tab: Tab }) {
     );
   if (pipeline?.connected)
     return <Notice severity="info">{t('pipelines.connectedText')}</Notice>;
-  if (tab === 'policy') return <PolicyTab pipeline={ref} />;
-  return pipeline && <PipelineBudget pipeline={pipeline} />;
+  return <PolicyTab pipeline={ref} />;
 }

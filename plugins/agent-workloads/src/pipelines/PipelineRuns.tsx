@@ -54,6 +54,7 @@ export function PipelineRuns({ pipeline }: { pipeline: PipelineRef }) {
                   </ControlBar>
                 )}
                 <WorkloadTable
+                  hidesPipeline
                   workloads={selectLatestRuns(items, items.length)}
                 />
                 <Pager

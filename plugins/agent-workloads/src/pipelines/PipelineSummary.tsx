@@ -62,9 +62,8 @@ export function PipelineSummary({ pipeline }: { pipeline: PipelineView }) {
       ) : (
         <LaunchHint environmentRef={pipeline} />
       )}
-      {environment?.mayLaunch !== false && problems.length > 0 && (
-        <Notice severity="warning" items={problems} />
-      )}
+      {(environment?.mayLaunch !== false || !pipeline.budget) &&
+        problems.length > 0 && <Notice severity="warning" items={problems} />}
     </div>
   );
 }

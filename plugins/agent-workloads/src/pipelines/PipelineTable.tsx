@@ -1,5 +1,5 @@
 import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { canLaunch } from '../entity/useCanLaunchFromEntity';
+import { canLaunch } from '../shared/canLaunch';
 import { type Column, DataTable } from '../shared/components/DataTable';
 import type { PipelineGroup } from './groupPipelines';
 import { ActiveRuns, LastResults } from './PipelineActivity';

@@ -43,8 +43,10 @@ it('lists each environment with its pipelines, and leads to their budgets', asyn
   );
   await expectNoA11yProblems(container);
   await userEvent.click(screen.getByRole('link', { name: 'refunds' }));
-  await userEvent.click(await screen.findByRole('tab', { name: 'Budget' }));
-  expect(await section('$2.00 a run · $100.00 a month')).toBeVisible();
+  await screen.findByRole('tab', { name: 'Runs' });
+  expect(
+    await screen.findByText('$2.00 a run · $100.00 a month'),
+  ).toBeVisible();
 });
 
 it('preselects the only pipeline that the user can launch', async () => {

@@ -75,9 +75,5 @@ export const pipelineMessages = {
     runUsd: '{{limit}} a run',
     runTokens: '{{limit}} tokens a run',
     monthUsd: '{{limit}} a month',
-    effect:
-      'A budget limits what the pipeline spends on models. When the month’s budget is used up, new runs wait, and its owner is asked for more.',
-    annotation: 'In YAML, set the annotation agent-workloads.io/budget.',
-    spending: 'See the cost in Insights',
   },
 } as const;

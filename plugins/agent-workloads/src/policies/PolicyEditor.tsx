@@ -13,7 +13,7 @@ import { FoldedSection } from '../shared/components/FoldedSection';
 import { EmptyState } from '../shared/components/EmptyState';
 import { Muted } from '../shared/components/Muted';
 import { Notice } from '../shared/components/Notice';
-import type { RuleContext } from './groupRules';
+import { type RuleContext, usesAutoApproval } from './groupRules';
 import { LeftOverPolicies } from './LeftOverPolicies';
 import { PolicyChanges } from './PolicyChanges';
 import { PolicyEffect } from './PolicyEffect';
@@ -109,7 +109,9 @@ export const PolicyEditor = (props: {
     // Somebody can have typed since the click.
     setDraft(now => (isSame(now, saved) ? toDraft(next) : now));
   };
-  const hint = mayEdit ? 'text' : 'readOnly';
+  const autoApproves = usesAutoApproval(props.context, rules.data);
+  const invitation = autoApproves ? 'text' : 'manual';
+  const hint = mayEdit ? invitation : 'readOnly';
   const empty = (
     <Section title={t('policy.title')}>
       <EmptyState
@@ -187,7 +189,8 @@ export const PolicyEditor = (props: {
           <>
             <FoldedSection title={t('policy.text')} isOpen={isUnfolded}>
               <Muted as="div" className={classes.note}>
-                {t('policy.platform')} {!mayEdit && t('policy.readOnly')}
+                {t('policy.platform')} {autoApproves && t('policy.overrides')}{' '}
+                {!mayEdit && t('policy.readOnly')}
               </Muted>
               {renderEditor('text')}
             </FoldedSection>

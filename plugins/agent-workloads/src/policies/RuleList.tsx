@@ -47,14 +47,16 @@ export const RuleList = (
   props: RuleContext & {
     environment: EnvironmentRef;
     rules: PipelineRules;
+    showsAutoApproval: boolean;
     /** Says what a rule stopped at a gate. Such rules come first. */
     describeStopped?(rule: Rule): string | undefined;
     renderButtons?(rule: TeamRule): ReactNode;
-    /** Rendered below the team rules. */
+    /** Rendered below the team rules, and hidden with them. */
     children?: ReactNode;
   },
 ) => {
-  const { environment, describeStopped, renderButtons } = props;
+  const { environment, describeStopped, renderButtons, showsAutoApproval } =
+    props;
   const { rules, teamRules, server, problems, autoApprovals } = props.rules;
   const { mode, threshold, opaPolicy = 'strict' } = props.terms ?? {};
   const t = useText();
@@ -65,7 +67,10 @@ export const RuleList = (
     const group = stopped ? 'stopped' : getRuleGroup(rule, props);
     return { rule: withThreshold(rule, props), stopped, group };
   });
-  const unlikely = all.filter(({ group }) => group === 'unlikely');
+  const unlikely = all.filter(
+    ({ group, rule }) =>
+      group === 'unlikely' && (showsAutoApproval || rule.verdict === 'deny'),
+  );
   const renderList = (items: typeof all) => (
     <ul className={classes.list}>
       {items.map(({ rule, stopped }, index) => (
@@ -75,7 +80,9 @@ export const RuleList = (
             {[
               (stopped || rule.source === 'pipeline') &&
                 t(`policy.rules.source.${rule.source}`),
-              rule.mayOverrule && t('policy.rules.mayOverrule'),
+              showsAutoApproval &&
+                rule.mayOverrule &&
+                t('policy.rules.mayOverrule'),
             ]
               .filter(Boolean)
               .map(note => `· ${note}`)
@@ -113,39 +120,45 @@ export const RuleList = (
         </div>
       )}
       {renderGroup('stopped')}
-      <div>
-        <h3>{t('policy.team.title')}</h3>
-        {teamRules.length > 0 && (
-          <DividedList>
-            {teamRules.map(rule => (
-              <TeamRuleItem
-                key={rule.name}
-                environment={environment}
-                rule={rule}
-                buttons={renderButtons?.(rule)}
-              />
-            ))}
-          </DividedList>
-        )}
-        <Muted as="div">
-          {teamRules.length === 0 && `${t('policy.team.none')} `}
-          {teamRules.length > 1 && `${t('policy.team.overlap')} `}
-          {formatTeamRuleLimits(t, props.rules)}
-        </Muted>
-      </div>
-      {autoApprovals && (
-        <div>
-          <h3>{t('policy.today.title')}</h3>
-          {t('policy.today.total', {
-            passed: formatApproved(t, autoApprovals.today),
-          })}{' '}
-          {formatAutoApprovalLimits(t, props.rules)}
-          <UncountedActions {...autoApprovals} />
-        </div>
+      {showsAutoApproval && (
+        <>
+          <div>
+            <h3>{t('policy.team.title')}</h3>
+            {teamRules.length > 0 && (
+              <DividedList>
+                {teamRules.map(rule => (
+                  <TeamRuleItem
+                    key={rule.name}
+                    environment={environment}
+                    rule={rule}
+                    buttons={renderButtons?.(rule)}
+                  />
+                ))}
+              </DividedList>
+            )}
+            <Muted as="div">
+              {teamRules.length === 0 && `${t('policy.team.none')} `}
+              {teamRules.length > 1 && `${t('policy.team.overlap')} `}
+              {formatTeamRuleLimits(t, props.rules)}
+            </Muted>
+          </div>
+          {autoApprovals && (
+            <div>
+              <h3>{t('policy.today.title')}</h3>
+              {t('policy.today.total', {
+                passed: formatApproved(t, autoApprovals.today),
+              })}{' '}
+              {formatAutoApprovalLimits(t, props.rules)}
+              <UncountedActions {...autoApprovals} />
+            </div>
+          )}
+          {props.children}
+        </>
       )}
-      {props.children}
       {server && <div>{t('policy.rules.server', { server })}</div>}
-      {GROUPS.map(renderGroup)}
+      {GROUPS.filter(name => showsAutoApproval || name !== 'allow').map(
+        renderGroup,
+      )}
       {unlikely.length > 0 && (
         <LazyDetails
           summary={t('policy.rules.unlikely', { count: unlikely.length })}

@@ -11,7 +11,7 @@ import { Notice } from '../shared/components/Notice';
 import { Section } from '../shared/components/Section';
 import type { ServerQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
-import type { RuleContext } from './groupRules';
+import { type RuleContext, usesAutoApproval } from './groupRules';
 import { RuleList } from './RuleList';
 import { SuggestedRules } from './SuggestedRules';
 import { type RuleChange, useChangeRule } from './useRules';
@@ -59,6 +59,7 @@ export const RulesSection = (props: {
               environment={pipeline}
               rules={loaded}
               {...props.context}
+              showsAutoApproval={usesAutoApproval(props.context, loaded)}
               renderButtons={loaded.mayEdit ? renderButtons : undefined}
             >
               <SuggestedRules
@@ -68,14 +69,16 @@ export const RulesSection = (props: {
                 onAdded={rule => mutation.mutate({ rule, change: 'add' })}
               />
             </RuleList>
-            {hasDraft && loaded.mayEdit && (
-              <div style={{ marginTop: 16 }}>
-                {t('policy.team.hasDraft')}{' '}
-                <Button size="small" color="primary" onClick={onDiscard}>
-                  {t('policy.team.discard')}
-                </Button>
-              </div>
-            )}
+            {hasDraft &&
+              loaded.mayEdit &&
+              usesAutoApproval(props.context, loaded) && (
+                <div style={{ marginTop: 16 }}>
+                  {t('policy.team.hasDraft')}{' '}
+                  <Button size="small" color="primary" onClick={onDiscard}>
+                    {t('policy.team.discard')}
+                  </Button>
+                </div>
+              )}
           </>
         )}
       </Await>

@@ -1,4 +1,7 @@
-import type { ApprovalRules } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  ApprovalRules,
+  PipelineRules,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Rule } from './formatRules';
 
 /** What decides which rules can apply. */
@@ -24,6 +27,14 @@ const hasOnly = ({ source, codes }: Rule, known: string[]): boolean =>
   source === 'platform' &&
   codes.length > 0 &&
   codes.every(code => known.includes(code));
+
+/** A pipeline that asks people by default can still have team rules to manage, or launches in another mode. */
+export const usesAutoApproval = (
+  { terms }: RuleContext,
+  rules: PipelineRules | undefined,
+): boolean =>
+  terms?.mode !== 'Manual' ||
+  Boolean(rules?.teamRules.length || rules?.autoApprovals?.today.actions);
 
 /** The heading under which a rule is listed. */
 export function getRuleGroup(

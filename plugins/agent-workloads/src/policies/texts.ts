@@ -3,8 +3,9 @@ export const policyMessages = {
   text: 'Policy of this pipeline',
   tests: 'Tests',
   failed: 'Couldn’t load the policy',
-  platform:
-    'The platform’s policy also applies. This one can be stricter. Its auto-approval rules can override the platform only within the platform’s limits, and only at gates that open later.',
+  platform: 'The platform’s policy also applies. This one can be stricter.',
+  overrides:
+    'Its auto-approval rules can override the platform only within the platform’s limits, and only at gates that open later.',
   readOnly:
     'This policy is read-only for you. Editing needs the agentworkload.pipeline.govern permission.',
   problem: 'No run of this pipeline can be approved',
@@ -16,6 +17,8 @@ export const policyMessages = {
     unreadText: 'Nothing can be approved until the file is fixed or replaced.',
     title: 'This pipeline has no policy of its own',
     text: 'Only the platform’s policy applies. Add your own to choose which actions need approval. Start from an example:',
+    manual:
+      'Only the platform’s policy applies. Add your own to reject or flag actions. Start from an example:',
     readOnly: 'Only the platform’s policy applies.',
   },
   upgrade: {
@@ -94,8 +97,8 @@ export const policyMessages = {
   },
   frame: {
     limited:
-      'They can override the marked rules below for up to {{limits}} a day. They approved today: {{passed}}.',
-    open: 'They can override the marked rules below. They approved today: {{passed}}.',
+      'Such rules can override the marked rules below for up to {{limits}} a day. They approved today: {{passed}}.',
+    open: 'Such rules can override the marked rules below. They approved today: {{passed}}.',
     none: 'The platform doesn’t let teams override its rules.',
     unknown:
       'Couldn’t determine whether teams can override the platform’s rules.',

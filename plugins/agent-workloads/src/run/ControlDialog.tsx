@@ -5,6 +5,7 @@ import {
   type WorkloadSummary,
   writeYaml,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findNeededIds } from '../list/rowIds';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { Notice } from '../shared/components/Notice';
 import { asError } from '../shared/format/errors';
@@ -50,8 +51,12 @@ export const ControlDialog = (props: {
   // The user can correct what the backend refused, and send it again.
   const isOpen = outcomes.every(each => displayed && each.severity === 'error');
 
+  const getId = findNeededIds(runs);
   const applyToRun = async (run: WorkloadSummary): Promise<Outcome> => {
-    const subject = { key: run.uid, name: run.name };
+    const subject = {
+      key: run.uid,
+      name: [toHeadline(run.objective), getId(run)].filter(Boolean).join(' · '),
+    };
     try {
       const workload = displayed ?? (await control.getWorkload(run));
       if (!displayed && action === 'runAgain' && isSpecChanged(workload))

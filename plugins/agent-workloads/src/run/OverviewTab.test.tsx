@@ -52,8 +52,8 @@ it.each(['', '/artifacts'])(
       { results: [{ nodeId: 'pay', step: 'pay', done }] },
     );
     expect(
-      await screen.findByRole('region', { name: 'What was done' }),
-    ).toHaveTextContent('DoneRefund 20 EUR to Noor');
+      await screen.findByRole('region', { name: 'Results' }),
+    ).toHaveTextContent('CompletedRefund 20 EUR to Noor');
   },
 );
 
@@ -63,7 +63,7 @@ it('shows the message of a successful action, and names an invalid notification'
   await renderPages('/embedded/agent-workloads-demo/harbor-goods-weekly', {
     results: [{ nodeId: 'pay', step: 'pay', done, notificationProblem }],
   });
-  const outcome = await screen.findByRole('region', { name: 'What was done' });
+  const outcome = await screen.findByRole('region', { name: 'Results' });
   expect(outcome).toHaveTextContent('Published 12 prices');
   expect(outcome).toHaveTextContent(`was not sent: ${notificationProblem}`);
 });
@@ -77,7 +77,7 @@ it('links to what an action created, but only with http or https', async () => {
   await renderPages('/embedded/agent-workloads-demo/harbor-goods-weekly', {
     results: [{ nodeId: 'pay', step: 'pay', done }],
   });
-  const outcome = await screen.findByRole('region', { name: 'What was done' });
+  const outcome = await screen.findByRole('region', { name: 'Results' });
   expect(outcome.querySelector(`a[href="${url}"]`)).toBeVisible();
   expect(outcome).not.toHaveTextContent('data:');
 });
@@ -85,7 +85,7 @@ it('links to what an action created, but only with http or https', async () => {
 describe('the steps of a run', () => {
   it('are drawn with their state and time, those not started too', async () => {
     await renderPages(RUN);
-    expect(await step(/^scraper Succeeded 1.min$/)).toBeInTheDocument();
+    expect(await step(/^scraper Completed 1.min$/)).toBeInTheDocument();
     expect(await step(/^suspend-gate Waiting/)).toBeInTheDocument();
     expect(await step(/^synthesis Not started$/)).toBeInTheDocument();
     await expectNoA11yProblems(screen.getByRole('region', { name: 'Steps' }));
@@ -168,7 +168,7 @@ describe('the steps of a run', () => {
   it('share a box when many are alike, which names the failed and opens their list', async () => {
     mockSteps(createPageSteps(1000));
     await renderPages(RUN);
-    await userEvent.click(await step(/^page × 1000 1 failed 999 done$/));
+    await userEvent.click(await step(/^page × 1000 1 failed 999 completed$/));
     const list = await screen.findByRole('list', { name: 'page' });
     const [first] = within(list).getAllByRole('button');
     expect(first).toHaveTextContent('page(700:x)');
@@ -199,7 +199,7 @@ describe('the steps of a run', () => {
     const isList = () =>
       screen.findByRole('list', { name: 'Steps of this run, in order' });
     await userEvent.click(
-      within(await isList()).getByRole('button', { name: /^dom Succeeded/ }),
+      within(await isList()).getByRole('button', { name: /^dom Completed/ }),
     );
     expect(await screen.findByRole('region', { name: 'dom' })).toBeVisible();
     unmount();

@@ -152,8 +152,9 @@ describe('WorkloadPage', () => {
       ],
     });
     expect(await screen.findByRole('alert')).toHaveTextContent(message);
-    expect(screen.getByText('Nothing found')).toBeInTheDocument();
-    expect(screen.queryByText('Completed')).toBeNull();
+    expect(
+      screen.getByText('Nothing found').closest('header'),
+    ).not.toHaveTextContent('Completed');
   });
 
   it('stays at an earlier attempt from tab to tab', async () => {

@@ -118,7 +118,7 @@ export const workloadMessages = {
       idle: '{{number}} not started',
       skipped: '{{number}} skipped',
       answered: '{{number}} answered',
-      ok: '{{number}} done',
+      ok: '{{number}} completed',
     },
   },
   node: {

@@ -10,6 +10,7 @@ import { useLinks } from '../shared/hooks/useLinks';
 import { useScheduleActions } from './useSchedules';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { TimingDialog } from './TimingDialog';
+import { toHeadline } from '../shared/format/headline';
 import { useText } from '../shared/hooks/useText';
 
 type Action = 'run' | 'edit' | 'suspend' | 'resume' | 'delete';
@@ -101,7 +102,10 @@ function ActionDialog(props: {
   const actionName = t(`schedule.action.${action}`);
   return (
     <ConfirmDialog
-      title={t('control.title', { action: actionName, name: schedule.name })}
+      title={t('control.title', {
+        action: actionName,
+        name: toHeadline(schedule.objective) || schedule.name,
+      })}
       action={actionName}
       onConfirm={handleConfirm}
       onClose={onClose}

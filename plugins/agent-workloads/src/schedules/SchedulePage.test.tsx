@@ -31,7 +31,7 @@ describe('SchedulePage', () => {
       .mockRejectedValueOnce(new ApiError(0, 'The answer was lost.'));
     await press('Run now');
     const dialog = screen.getByRole('dialog', {
-      name: 'Run now: weekly-prices',
+      name: 'Run now: Compare the prices of two shops',
     });
     const confirm = within(dialog).getByRole('button', { name: 'Run now' });
     await userEvent.click(confirm);
@@ -150,7 +150,7 @@ describe('SchedulePage', () => {
     const confirm = async (name: string) => {
       await press(name);
       const dialog = screen.getByRole('dialog', {
-        name: `${name}: weekly-prices`,
+        name: `${name}: Compare the prices of two shops`,
       });
       await userEvent.click(within(dialog).getByRole('button', { name }));
     };

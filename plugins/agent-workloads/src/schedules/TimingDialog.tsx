@@ -8,6 +8,7 @@ import {
 } from './timingForm';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { TimingFields } from './TimingFields';
+import { toHeadline } from '../shared/format/headline';
 import { useText } from '../shared/hooks/useText';
 
 /** Changes when a schedule launches. Keeps its other settings. */
@@ -30,7 +31,7 @@ export const TimingDialog = (props: {
     <ConfirmDialog
       title={t('control.title', {
         action: t('schedule.action.edit'),
-        name: original.name,
+        name: toHeadline(original.objective) || original.name,
       })}
       action={t('schedule.action.save')}
       disabled={Object.keys(getTimingProblems(form)).length > 0}

@@ -7,7 +7,7 @@ export const scheduleMessages = {
     failed: 'Couldn’t create the schedule',
   },
   change: {
-    title: 'Edit the workload of {{name}}',
+    title: 'Edit the scheduled workload',
     back: 'Back to the schedule',
     owner:
       'This schedule is owned by {{owner}}. Saving transfers it, because you can only choose yourself or one of your groups.',

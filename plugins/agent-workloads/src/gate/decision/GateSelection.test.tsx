@@ -241,7 +241,7 @@ it('leaves out what an earlier attempt did, until a person includes it', async (
   ]);
   const done = await screen.findByRole('checkbox', { name: 'Refund Sam' });
   expect(done).not.toBeChecked();
-  expect(await row('Refund Sam')).toHaveTextContent('Done in attempt 1');
+  expect(await row('Refund Sam')).toHaveTextContent('Completed in attempt 1');
   expect(await row('Refund Kim')).toHaveTextContent(
     'Outcome unknown in attempt 1',
   );
@@ -262,7 +262,7 @@ it('says with which values an earlier attempt did an action, and keeps its lines
     { runs: refund('Noor', 10), before: { attempt: 1, kind: 'done' } },
   ]);
   const item = await row('Refund Noor');
-  expect(within(item).getByText('Done in attempt 1')).toBeVisible();
+  expect(within(item).getByText('Completed in attempt 1')).toBeVisible();
   expect(
     await within(item).findByText('(10 in the last attempt)'),
   ).toBeVisible();

@@ -92,14 +92,14 @@ function* formatExceptions(
 
 function* formatTimeoutAndPolicy(
   t: Text,
-  { onTimeout, escalateTo = [], opaPolicy }: Terms,
+  { mode, onTimeout, escalateTo = [], opaPolicy }: Terms,
 ) {
   if (onTimeout === 'Escalate')
     yield t('launch.terms.timeoutEscalate', {
       others: escalateTo.join(t('launch.terms.and')),
     });
   else if (onTimeout) yield t(`launch.terms.timeout${onTimeout}`);
-  if (opaPolicy)
+  if (opaPolicy && mode !== 'Manual')
     yield t(
       `launch.terms.${
         opaPolicy === 'strict' ? 'policyStrict' : 'policyPermissive'

@@ -130,7 +130,7 @@ describe('Send back', () => {
     expect(
       screen.getByText('Requested: 1 action excluded, 1 action edited'),
     ).toBeVisible();
-    expect(screen.queryByText('What was done')).toBeNull();
+    expect(screen.queryByText('Results')).toBeNull();
   });
 
   it('shows them at the next gate, beside the new proposal', async () => {
@@ -246,7 +246,7 @@ describe('actions that are never folded away', () => {
   });
 
   it.each([
-    ['What was done', 'Approved'],
+    ['Results', 'Approved'],
     ['What ran before the gate closed', 'Rejected'],
   ] as const)('stay visible at the end of “%s”', async (name, state) => {
     const actions = [...refunds(12), DROP];
@@ -276,7 +276,7 @@ it.each<[string, PortalAction['result'], string]>([
   [
     'was excluded there',
     { state: 'notDone', message: 'finance excluded it' },
-    'Not doneNew databasefinance excluded it',
+    'Not runNew databasefinance excluded it',
   ],
 ])(
   'says that an action that another gate shows %s',
@@ -291,7 +291,7 @@ it.each<[string, PortalAction['result'], string]>([
       },
     );
     expect(
-      await screen.findByRole('region', { name: 'What was done' }),
+      await screen.findByRole('region', { name: 'Results' }),
     ).toHaveTextContent(says);
     expect(screen.queryByRole('button', { name: 'Continue' })).toBeNull();
   },
@@ -307,7 +307,7 @@ it('says that an earlier gate has already run an action', async () => {
     },
   );
   const item = await findAction('New database');
-  expect(item).toHaveTextContent('Done');
+  expect(item).toHaveTextContent('Completed');
   expect(item).not.toHaveTextContent(/permissions|It runs once/);
 });
 

@@ -17,6 +17,7 @@ import { useLinks } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
 import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
 import { getPipelineRef } from '../../shared/getPipelineRef';
+import { AUTO_APPROVAL_CODES, listRelevantReasons } from '../explainGate';
 import { TermsList } from '../decision/TermsList';
 import type { EvaluatedAction } from '../proposal/proposal';
 import { formatPercent } from '../proposal/sharedFacts';
@@ -62,6 +63,7 @@ function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
   const { exact } = useTimeFormat();
   const { policy } = gate;
   const { confidence, confidenceBasis = 'confidence' } = dossier ?? {};
+  const isManual = gate.terms.mode === 'Manual';
   const isPlain = isPlainGate(workload, gate);
   return (
     <div className={classes.parts}>
@@ -104,7 +106,12 @@ function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
           <h3>{t('gate.verdict.title')}</h3>
           <Definitions
             items={[
-              [t('gate.verdict.result'), t(`gate.verdict.${policy.verdict}`)],
+              [
+                t('gate.verdict.result'),
+                isManual && policy.verdict === 'allow'
+                  ? t('gate.verdict.noObjection')
+                  : t(`gate.verdict.${policy.verdict}`),
+              ],
               [
                 t(`gate.fact.${confidenceBasis}`),
                 confidence === undefined
@@ -119,7 +126,11 @@ function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
             ]}
           />
           <BulletList
-            items={[...new Set(policy.reasons.map(({ message }) => message))]}
+            items={[
+              ...new Set(
+                listRelevantReasons(gate).map(({ message }) => message),
+              ),
+            ]}
           />
         </>
       )}
@@ -151,6 +162,8 @@ function CurrentRules({
   const policyLink = useLinks().pipeline(pipeline);
   const rules = useRules(pipeline);
   const { policy, terms } = gate;
+  const isRelevant = (code: string) =>
+    terms.mode !== 'Manual' || !AUTO_APPROVAL_CODES.test(code);
   const { targetUrls } = workload.spec;
   return (
     <>
@@ -165,11 +178,15 @@ function CurrentRules({
         {loaded => (
           <RuleList
             environment={pipeline}
-            rules={withGateReasons(loaded, policy)}
+            rules={withGateReasons(
+              loaded,
+              policy && { ...policy, reasons: listRelevantReasons(gate) },
+            )}
             terms={terms}
+            showsAutoApproval={terms.mode !== 'Manual'}
             takesUrls={Array.isArray(targetUrls) && targetUrls.length > 0}
             describeStopped={({ codes }) =>
-              formatStopped(t, codes, policy, actions)
+              formatStopped(t, codes.filter(isRelevant), policy, actions)
             }
           />
         )}

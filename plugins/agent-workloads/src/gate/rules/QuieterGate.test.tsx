@@ -216,7 +216,7 @@ describe('actions that the portal began early', () => {
         name: 'What ran before the gate closed',
       }),
     ).toHaveTextContent(
-      /1 auto-approved action \(10.00 EUR\) is done\..*Refund 0/,
+      /1 auto-approved action \(10.00 EUR\) has completed\..*Refund 0/,
     );
   });
 });

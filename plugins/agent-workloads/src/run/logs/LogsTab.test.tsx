@@ -104,7 +104,7 @@ it('lets people choose the step and the try', async () => {
   expect(await screen.findByText('from the first try')).toBeInTheDocument();
   await userEvent.selectOptions(
     screen.getByRole('combobox', { name: 'Step' }),
-    'other (Succeeded)',
+    'other (Completed)',
   );
   expect(await screen.findByText('from the other')).toBeInTheDocument();
 });
@@ -127,7 +127,7 @@ it('follows a step at work, and does not load its log again when it ends', async
     .mockResolvedValue(anAttempt(Date.now(), { nodes }));
   const { uid } = await api.getWorkload(WORKLOAD);
   act(() => signals.send({ uid }));
-  await screen.findByRole('option', { name: 'works (Succeeded)' });
+  await screen.findByRole('option', { name: 'works (Completed)' });
   act(() => write('last\n'));
   expect(await screen.findByText('last')).toBeInTheDocument();
   expect(read).toHaveBeenCalledTimes(1);

@@ -17,10 +17,10 @@ it('shows when each step ran, with its tries and the time at gates', async () =>
   const rows = await findRows('When each step ran');
   expect(rows).toEqual([
     expect.stringMatching(/^StepStateDuration0/),
-    'scraper Succeeded1 minStarted after 0 sec',
-    'screenshot Succeeded1 minStarted after 0 sec',
-    'dom Succeeded1 minStarted after 0 sec',
-    'synthesis Succeeded1 minStarted after 0 sec',
+    'scraper Completed1 minStarted after 0 sec',
+    'screenshot Completed1 minStarted after 0 sec',
+    'dom Completed1 minStarted after 0 sec',
+    'synthesis Completed1 minStarted after 0 sec',
     'suspend-gate Approved5 minStarted after 4 min',
   ]);
   expect(screen.getByRole('link', { name: 'dom' })).toHaveAttribute(
@@ -48,7 +48,7 @@ it('compares two attempts, and loads the other one only then', async () => {
       expect.stringMatching(/^Whole runCompleted/),
       expect.stringMatching(/^Last message.*The site answered 404/),
       expect.stringMatching(/^Input URLshttp.*http:..shop.example.old/),
-      expect.stringMatching(/^dom Succeeded 1 min–Only in attempt 2/),
+      expect.stringMatching(/^dom Completed 1 min–Only in attempt 2/),
     ]),
   );
   await expectNoA11yProblems(screen.getByRole('tabpanel'));

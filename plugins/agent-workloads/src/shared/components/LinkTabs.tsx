@@ -29,6 +29,8 @@ export function LinkTabs<Name extends string>(props: {
   value: Name;
   getLabel(tab: Name): ReactNode;
   getLink(tab: Name): string;
+  /** True if the tabs may not fit on a phone. */
+  isWide?: boolean;
   /** Shown on every tab. */
   notices?: ReactNode;
   children: ReactNode;
@@ -44,7 +46,7 @@ export function LinkTabs<Name extends string>(props: {
         className={classes.tabs}
         variant="scrollable"
         // Without arrows, nothing says that a phone shows only the first tabs.
-        scrollButtons={isPhone && props.tabs.length > 5 ? 'on' : 'off'}
+        scrollButtons={isPhone && props.isWide ? 'on' : 'off'}
         TabScrollButtonProps={{ style: { width: 20 } }}
         indicatorColor="primary"
         textColor="inherit"

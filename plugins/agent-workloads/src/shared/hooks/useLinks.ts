@@ -48,10 +48,7 @@ export type Links = {
   batch(id: string): string;
   schedules(): string;
   pipelines(): string;
-  pipeline(
-    ref: PipelineRef,
-    tab?: 'runs' | 'schedules' | 'policy' | 'budget',
-  ): string;
+  pipeline(ref: PipelineRef, tab?: 'runs' | 'schedules' | 'policy'): string;
   insights(): string;
   setup(): string;
   /** The runs that an emergency stop ended. Default: the newest stop. */

@@ -29,7 +29,7 @@ const LIST_THROTTLE_MS = 2_000;
 const TIMEOUT_MS = 20_000;
 
 /** Fetches a query's data. The signal aborts the request once the result is no longer needed. */
-type QueryFunction<T> = (
+export type QueryFunction<T> = (
   api: AgentWorkloadsApi,
   options: { signal: AbortSignal },
 ) => Promise<T>;

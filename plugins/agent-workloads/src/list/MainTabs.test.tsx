@@ -1,0 +1,69 @@
+import { screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import { renderPages } from '../__testUtils__';
+
+const aPipeline = (more: object) => ({
+  cluster: 'embedded',
+  namespace: 'team',
+  name: 'deploy',
+  title: 'Deploy',
+  kind: 'WorkflowTemplate' as const,
+  parameters: [],
+  gates: [],
+  problems: [],
+  ...more,
+});
+const REFUSED = aPipeline({
+  targetParameter: 'component',
+  problems: ['You may not launch here'],
+});
+
+it.each([
+  [
+    'a team that only connects Argo',
+    { pipelines: [aPipeline({ connected: true })] },
+    ['Schedules', 'Pipelines'],
+  ],
+  [
+    'a user who can change components',
+    { pipelines: [aPipeline({ targetParameter: 'component' })] },
+    ['Schedules', 'Batches', 'Pipelines'],
+  ],
+  ["a user who can't launch", { pipelines: [REFUSED] }, ['Pipelines']],
+  [
+    'a user who can only read a batch',
+    { pipelines: [REFUSED], answers: new Map([['/batches', { items: [{}] }]]) },
+    ['Batches', 'Pipelines'],
+  ],
+  [
+    "a user whose schedules can't be read",
+    {
+      pipelines: [REFUSED],
+      answers: new Map([['/schedules', { items: [], incomplete: [{}] }]]),
+    },
+    ['Schedules', 'Pipelines'],
+  ],
+])('shows the tabs for %s', async (_, changes, tabs) => {
+  await renderPages('', { workloads: [], schedules: [], ...changes });
+  await screen.findByRole('tab', { name: 'Insights' });
+  expect(
+    screen.getAllByRole('tab').map(tab => tab.textContent?.trim()),
+  ).toEqual(['Workloads', 'Approvals', ...tabs, 'Insights']);
+});
+
+it.each([
+  ['/batches', 'Batches'],
+  ['/pipelines/embedded/team/deploy/budget', 'Runs'],
+])('still opens %s', async (path, name) => {
+  await renderPages(path, { pipelines: [REFUSED] });
+  expect(
+    await screen.findByRole('tab', { name, selected: true }),
+  ).toBeVisible();
+});
+
+it('has Setup in its menu', async () => {
+  await renderPages();
+  await userEvent.click(await screen.findByRole('button', { name: 'More' }));
+  await userEvent.click(screen.getByRole('menuitem', { name: 'Setup' }));
+  expect(await screen.findByRole('heading', { name: 'Setup' })).toBeVisible();
+});

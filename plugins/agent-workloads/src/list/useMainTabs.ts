@@ -1,0 +1,61 @@
+import type { AgentWorkloadsApi } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { canLaunch } from '../shared/canLaunch';
+import { useLiveQuery } from '../shared/hooks/useServerQuery';
+
+export const MAIN_TABS = [
+  'workloads',
+  'approvals',
+  'schedules',
+  'batches',
+  'pipelines',
+  'insights',
+] as const;
+export type MainTab = (typeof MAIN_TABS)[number];
+
+/** Shown while the others are unknown. They come first, so they stay in place. */
+const FIRST_TABS: readonly MainTab[] = ['workloads', 'approvals'];
+
+/** What can't be read may exist, and its tab says why it is missing. */
+export const mayHaveItems = (list: {
+  items: readonly unknown[];
+  incomplete?: readonly unknown[];
+  nextCursor?: string;
+}): boolean =>
+  Boolean(list.items.length || list.incomplete?.length || list.nextCursor);
+
+/** The tabs on which the user can see or create something, and the open one. */
+export function useMainTabs(open: MainTab): MainTab[] {
+  const { data, error } = useLiveQuery(['main tabs'], listUsableTabs, {
+    isAffectedBy: () => false,
+    isFinal: true,
+  });
+  const usable = data ?? (error ? MAIN_TABS : FIRST_TABS);
+  return MAIN_TABS.filter(tab => tab === open || usable.includes(tab));
+}
+
+async function listUsableTabs(
+  api: AgentWorkloadsApi,
+  options: { signal: AbortSignal },
+): Promise<MainTab[]> {
+  const pipelines = await api.listPipelines(options);
+  const launchable = pipelines.items.filter(canLaunch);
+  const [schedules, batches, hasInventory] = await Promise.all([
+    launchable.length > 0 ||
+      api.listSchedules({ limit: 1 }, options).then(mayHaveItems),
+    launchable.some(({ targetParameter }) => targetParameter) ||
+      api.listBatches({ all: true, limit: 1 }, options).then(mayHaveItems),
+    mayHaveItems(pipelines) ||
+      api
+        .listEnvironments(options)
+        .then(list => list.mayCreate === true || mayHaveItems(list)),
+  ]);
+  const isUsable: Record<MainTab, boolean> = {
+    workloads: true,
+    approvals: true,
+    schedules,
+    batches,
+    pipelines: hasInventory,
+    insights: true,
+  };
+  return MAIN_TABS.filter(tab => isUsable[tab]);
+}
