@@ -68,7 +68,6 @@ test('Monitor a competitor’s prices', async ({ page }) => {
   const docs = new Walkthrough(page, 'tutorial/watch-prices.md');
   await docs.signIn('Rita Reyes');
   await describeAnalysis(page, docs);
-  // It is open, because it has preselected values.
   await docs.select('Parameters', 'button');
   await docs.fill('Notify threshold');
   await docs.see('Analyze site', page.locator('label'));
