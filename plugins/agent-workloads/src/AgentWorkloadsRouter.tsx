@@ -12,6 +12,7 @@ import { type MainTab, MAIN_TABS } from './list/useMainTabs';
 import { batchRouteRef } from './routes';
 import { PageContent } from './shared/components/PageContent';
 import { RunSkeleton } from './shared/components/RunSkeleton';
+import { UnknownPage } from './shared/components/UnknownPage';
 import { useLastValue } from './shared/hooks/useStableValue';
 import { APPROVAL_PATH } from './shared/hooks/useLinks';
 import { WorkloadsPage } from './workloads/WorkloadsPage';
@@ -77,6 +78,7 @@ const PAGES = {
   ),
   [APPROVAL_PATH]: workloadPage,
   '/:cluster/:namespace/:name/*': workloadPage,
+  '*': <UnknownPage />,
 };
 
 /** The plugin's pages. */

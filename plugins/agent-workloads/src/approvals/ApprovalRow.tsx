@@ -78,8 +78,8 @@ export const ApprovalRow = (props: {
     waiting.title ??
     ((workload.gates.length > 1 || isConnected) && waiting.name);
   const gateLabel = gateName && t('workload.banner.gate', { gate: gateName });
-  const id = [workload.name, gateLabel].filter(Boolean).join(', ');
-  const label = `${workload.objective} (${id})`;
+  const id = [workload.target, props.id, gateLabel].filter(Boolean).join(', ');
+  const label = toHeadline(workload.objective) + (id && ` (${id})`);
   return (
     <ListRow
       title={workload.objective}

@@ -81,7 +81,7 @@ describe('ApprovalsPage', () => {
       screen.getByRole('checkbox', { name: /approve-europe”\)$/ }),
     );
     await userEvent.click(screen.getByRole('button', { name: 'Approve 1' }));
-    expect(await screen.findByText(/, Gate “approve-europe”\):/)).toBeVisible();
+    expect(await screen.findByText(/\(Gate “approve-europe”\):/)).toBeVisible();
     expect(api.sent('/gates/europe/decisions')).toHaveLength(1);
   });
 
@@ -182,6 +182,8 @@ describe('ApprovalsPage', () => {
     expect(await screen.findAllByText(/S3 is down/)).toHaveLength(2);
     expect(screen.queryByRole('checkbox')).toBeNull();
     answers.clear();
+    const now = Date.now;
+    jest.spyOn(Date, 'now').mockImplementation(() => now() + 60_000);
     act(() => signals.send({ uid: 'another' }));
     expect(await screen.findAllByRole('checkbox')).toHaveLength(2);
   });
@@ -288,7 +290,7 @@ describe('ApprovalsPage', () => {
     );
     await userEvent.click(box);
     await userEvent.click(
-      await screen.findByRole('checkbox', { name: /competitor-analysis/ }),
+      await screen.findByRole('checkbox', { name: /Compare the prices/ }),
     );
     expect(screen.getByRole('button', { name: 'Approve 2' })).toBeDisabled();
 

@@ -45,19 +45,19 @@ export const WaitingGates = (props: {
 
   const pagination = useCursorPagination(filters, onChange);
   const containerRef = useRef<HTMLDivElement>(null);
-  const [chosen, setChosen] = useState<ReadonlyMap<string, ChosenGate>>(
-    new Map(),
-  );
+  const [chosen, setChosen] = useState<
+    ReadonlyMap<string, ChosenGate & Pick<InboxRow, 'dossier'>>
+  >(new Map());
   const [showsKeys, setShowsKeys] = useState(false);
   const rows = query.data ? toInboxRows(query.data, forMe) : [];
   const getId = findNeededIds(query.data?.items ?? []);
   // A selection covers only what the row showed when the user made it.
   const findChosen = ({ key, dossier }: InboxRow) =>
-    isEqual(chosen.get(key)?.gate, dossier?.gate) ? chosen.get(key) : undefined;
-  const choose = (key: string, gate: ChosenGate | undefined) =>
+    isEqual(chosen.get(key)?.dossier, dossier) ? chosen.get(key) : undefined;
+  const choose = ({ key, dossier }: InboxRow, gate: ChosenGate | undefined) =>
     setChosen(before => {
       const after = new Map(before);
-      if (gate) after.set(key, gate);
+      if (gate) after.set(key, { ...gate, dossier });
       else after.delete(key);
       return after;
     });
@@ -109,11 +109,17 @@ export const WaitingGates = (props: {
                       row={row}
                       id={getId(row.workload)}
                       isChosen={findChosen(row) !== undefined}
-                      onChoose={forMe ? one => choose(row.key, one) : undefined}
+                      onChoose={forMe ? one => choose(row, one) : undefined}
                     />
                   ))}
                 </DividedList>
               </div>
+              {rows.length === 0 && (
+                <EmptyState
+                  title={t('approvals.emptyPage')}
+                  text={t('approvals.emptyPageText')}
+                />
+              )}
               <Pager
                 total={t('approvals.total', { count: waitingGates })}
                 pagination={pagination}

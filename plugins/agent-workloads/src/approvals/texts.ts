@@ -11,6 +11,8 @@ export const approvalMessages = {
   noneForOthers: 'Nothing is waiting for others',
   noneDecided: 'No decisions yet',
   noneText: 'Requests appear here when they need approval.',
+  emptyPage: 'Nothing is left on this page',
+  emptyPageText: 'The remaining approvals are on earlier pages.',
   keysHint: 'Press ? in the list for keyboard shortcuts.',
   keys: 'j and k: move · x: select · o: open · a: go to Approve · r: go to Reject',
   yours: 'Assigned to you',

@@ -14,7 +14,9 @@ export type InboxPage = WorkloadPage & {
   previews: Array<GatePreview | undefined>;
 };
 
-/** A preview costs reads from the bucket, so it is loaded again only if this changes. */
+/** A preview costs reads from the bucket, so it is kept for this long, unless its workload changes. */
+const MAX_PREVIEW_AGE_MS = 60_000;
+
 const getVersion = ({
   uid,
   attempt,
@@ -32,19 +34,21 @@ export function useInbox(
     sort: 'deadline',
   });
   const loaded = useRef(new Map<string, GatePreview | undefined>());
+  const expiresAt = useRef(0);
   return useLiveQuery(
     ['workloads', 'inbox', filters, waitingForMe],
     async (api, options) => {
       const page = await fetchWorkloads(api, options);
+      if (Date.now() >= expiresAt.current) {
+        loaded.current.clear();
+        expiresAt.current = Date.now() + MAX_PREVIEW_AGE_MS;
+      }
       const previews = new Map(
         page.items
           .map(getVersion)
           .map(version => [version, loaded.current.get(version)]),
       );
-      const missing = page.items.filter(run => {
-        const preview = previews.get(getVersion(run));
-        return !preview || preview.problem !== undefined;
-      });
+      const missing = page.items.filter(run => !previews.get(getVersion(run)));
       if (missing.length > 0) {
         // Without details, the rows still lead to their gates.
         const items = await api
@@ -59,7 +63,7 @@ export function useInbox(
           previews.set(getVersion(run), items[index]),
         );
       }
-      loaded.current = previews;
+      if (!options.signal.aborted) loaded.current = previews;
       return {
         ...page,
         previews: page.items.map(run => previews.get(getVersion(run))),

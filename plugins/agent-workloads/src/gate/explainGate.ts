@@ -10,7 +10,7 @@ import { type EvaluatedAction, isEarly } from './proposal/proposal';
 type Reason = NonNullable<EvaluatedAction['reason']>;
 
 /** These only say why something was not auto-approved. At a manual gate, nothing ever is. */
-export const AUTO_APPROVAL_CODES =
+const AUTO_APPROVAL_CODES =
   /^(team-.*|(action-)?confidence-.*|threshold-unknown|destructive-action|needs-person|question|sent-back|policy-updated|objected|not-isolated)$/;
 
 /** Translation keys for reason codes, used if all flagged actions have the same code. */

@@ -61,6 +61,11 @@ it.each([
   ).toBeVisible();
 });
 
+it('explains an unknown address', async () => {
+  await renderPages('/policies');
+  expect(await screen.findByText('This page doesn’t exist')).toBeVisible();
+});
+
 it('has Setup in its menu', async () => {
   await renderPages();
   await userEvent.click(await screen.findByRole('button', { name: 'More' }));

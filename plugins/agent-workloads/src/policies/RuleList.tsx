@@ -13,6 +13,7 @@ import { type Text, useText } from '../shared/hooks/useText';
 import {
   formatThreshold,
   getRuleGroup,
+  isMoot,
   type RuleContext,
   withThreshold,
 } from './groupRules';
@@ -69,7 +70,7 @@ export const RuleList = (
   });
   const unlikely = all.filter(
     ({ group, rule }) =>
-      group === 'unlikely' && (showsAutoApproval || rule.verdict === 'deny'),
+      group === 'unlikely' && (showsAutoApproval || !isMoot(rule, { mode })),
   );
   const renderList = (items: typeof all) => (
     <ul className={classes.list}>

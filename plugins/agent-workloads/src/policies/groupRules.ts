@@ -36,16 +36,22 @@ export const usesAutoApproval = (
   terms?.mode !== 'Manual' ||
   Boolean(rules?.teamRules.length || rules?.autoApprovals?.today.actions);
 
+/** Where every run needs approval anyway, only the platform's rejections change anything. */
+export const isMoot = (
+  { source, verdict }: Rule,
+  { mode }: ApprovalRules,
+): boolean =>
+  mode === 'Manual' &&
+  source === 'platform' &&
+  (verdict === 'allow' || verdict === 'review');
+
 /** The heading under which a rule is listed. */
 export function getRuleGroup(
   rule: Rule,
   { terms = {}, takesUrls }: RuleContext,
 ): RuleGroup {
   const isUnlikely =
-    // Every run needs approval anyway, so only rejections change anything.
-    (terms.mode === 'Manual' &&
-      rule.source === 'platform' &&
-      (rule.verdict === 'allow' || rule.verdict === 'review')) ||
+    isMoot(rule, terms) ||
     (terms.threshold !== undefined && hasOnly(rule, ['threshold-unknown'])) ||
     (terms.opaPolicy === 'permissive' && hasOnly(rule, STRICT_ONLY)) ||
     (takesUrls === false && hasOnly(rule, WEB_PAGE_CODES));

@@ -5,6 +5,8 @@ export const commonMessages = {
   retry: 'Try again',
   signIn: 'Sign in again',
   staleTitle: 'This page may be out of date',
+  unknownPage: 'This page doesn’t exist',
+  unknownPageText: 'Check the address for mistakes.',
   more: 'More',
   loading: 'Loading…',
   changePipeline: 'Change this pipeline',

@@ -6,6 +6,7 @@ import type {
   GateView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isMoot } from '../../policies/groupRules';
 import { RuleList } from '../../policies/RuleList';
 import { useRules } from '../../policies/useRules';
 import { Await } from '../../shared/components/Await';
@@ -17,7 +18,7 @@ import { useLinks } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
 import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
 import { getPipelineRef } from '../../shared/getPipelineRef';
-import { AUTO_APPROVAL_CODES, listRelevantReasons } from '../explainGate';
+import { listRelevantReasons } from '../explainGate';
 import { TermsList } from '../decision/TermsList';
 import type { EvaluatedAction } from '../proposal/proposal';
 import { formatPercent } from '../proposal/sharedFacts';
@@ -162,14 +163,13 @@ function CurrentRules({
   const policyLink = useLinks().pipeline(pipeline);
   const rules = useRules(pipeline);
   const { policy, terms } = gate;
-  const isRelevant = (code: string) =>
-    terms.mode !== 'Manual' || !AUTO_APPROVAL_CODES.test(code);
+  const isManual = terms.mode === 'Manual';
   const { targetUrls } = workload.spec;
   return (
     <>
       <h3>{t('gate.stopped.title')}</h3>
       <Muted as="div">
-        {t('gate.stopped.today')}{' '}
+        {!isManual && t('gate.stopped.today')}{' '}
         <Link underline="always" to={policyLink}>
           {t('gate.offer.openPolicy')}
         </Link>
@@ -183,10 +183,12 @@ function CurrentRules({
               policy && { ...policy, reasons: listRelevantReasons(gate) },
             )}
             terms={terms}
-            showsAutoApproval={terms.mode !== 'Manual'}
+            showsAutoApproval={!isManual}
             takesUrls={Array.isArray(targetUrls) && targetUrls.length > 0}
-            describeStopped={({ codes }) =>
-              formatStopped(t, codes.filter(isRelevant), policy, actions)
+            describeStopped={rule =>
+              isMoot(rule, terms)
+                ? undefined
+                : formatStopped(t, rule.codes, policy, actions)
             }
           />
         )}
