@@ -21,7 +21,12 @@ import {
   createTestEnvironmentAction,
   createWaitAction,
 } from './actions';
-import { keepsFiles, readEarlierRuns, repeatsSteps } from './approval';
+import {
+  keepsFiles,
+  readEarlierRuns,
+  repeatsSteps,
+  supportsTaskRecovery,
+} from './approval';
 import { readSharedServices } from './environment/sharedServices';
 import { recheckApprovalsOnResume } from './resume/recheckApprovalsOnResume';
 
@@ -70,7 +75,7 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
               ]),
             ),
             keepsFiles: keepsFiles(config),
-            repeatsSteps: repeatsSteps(config),
+            repeatsSteps: repeatsSteps(config) || !supportsTaskRecovery(),
             readEarlierRuns: taskId => readEarlierRuns(database, taskId),
           }),
           createDeleteEnvironmentAction(backend),

@@ -6,6 +6,7 @@ import type {
   ActionContext,
   ScaffolderService,
 } from '@backstage/plugin-scaffolder-node';
+import { supportsTaskRecovery } from './supportsTaskRecovery';
 
 type Task = Awaited<ReturnType<ScaffolderService['getTask']>>;
 
@@ -15,7 +16,8 @@ const BUILT_IN_SECRETS = ['backstageToken', '__initiatorCredentials'];
 /** Whether the scaffolder keeps the files of a task that has ended. */
 export function keepsFiles(config: Config): boolean {
   return (
-    config.has('scaffolder.taskRecovery.workspaceProvider') ||
+    (supportsTaskRecovery() &&
+      config.has('scaffolder.taskRecovery.workspaceProvider')) ||
     (config.getOptionalBoolean(
       'scaffolder.EXPERIMENTAL_workspaceSerialization',
     ) ??
@@ -58,6 +60,6 @@ export async function assertResumable(
     );
   if (!options.keepsFiles && (await readdir(ctx.workspacePath)).length > 0)
     throw new InputError(
-      'Steps before this one wrote files, and Backstage deletes them while the task waits for approval. Move this step before them, or set scaffolder.taskRecovery.workspaceProvider',
+      'Steps before this one wrote files, and Backstage deletes them while the task waits for approval. Move this step before them, or set scaffolder.taskRecovery.workspaceProvider (Backstage 1.55 or later)',
     );
 }

@@ -5,3 +5,4 @@ export * from './proposalInput';
 export * from './readEarlierRuns';
 export * from './repeatedSteps';
 export * from './singleUse';
+export { supportsTaskRecovery } from './supportsTaskRecovery';

@@ -4,7 +4,7 @@ import { UndecidedError } from '../support';
 import { escapeMarkdown } from './escapeMarkdown';
 import { readSteps, type TaskReader } from './readSteps';
 
-/** Whether Retry runs a task's completed steps again. Reads the settings as the scaffolder does. */
+/** Whether the config lets Retry run a task's completed steps again. Reads the settings as the scaffolder does. */
 export function repeatsSteps(config: Config): boolean {
   return !(
     config.getOptionalBoolean('scaffolder.taskRecovery.enabled') ??
@@ -36,7 +36,7 @@ export async function withRepeatWarning(
     () => 'all earlier steps',
   );
   if (!names) return pause;
-  const warning = `Retry runs ${names} again, because task recovery is off. If that isn't safe, don't select Retry. To prevent this in new tasks, set scaffolder.taskRecovery.enabled to true in app-config.yaml`;
+  const warning = `Retry runs ${names} again, because task recovery is off. If that isn't safe, don't select Retry. To prevent this in new tasks, set scaffolder.taskRecovery.enabled to true in app-config.yaml (Backstage 1.55 or later)`;
   ctx.logger.warn(warning);
   return new UndecidedError(`${pause.message}. ${escapeMarkdown(warning)}`);
 }
