@@ -1,5 +1,5 @@
 import { createPermissionRule } from '@backstage/plugin-permission-node';
-import { z } from 'zod';
+import { z } from 'zod/v3';
 import { agentWorkloadNamespaceResourceRef } from './namespaceResource';
 import { includesRef, toLowerCaseRefs, refListSchema } from './refs';
 
@@ -18,7 +18,10 @@ export const isNamespace = createPermissionRule({
     namespaces: refListSchema.describe('Names of Kubernetes namespaces'),
   }),
   apply: ({ namespace }, { namespaces }) => namespaces.includes(namespace),
-  toQuery: ({ namespaces }) => ({ property: 'namespace', values: namespaces }),
+  toQuery: ({ namespaces }) => ({
+    property: 'namespace' as const,
+    values: namespaces,
+  }),
 });
 
 /**
@@ -36,7 +39,10 @@ export const inCluster = createPermissionRule({
     clusters: refListSchema.describe('Names of clusters in app-config'),
   }),
   apply: ({ cluster }, { clusters }) => clusters.includes(cluster),
-  toQuery: ({ clusters }) => ({ property: 'cluster', values: clusters }),
+  toQuery: ({ clusters }) => ({
+    property: 'cluster' as const,
+    values: clusters,
+  }),
 });
 
 /**
@@ -58,7 +64,7 @@ export const isEnvironmentOwner = createPermissionRule({
   }),
   apply: ({ owner }, { owners }) => includesRef(owners, owner),
   toQuery: ({ owners }) => ({
-    property: 'owner',
+    property: 'owner' as const,
     values: toLowerCaseRefs(owners),
   }),
 });

@@ -1,6 +1,9 @@
-import { z } from 'zod';
+import { z } from 'zod/v3';
 
-/** A parameter that lists names or entity refs. */
+/**
+ * A parameter that lists names or entity refs. Rules use Zod 3, because older hosts publish a Zod 4 schema as an empty
+ * one, from which the RBAC plugin can't build its form.
+ */
 export const refListSchema = z.array(z.string());
 
 /** Entity refs ignore case. */

@@ -1,5 +1,5 @@
 import { createPermissionRule } from '@backstage/plugin-permission-node';
-import { z } from 'zod';
+import { z } from 'zod/v3';
 import { includesRef, toLowerCaseRefs, refListSchema } from './refs';
 import { agentWorkloadResourceRef } from './resource';
 
@@ -21,7 +21,7 @@ export const isOwner = createPermissionRule({
   }),
   apply: (workload, { owners }) => includesRef(owners, workload.owner),
   toQuery: ({ owners }) => ({
-    column: 'owner',
+    column: 'owner' as const,
     values: toLowerCaseRefs(owners),
   }),
 });
@@ -43,7 +43,7 @@ export const isRequester = createPermissionRule({
   }),
   apply: (workload, { users }) => includesRef(users, workload.requester),
   toQuery: ({ users }) => ({
-    column: 'requester',
+    column: 'requester' as const,
     values: toLowerCaseRefs(users),
   }),
 });
@@ -73,7 +73,7 @@ export const inNamespace = createPermissionRule({
     const inThem = { column: 'namespace' as const, values: namespaces };
     return cluster === undefined
       ? inThem
-      : { allOf: [inThem, { column: 'cluster', values: [cluster] }] };
+      : { allOf: [inThem, { column: 'cluster' as const, values: [cluster] }] };
   },
 });
 
