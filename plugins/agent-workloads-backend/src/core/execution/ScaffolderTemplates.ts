@@ -22,6 +22,7 @@ import {
 import { normalizeTemplateRef } from '../domain/actions/templateRef';
 import type { ActionDescriptor } from '../domain/actions/actionDescriptors';
 import { isRecord } from '../domain/run/nodeShape';
+import { dropIgnoredConditions } from './dropIgnoredConditions';
 
 interface Options {
   auth: AuthService;
@@ -89,7 +90,7 @@ export class ScaffolderTemplates {
     if (!entity) return { problem: `the catalog has no ${template}` };
     const { metadata, spec = {} } = entity;
     const pages: unknown[] = [spec.parameters ?? {}].flat();
-    const form = pages.filter(isRecord);
+    const form = dropIgnoredConditions(pages.filter(isRecord));
     const { problem, warning, readsUser } = inspectTemplate(spec);
     if (problem)
       return { problem: `${template} ${problem}`, isUnsupported: true };

@@ -3,6 +3,7 @@ import type { Schema } from './formFields';
 
 /** The export that Backstage 1.57 added. */
 type Scaffolder = {
+  [name: string]: unknown;
   resolveParameterSteps?(
     values: Schema,
     steps: ReadonlyArray<{ schema: Schema; when?: unknown }>,
