@@ -1,14 +1,7 @@
 import type { HumanDuration } from '@backstage/types';
 
-// Backstage's type of this name. Importing it would make a backend that runs from source parse the types of Express, Knex
-// and Node.js at every start.
-export interface SchedulerServiceTaskScheduleDefinitionConfig {
-  frequency: { cron: string } | string | HumanDuration | { trigger: 'manual' };
-  timeout: string | HumanDuration;
-  initialDelay?: string | HumanDuration;
-  scope?: 'global' | 'local';
-}
-
+// The schedule's type is inline. Importing Backstage's would make a backend that runs from source parse the types of Express,
+// Knex and Node.js at every start, and RHDH's export refuses a second named type in this file.
 export interface Config {
   catalog?: {
     providers?: {
@@ -19,7 +12,16 @@ export interface Config {
          * Backstage task schedule with `frequency` and `timeout`. It also refreshes after each
          * change. Default: every 10 minutes, with a timeout of 2 minutes.
          */
-        schedule?: SchedulerServiceTaskScheduleDefinitionConfig;
+        schedule?: {
+          frequency:
+            | { cron: string }
+            | string
+            | HumanDuration
+            | { trigger: 'manual' };
+          timeout: string | HumanDuration;
+          initialDelay?: string | HumanDuration;
+          scope?: 'global' | 'local';
+        };
       };
     };
   };
