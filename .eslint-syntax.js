@@ -5,4 +5,10 @@ module.exports = [
       ':matches(SpreadElement, JSXSpreadAttribute) > :matches(ObjectExpression, ArrayExpression)',
     message: 'Spreading a literal only saves lines. List its entries directly.',
   },
+  {
+    selector:
+      "MemberExpression[property.name='is'][object.name=/^(Authentication|Conflict|Input|Not[A-Za-z]+|Response|ServiceUnavailable)Error$/]",
+    message:
+      "Hosts before Backstage 1.57 lack this guard. Compare the error's name, as hasErrorName does.",
+  },
 ];

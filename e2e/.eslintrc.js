@@ -20,7 +20,7 @@ module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
     },
     {
       // Another Backstage. The test gives it its packages.
-      files: ['install/portal/**'],
+      files: ['hosts/portal/**', 'install/portal/**'],
       rules: { '@backstage/no-undeclared-imports': 'off' },
     },
   ],

@@ -7,7 +7,7 @@ on:
   workflow_call:
     inputs:
       all:
-        description: Run every variant, all cluster tests, the full sweep and the check of OPA's build.
+        description: Run every variant, all cluster tests, the full sweep, the oldest hosts and the check of OPA's build.
         type: boolean
         default: false
 permissions:
@@ -73,7 +73,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        job: [sweep, opa]
+        job: [sweep, hosts, opa]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { persist-credentials: false }

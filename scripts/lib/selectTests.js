@@ -33,6 +33,7 @@ const ONLY_CHECKED = [
   'e2e/cluster/',
   'e2e/frameworks/',
   'e2e/gitServer/',
+  'e2e/hosts/',
 ];
 /** No suite reads the tests of another one. */
 const TEST_FILE = /\.(test|spec)\.tsx?$/;

@@ -100,7 +100,7 @@ it('has a suite for every test file that `npm test` runs', () => {
     .globSync(
       [
         '{plugins,packages}/*/{src,test}',
-        'e2e/!(cluster|frameworks|node_modules)',
+        'e2e/!(cluster|hosts|frameworks|node_modules)',
       ].map(folder => `${folder}/**/*.{test,spec}.{ts,tsx}`),
       { cwd: root },
     )

@@ -60,6 +60,7 @@ export function companyAccount(
       try {
         return await context.signInWithCatalogUser(query);
       } catch (error) {
+        // eslint-disable-next-line no-restricted-syntax -- the portal brings its own Backstage
         if (!NotFoundError.is(error)) throw error;
       }
     }
