@@ -12,6 +12,7 @@ import { Section } from '../shared/components/Section';
 import { RelativeTime } from '../shared/components/Times';
 import { toHeadline } from '../shared/format/headline';
 import { useLinks } from '../shared/hooks/useLinks';
+import { usePipeline } from '../shared/hooks/usePipelines';
 import { useText } from '../shared/hooks/useText';
 import { BatchControls } from './BatchControls';
 import { ErrorAlert } from '../shared/components/ErrorAlert';
@@ -37,6 +38,7 @@ function BatchDetails({ batch }: { batch: Batch }) {
   const { objective, parameters = {} } = launch;
   const title = toHeadline(objective);
   const getLabel = labelsOf(Object.keys(parameters));
+  const pipeline = usePipeline({ ...launch, name: launch.pipeline.name }).data;
   const links = useLinks();
   const { data: owners = {}, error, refetch } = useOwners(batch);
   return (
@@ -61,7 +63,10 @@ function BatchDetails({ batch }: { batch: Batch }) {
           />
           <Definitions
             items={[
-              [t('launch.pipeline.title'), launch.pipeline.name],
+              [
+                t('launch.pipeline.title'),
+                pipeline?.title ?? launch.pipeline.name,
+              ],
               [
                 t('batch.createdBy'),
                 <EntityLink entityRef={batch.createdBy} />,

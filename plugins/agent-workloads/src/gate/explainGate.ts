@@ -41,7 +41,10 @@ export function listRelevantReasons({
   if (terms.mode !== 'Manual' || verdict === 'deny') return reasons;
   return verdict === 'allow'
     ? []
-    : reasons.filter(({ code }) => !AUTO_APPROVAL_CODES.test(code));
+    : reasons.filter(
+        ({ code }) =>
+          !AUTO_APPROVAL_CODES.test(code) && code !== 'destructive-unknown',
+      );
 }
 
 /** The reason that belongs beside an action: why it is denied, or why it needs a look now. */

@@ -3,7 +3,7 @@ import IconButton from '@material-ui/core/IconButton';
 import Menu from '@material-ui/core/Menu';
 import MenuItem from '@material-ui/core/MenuItem';
 import MoreVertIcon from '@material-ui/icons/MoreVert';
-import { Link } from 'react-router-dom';
+import { useNavigate } from 'react-router-dom';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { useStops } from '../stop/useStops';
@@ -12,6 +12,7 @@ import { useStops } from '../stop/useStops';
 export const MainMenu = () => {
   const t = useText();
   const links = useLinks();
+  const navigate = useNavigate();
   const hasStops = Boolean(useStops().data?.items.length);
   const [anchor, setAnchor] = useState<HTMLElement>();
   return (
@@ -29,11 +30,11 @@ export const MainMenu = () => {
         anchorEl={anchor}
         onClose={() => setAnchor(undefined)}
       >
-        <MenuItem component={Link} to={links.setup()}>
+        <MenuItem onClick={() => navigate(links.setup())}>
           {t('setup.title')}
         </MenuItem>
         {hasStops && (
-          <MenuItem component={Link} to={links.emergencyStops()}>
+          <MenuItem onClick={() => navigate(links.emergencyStops())}>
             {t('stop.recent')}
           </MenuItem>
         )}
