@@ -306,12 +306,14 @@ async function checkProposal(
   const files = attempt && getRunFiles(context, attempt);
   const { proposal, descriptors, actionRecords } =
     (await files?.loadDossier(gate)) ?? {};
-  if (!proposal && (await files?.isRequestLost())) {
-    // The restore marker misses a loss of only the last seconds, and then nothing else would end this gate.
-    await context.execution.wakeUps.add('workload', {
+  // The restore marker misses a loss of only the last seconds, and then nothing else would repair or end this gate.
+  const wakeController = () =>
+    context.execution.wakeUps.add('workload', {
       ...workload.stored.metadata,
       cluster: workload.store.name,
     });
+  if (!proposal && (await files?.isRequestLost())) {
+    await wakeController();
     throw new NotFoundError(REQUEST_LOST_MESSAGE);
   }
   if (!files || !proposal)
@@ -334,10 +336,17 @@ async function checkProposal(
     }));
   if (unseen) throw new ConflictError(unseen);
   const isEdited = Object.keys(selection.edited ?? {}).length > 0;
-  if (isEdited && hasBackendActions(proposal) && !descriptors && !gate.problem)
+  if (
+    isEdited &&
+    hasBackendActions(proposal) &&
+    !descriptors &&
+    !gate.problem
+  ) {
+    await wakeController();
     throw new ServiceUnavailableError(
       "Your edits can't be checked yet, because the backend is reloading this gate's actions after a database restore. Try again in a minute",
     );
+  }
   assertEarlyActionsUnchanged(actionRecords, selection);
   // Whoever sends a proposal back need not answer its questions.
   const questions = proposal.questions?.filter(
