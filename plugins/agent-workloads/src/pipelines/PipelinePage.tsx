@@ -2,13 +2,13 @@ import type { PipelineRef } from '@agent-workloads/backstage-plugin-agent-worklo
 import { useState } from 'react';
 import { useParams } from 'react-router-dom';
 import { canLaunch } from '../shared/canLaunch';
-import { mayHaveItems } from '../list/useMainTabs';
 import { PolicyTab } from '../policies/PolicyTab';
 import { ScheduleList } from '../schedules/ScheduleList';
 import { StopBanner } from '../stop/StopBanner';
 import { PipelineActions } from './PipelineActions';
 import { PipelineRuns } from './PipelineRuns';
 import { PipelineSummary } from './PipelineSummary';
+import { useShowsSchedules } from './useShowsSchedules';
 import { Await } from '../shared/components/Await';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { GapNotice } from '../shared/components/GapNotice';
@@ -18,7 +18,6 @@ import { PageHeader } from '../shared/components/PageHeader';
 import { filterGaps } from '../shared/format/gaps';
 import { toPipelineKey, useLinks } from '../shared/hooks/useLinks';
 import { usePipeline, usePipelines } from '../shared/hooks/usePipelines';
-import { useServerQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
 
 const TABS = ['runs', 'schedules', 'policy'] as const;
@@ -43,23 +42,10 @@ export const PipelinePage = () => {
   // The backend's cache can list a removed pipeline for another moment.
   const pipeline = isRemoved ? null : query.data;
   const value = TABS.find(each => each === tab) ?? 'runs';
-  const mayAddSchedule = Boolean(pipeline && canLaunch(pipeline));
-  const schedules = useServerQuery(
-    ['has schedules', ref],
-    (api, options) =>
-      api
-        .listSchedules(
-          { cluster, namespace, pipeline: name, limit: 1 },
-          options,
-        )
-        .then(mayHaveItems),
-    { enabled: pipeline !== undefined && !mayAddSchedule },
-  );
+  const showsSchedules = useShowsSchedules(ref);
   const isUsable: Record<Tab, boolean> = {
     runs: true,
-    schedules:
-      mayAddSchedule ||
-      Boolean(schedules.data ?? schedules.error ?? query.error),
+    schedules: showsSchedules,
     policy: pipeline !== null && !pipeline?.connected,
   };
   const tabs = TABS.filter(each => each === value || isUsable[each]);
