@@ -29,9 +29,10 @@ export async function connectNamespace(
   { folder, shell, whileRunning }: Adopter,
   options: { chrome: string; picture: string },
 ): Promise<void> {
-  const commands = readCodeBlocks(GUIDE, 'sh');
+  // The later commands are optional, or disconnect the namespace.
+  const [command] = readCodeBlocks(GUIDE, 'sh');
   const [settings] = readCodeBlocks(GUIDE, 'yaml');
-  assert(commands.length > 0 && settings, 'The guide has too few steps');
+  assert(command && settings, 'The guide has too few steps');
   // A new app has only one group.
   const { connectedNamespaces } = parse(
     settings.replace(/group:default\/[\w-]+/g, 'group:default/guests'),
@@ -45,7 +46,7 @@ export async function connectNamespace(
     `create -f - <<'END'\n${readFileSync(SAMPLE, 'utf8')}---${WORKFLOW}END`,
   );
 
-  for (const command of commands) await shell(command.trim());
+  await shell(command.trim());
   const file = join(folder, 'app-config.yaml');
   const config = parseDocument(readFileSync(file, 'utf8'));
   config.setIn(['agentWorkloads', 'connectedNamespaces'], connectedNamespaces);
