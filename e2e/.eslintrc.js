@@ -10,6 +10,7 @@ module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
         'browser/pullRequest.spec.ts',
         'contract/provisioning/*.ts',
         'cluster/tests/**/*.ts',
+        'sweep/run.ts',
       ],
       rules: { '@backstage/no-relative-monorepo-imports': 'off' },
     },

@@ -6,7 +6,8 @@
  *   --core           run only the core set, as CI does
  *   --keep           use the running cluster if there is one, and keep it running
  *   --only FILTER    run only scenario files whose path contains FILTER
- *   --without TEXT   leave out scenario files whose name contains TEXT
+ *   --without TEXT   leave out files whose path contains TEXT
+ *   --part 2/4       run the second of four parts of the selected files
  *   --can-run        only check whether this machine can run it: exit code 0 or 1
  */
 const fs = require('node:fs');
@@ -14,8 +15,9 @@ const { tmpdir } = require('node:os');
 const { join } = require('node:path');
 const { parseArgs } = require('node:util');
 const { assertPossible } = require('./lib/clusterMachine');
-const { SUITES, runSuite } = require('./lib/clusterSuites');
+const { SUITES, runSuite, selectFiles } = require('./lib/clusterSuites');
 const { MARK, differences, machineState } = require('./lib/machineState');
+const { readPart } = require('./lib/parts');
 const { bold, durations, green, red, seconds } = require('./lib/progress');
 const { counted, formatSlowestFiles } = require('./lib/reports');
 const { readSettings } = require('./lib/settings');
@@ -31,7 +33,7 @@ const {
 const { prepare } = require('./lib/toolchain');
 
 const USAGE =
-  'Usage: npm run test:cluster -- [--core] [--keep] [--only FILTER]… [--without TEXT]… [--can-run]';
+  'Usage: npm run test:cluster -- [--core] [--keep] [--only FILTER]… [--without TEXT]… [--part N/COUNT] [--can-run]';
 
 function readArguments(args) {
   try {
@@ -40,6 +42,7 @@ function readArguments(args) {
       options: {
         only: { type: 'string', multiple: true, default: [] },
         without: { type: 'string', multiple: true, default: [] },
+        part: { type: 'string' },
         core: { type: 'boolean', default: false },
         keep: { type: 'boolean', default: false },
         'can-run': { type: 'boolean', default: false },
@@ -77,23 +80,22 @@ async function startFromNothing(tools, signal) {
   return machineState(clusterDir());
 }
 
-async function runSuites({ core, only, without, settings, tools, signal }) {
+async function runSuites({ selected, settings, tools, signal }) {
   await clusterUp({ tools, signal });
-  const names = only.length > 0 ? ['scenarios'] : Object.keys(SUITES);
   const results = [];
-  for (const name of names) {
+  for (const name of Object.keys(SUITES)) {
+    const files = selected
+      .filter(({ suite }) => suite === name)
+      .map(({ file }) => file);
+    if (files.length === 0) continue;
     signal.throwIfAborted();
     const shared = { settings, tools, signal };
-    results.push(
-      await counted(name, () =>
-        runSuite(name, shared, { core, only, without }),
-      ),
-    );
+    results.push(await counted(name, () => runSuite(name, shared, files)));
   }
   return results;
 }
 
-async function runAll({ keep, ...files }, signal) {
+async function runAll({ keep, selected }, signal) {
   const settings = readSettings();
   const prepared = await prepare(settings, signal);
   const before = keep ? undefined : await startFromNothing(prepared, signal);
@@ -103,7 +105,7 @@ async function runAll({ keep, ...files }, signal) {
   const tools = keep ? prepared : withMark(prepared);
   let results = [];
   try {
-    results = await runSuites({ ...files, settings, tools, signal });
+    results = await runSuites({ selected, settings, tools, signal });
   } finally {
     if (!keep) {
       await clusterDown({ tools, wipe: true });
@@ -123,8 +125,13 @@ async function runAll({ keep, ...files }, signal) {
 async function main() {
   const since = Date.now();
   const options = readArguments(process.argv.slice(2));
+  const selected = selectFiles({ ...options, part: readPart(options.part) });
   await assertPossible();
   if (options['can-run']) return;
+  if (options.part)
+    console.log(
+      `Part ${options.part}: ${selected.map(({ file }) => file).join(', ')}`,
+    );
   claimCluster();
 
   const abort = new AbortController();
@@ -132,7 +139,7 @@ async function main() {
     signal => abort.abort(new Error(`stopped by ${signal}`)),
     () => process.exit(130),
   );
-  const results = await runAll(options, abort.signal);
+  const results = await runAll({ ...options, selected }, abort.signal);
   const sum = key => results.reduce((total, result) => total + result[key], 0);
   console.log(formatSlowestFiles(results));
   console.log(

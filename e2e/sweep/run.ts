@@ -5,6 +5,7 @@
  * - `--sample` plays a random sample, and `--seed N` repeats one.
  * - `--every-call` also plays the replays that are folded into others.
  * - `people-N` is the story that the seed N generates.
+ * - `--part 2/4` plays the second of four parts of the selected replays.
  * - `--workers N` sets the number of processes.
  * - `--bail` ends at the first failure.
  */
@@ -12,6 +13,7 @@ import { fork } from 'node:child_process';
 import { createHash, randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { parseArgs } from 'node:util';
+import { readPart, takePart } from '../../scripts/lib/parts';
 import { CHANGE_STORIES } from './changeStories';
 import { FAULTS } from './faults';
 import { DEFAULT_SEEDS, generateStory } from './generateStory';
@@ -33,6 +35,7 @@ const { values: flags, positionals } = parseArgs({
     sample: { type: 'boolean' },
     seed: { type: 'string' },
     'every-call': { type: 'boolean' },
+    part: { type: 'string' },
     bail: { type: 'boolean' },
     workers: { type: 'string', default: '2' },
     worker: { type: 'boolean' },
@@ -144,17 +147,32 @@ function takeSample(replays: Replay[], seed: string): Replay[] {
     .map(({ replay }) => replay);
 }
 
+function finish({ passed, failed }: { passed: number; failed: number }): void {
+  // Exiting at once would cut off what a pipe hasn't taken yet.
+  process.stdout.write(`${passed} passed, ${failed} failed\n`, () =>
+    process.exit(failed > 0 ? 1 : 0),
+  );
+}
+
 async function main(): Promise<void> {
   if (!Number.isInteger(workerCount) || workerCount < 1)
     throw new Error('--workers needs a whole number above 0');
+  const part = readPart(flags.part);
+  if (flags.part && flags.sample && flags.seed === undefined)
+    throw new Error('The parts of a sample need the same --seed');
   const plans = await plan();
   const matching = plans
     .flatMap(({ replays }) => replays)
     .filter(({ id }) => matches(id));
   const seed = flags.seed ?? (flags.sample ? `${randomInt(1e6)}` : undefined);
-  const replays = seed === undefined ? matching : takeSample(matching, seed);
-  const [first] = replays;
-  if (!first) throw new Error(`No replay matches ${positionals[0]}`);
+  if (matching.length === 0)
+    throw new Error(`No replay matches ${positionals[0]}`);
+  const selected = seed === undefined ? matching : takeSample(matching, seed);
+  const replays = takePart(selected, part);
+  if (flags.part)
+    console.log(
+      `Part ${flags.part}: ${replays.length} of ${selected.length} replays`,
+    );
   const table = Object.fromEntries(
     plans.map(({ story, calls }) => [
       story.name,
@@ -179,7 +197,9 @@ async function main(): Promise<void> {
       );
     return !flags.bail || total.failed === 0;
   };
-  if (replays.length === 1) onResult(await judge(first, { trace: true }));
+  const [first] = replays;
+  if (first && selected.length === 1)
+    onResult(await judge(first, { trace: true }));
   else {
     const cpuSeconds = await playInWorkers(replays, onResult);
     console.table(table);
@@ -193,10 +213,13 @@ async function main(): Promise<void> {
     console.log(
       `A sample with the seed ${seed}. To repeat it: npm run test:sweep -- --seed ${seed}`,
     );
-  // Exiting at once would cut off what a pipe hasn't taken yet.
-  process.stdout.write(`${total.passed} passed, ${total.failed} failed\n`, () =>
-    process.exit(total.failed > 0 ? 1 : 0),
-  );
+  finish(total);
 }
 
-void (flags.worker ? work() : main());
+if (flags.worker) void work();
+else
+  main().catch((error: Error) => {
+    // The sweep's own errors say all in their message. Others, such as a TypeError, need their stack.
+    console.error(error.name === 'Error' ? error.message : error);
+    finish({ passed: 0, failed: 1 });
+  });

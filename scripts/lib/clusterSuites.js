@@ -1,6 +1,8 @@
 'use strict';
 /** The suites that `npm run test:cluster` runs on the real cluster. */
+const fs = require('node:fs');
 const { join } = require('node:path');
+const { takePart } = require('./parts');
 const { testCounts, withReport } = require('./reports');
 const { inRoot } = require('./settings');
 const { contextFor } = require('./stages');
@@ -10,7 +12,8 @@ const { clusterDir, kubeconfigOf } = require('./testCluster');
 const SUITES = {
   scenarios: {
     folder: 'e2e/cluster',
-    filters: [],
+    subfolder: 'tests/',
+    suffix: '.test.ts',
     core: [
       'tests/gate.test.ts',
       'tests/install.test.ts',
@@ -25,8 +28,8 @@ const SUITES = {
   },
   'contract (real)': {
     folder: 'e2e/contract',
-    // in every folder of the contract tests
-    filters: ['cluster.test.ts'],
+    subfolder: '',
+    suffix: 'cluster.test.ts',
     core: [
       'argo/cluster.test.ts',
       'jobs/cluster.test.ts',
@@ -36,10 +39,38 @@ const SUITES = {
   },
 };
 
-/** Runs one suite: only the files whose path contains a text of `only`, and none whose name contains one of `without`. */
-function runSuite(name, shared, { core, only, without }) {
+/** The test files of a suite, relative to its folder. */
+function listFiles({ folder, subfolder, suffix }) {
+  return fs
+    .readdirSync(inRoot(folder, subfolder), { recursive: true })
+    .filter(name => name.endsWith(suffix))
+    .map(name => subfolder + name)
+    .sort();
+}
+
+/** The files to run, each with its suite. `only` keeps the scenarios whose path contains one of its texts. */
+function selectFiles({ core, only, without, part }) {
+  const contains = (file, texts) =>
+    texts.some(text => file.toLowerCase().includes(text.toLowerCase()));
+  const listSelected = suite => {
+    if (only.length === 0) return core ? suite.core : listFiles(suite);
+    return suite === SUITES.scenarios
+      ? listFiles(suite).filter(file => contains(file, only))
+      : [];
+  };
+  const files = Object.keys(SUITES).flatMap(suite =>
+    listSelected(SUITES[suite])
+      .filter(file => !contains(file, without))
+      .map(file => ({ suite, file })),
+  );
+  if (files.length === 0)
+    throw new Error('No test file matches. Check --only and --without.');
+  return takePart(files, part);
+}
+
+/** Runs these files of one suite. */
+function runSuite(name, shared, files) {
   const { folder } = SUITES[name];
-  const filters = SUITES[name][core ? 'core' : 'filters'];
   const dir = clusterDir();
   const label = `cluster-${name.replace(/\W+/g, '-')}`;
   return withReport(
@@ -51,8 +82,7 @@ function runSuite(name, shared, { core, only, without }) {
         [
           ...['run', '--reporter=verbose', '--reporter=json'],
           `--outputFile.json=${report}`,
-          ...without.map(text => `--exclude=**/*${text}*`),
-          ...(only.length > 0 ? only : filters),
+          ...files,
         ],
         {
           AGENT_WORKLOADS_CLUSTER_DIR: dir,
@@ -66,4 +96,4 @@ function runSuite(name, shared, { core, only, without }) {
   );
 }
 
-module.exports = { SUITES, runSuite };
+module.exports = { SUITES, runSuite, selectFiles };
