@@ -25,7 +25,6 @@ export const RunNotices = (props: {
   showsGate: boolean;
 }) => {
   const { workload, showsGate } = props;
-  const t = useText();
   const isAboutGate =
     workload.gates.length > 0 ||
     ['Rejected', 'Expired'].includes(getShownState(workload));
@@ -48,12 +47,6 @@ export const RunNotices = (props: {
         .map(({ type, message }) => (
           <Message key={type} severity="error" text={message} />
         ))}
-      {workload.connection &&
-        !workload.external &&
-        !workload.archived &&
-        getShownState(workload) === 'Failed' && (
-          <Message severity="info" text={t('workload.banner.noArgoRetry')} />
-        )}
       <RetryNotice workload={workload} />
       {showsGate && blocked && onlyGate ? (
         <UnlessPaused workload={workload} gate={onlyGate}>

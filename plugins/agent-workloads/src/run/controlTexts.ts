@@ -29,6 +29,8 @@ export const controlMessages = {
     delete:
       'Ends the run immediately and removes the workload from its cluster. The archive keeps its attempts and files.',
   },
+  noArgoRetry:
+    'Backstage launched this run, so the cluster refuses argo retry and argo resubmit.',
   endsFirst:
     'Attempt {{attempt}} will be stopped first, because its gate can’t be approved.',
   unclear:

@@ -46,8 +46,6 @@ export const workloadMessages = {
     workflow: 'Workflow',
   },
   banner: {
-    noArgoRetry:
-      'Backstage launched this run, so the cluster refuses argo retry and argo resubmit. Use “Run again”, which starts from the first step.',
     budgetRequest: 'View the request',
     waitingForYou: 'This run is waiting for your decision.',
     waiting: 'This run is waiting for a decision.',
