@@ -1,4 +1,5 @@
 import { Facts } from '../shared/components/Facts';
+import { MarkedValue } from '../shared/components/MarkedValue';
 import { Muted } from '../shared/components/Muted';
 import type { RowValues } from './rowValues';
 
@@ -7,7 +8,10 @@ export const ValueFacts = ({ values }: { values: RowValues }) => (
     <Facts
       items={[...values].map(([name, value]) => (
         <>
-          <Muted>{name}:</Muted> <bdi>{value}</bdi>
+          <Muted>{name}:</Muted>{' '}
+          <bdi>
+            <MarkedValue value={value} />
+          </bdi>
         </>
       ))}
     />

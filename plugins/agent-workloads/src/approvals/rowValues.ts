@@ -29,7 +29,7 @@ export function listRowValues({
   return new Map(
     [...names]
       .flatMap(name => {
-        const value = values.get(name)?.trim();
+        const value = values.get(name);
         return value && value !== MASK ? [[name, shorten(value)] as const] : [];
       })
       .slice(0, MAX_COMPARED),
@@ -40,7 +40,9 @@ export function listRowValues({
 function shorten(value: string): string {
   if (value.length <= MAX_LENGTH) return value;
   const half = (MAX_LENGTH - 1) / 2;
-  const ends = `${value.slice(0, half)}…${value.slice(-half)}`;
+  // Without its middle, a text of several lines would look like one with a stray line end.
+  const text = value.trim().includes('\n') ? value.trim() : value;
+  const ends = `${text.slice(0, half)}…${text.slice(-half)}`;
   return ends.replace(/\p{Surrogate}/gu, '');
 }
 

@@ -27,8 +27,10 @@ export const LongText = (props: {
   text: string;
   /** Forces left-to-right. Otherwise the direction is detected for each line. */
   isCode?: boolean;
+  /** What the button copies, if not the shown text. */
+  original?: string;
 }) => {
-  const { text, isCode } = props;
+  const { text, isCode, original = text } = props;
   const classes = useStyles();
   const blocks = useMemo(() => splitTextBlocks(text), [text]);
   return (
@@ -45,7 +47,7 @@ export const LongText = (props: {
         ))}
       </pre>
       <div className={classes.copy}>
-        <CopyTextButton text={text} />
+        <CopyTextButton text={original} />
       </div>
     </div>
   );

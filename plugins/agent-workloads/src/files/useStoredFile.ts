@@ -6,7 +6,7 @@ import {
 import { useLiveQuery, useServerQuery } from '../shared/hooks/useServerQuery';
 import { hasAllFiles } from '../shared/hooks/useWorkload';
 import { type Artifact, getArtifactKey, listArtifacts } from './artifacts';
-import { decodeBytes } from './diff/characters';
+import { decodeBytes } from '../shared/format/characters';
 import { readImage } from './readImage';
 
 /** Browsers are slow with larger texts. */

@@ -272,15 +272,6 @@ export const GatePanel = (props: {
               )}
             </Await>
           )}
-          {!isPlain && (
-            <div className={classes.values}>
-              <RunValues
-                attempt={attempt.data}
-                spec={workload.spec}
-                frame={ContextPart}
-              />
-            </div>
-          )}
           {!isConnected && (
             <Await
               query={artifacts}
@@ -303,6 +294,16 @@ export const GatePanel = (props: {
                 </LineCommentProvider>
               )}
             </Await>
+          )}
+          {!isPlain && (
+            <div className={classes.values}>
+              <RunValues
+                attempt={attempt.data}
+                spec={workload.spec}
+                isUnfolded
+                frame={ContextPart}
+              />
+            </div>
           )}
           <GateDetails
             workload={workload}

@@ -122,19 +122,22 @@ describe('GateTab', () => {
     ).toHaveLength(2);
   });
 
-  it('shows the values of the run, and that its pipeline has changed', async () => {
+  it('shows the values of the run below the evidence, and that its pipeline has changed', async () => {
     const { getAttempt } = RecordedPortal.prototype;
     jest
       .spyOn(RecordedPortal.prototype, 'getAttempt')
       .mockImplementation(async function read(this: RecordedPortal, ...args) {
-        const parameters = [{ name: 'dry_run', value: 'false' }];
+        const parameters = [{ name: 'dry_run', value: 'false ' }];
         const attempt = await getAttempt.apply(this, args);
         return { ...attempt, parameters, pipelineChanged: true };
       });
-    await renderPages(GATE);
-    expect(
-      await screen.findByRole('group', { name: 'Run parameters' }),
-    ).toHaveTextContent(/dry_runfalse$/);
+    await renderPages(GATE, { artifacts });
+    const values = await screen.findByRole('group', { name: 'Run parameters' });
+    expect(values).toHaveTextContent(/dry_runfalse<space>$/);
+    const evidence = await screen.findByRole('region', { name: 'Evidence' });
+    expect(evidence.compareDocumentPosition(values)).toBe(
+      Node.DOCUMENT_POSITION_FOLLOWING,
+    );
     expect(screen.getByText(/^The pipeline has changed since/)).toBeVisible();
   });
 

@@ -8,7 +8,7 @@ import type {
   RuleOffer,
   RuleRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { VisibleText } from '../files/diff/VisibleText';
+import { VisibleText } from '../shared/components/VisibleText';
 import { FormField } from '../form/FormField';
 import { formatProblem } from '../form/formatProblem';
 import { getNumberProblem, parseNumberInput } from '../form/parseNumberInput';

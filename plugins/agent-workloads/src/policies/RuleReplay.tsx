@@ -3,7 +3,7 @@ import type {
   PipelineRef,
   RuleOffer,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { VisibleText } from '../files/diff/VisibleText';
+import { VisibleText } from '../shared/components/VisibleText';
 import { LazyDetails } from '../shared/components/LazyDetails';
 import { Muted } from '../shared/components/Muted';
 import { Notice } from '../shared/components/Notice';

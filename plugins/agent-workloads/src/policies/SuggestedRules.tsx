@@ -5,7 +5,7 @@ import type {
   RuleRequest,
   RuleSuggestions,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { VisibleText } from '../files/diff/VisibleText';
+import { VisibleText } from '../shared/components/VisibleText';
 import { Await } from '../shared/components/Await';
 import { useText } from '../shared/hooks/useText';
 import { RuleDialog } from './RuleDialog';

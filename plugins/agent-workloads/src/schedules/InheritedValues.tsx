@@ -6,6 +6,7 @@ import {
 import { Definitions } from '../shared/components/Definitions';
 import { Section } from '../shared/components/Section';
 import { toHeadline } from '../shared/format/headline';
+import { spellOutHidden } from '../shared/format/hiddenCharacters';
 import { useFreshPipelines } from '../shared/hooks/usePipelines';
 import { useText } from '../shared/hooks/useText';
 import { isSameEnvironment } from '../shared/isSameEnvironment';
@@ -30,7 +31,7 @@ export function InheritedValues({ schedule }: { schedule: ScheduleView }) {
     )
     .map((each): [string, string] => [
       each.name,
-      toHeadline(each.default ?? ''),
+      toHeadline(spellOutHidden(each.default ?? '')),
     ]);
   if (items.length === 0) return null;
   return (

@@ -20,7 +20,10 @@ import { LineComments } from './LineCommentContext';
 import { getCommentPrefix } from './lineComments';
 import type { DiffLine } from './parseDiff';
 import { useHunkStyles } from './useHunkStyles';
-import { markInvisible, useMarkStyles } from './VisibleText';
+import {
+  markInvisible,
+  useMarkStyles,
+} from '../../shared/components/VisibleText';
 
 export type HunkProps = {
   lines: readonly DiffLine[];

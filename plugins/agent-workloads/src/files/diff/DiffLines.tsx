@@ -3,7 +3,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import { useInView } from '../../shared/hooks/useInView';
 import { toneTint } from '../../shared/theme/toneColors';
 import { pairLines, splitAtNotes, splitIntoBlocks } from './arrangeLines';
-import { formatInvisible, INVISIBLE } from './characters';
+import { formatInvisible, INVISIBLE } from '../../shared/format/characters';
 import type { HunkProps } from './DiffHunk';
 
 const ALL_INVISIBLE = new RegExp(INVISIBLE, 'gu');

@@ -8,7 +8,7 @@ import { toneColor } from '../../shared/theme/toneColors';
 import { DiffLines } from './DiffLines';
 import { type Flag, getLines } from './findFlags';
 import type { DiffFile } from './parseDiff';
-import { VisibleText } from './VisibleText';
+import { VisibleText } from '../../shared/components/VisibleText';
 
 const useStyles = makeStyles(theme => ({
   file: { border: `1px solid ${theme.palette.divider}`, borderRadius: 4 },

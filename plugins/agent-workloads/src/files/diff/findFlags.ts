@@ -1,5 +1,5 @@
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { INVISIBLE } from './characters';
+import { INVISIBLE } from '../../shared/format/characters';
 import type { DiffFile, DiffLine } from './parseDiff';
 
 /** Files that CI services run, often with the repository's secrets. */

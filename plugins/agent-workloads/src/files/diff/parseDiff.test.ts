@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { assert, property, uint8Array } from 'fast-check';
-import { decodeBytes, formatInvisible } from './characters';
+import { decodeBytes, formatInvisible } from '../../shared/format/characters';
 import { findFlags, getLines } from './findFlags';
 import { parseDiff } from './parseDiff';
 

@@ -1,4 +1,4 @@
-import { decodeBytes } from './characters';
+import { decodeBytes } from '../../shared/format/characters';
 
 /** A line as the diff has it, with its sign. A `note` is a hunk's header, or anything that is not understood. */
 export type DiffLine = {

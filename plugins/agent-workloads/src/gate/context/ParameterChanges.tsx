@@ -1,6 +1,7 @@
 import type { RunControls } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Notice } from '../../shared/components/Notice';
 import { toHeadline } from '../../shared/format/headline';
+import { spellOutHidden } from '../../shared/format/hiddenCharacters';
 import { useText } from '../../shared/hooks/useText';
 
 const MAX_UNSCROLLED = 6;
@@ -21,7 +22,11 @@ export const ParameterChanges = (props: {
     value !== undefined && (
       <>
         {' '}
-        {label} <code>{toHeadline(value.replaceAll('\n', ' ')) || '""'}</code>.
+        {label}{' '}
+        <code>
+          {toHeadline(spellOutHidden(value).replaceAll('\n', ' ')) || '""'}
+        </code>
+        .
       </>
     );
   const kept = changes.filter(({ effect }) => effect === 'kept');

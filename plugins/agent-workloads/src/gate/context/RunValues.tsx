@@ -11,9 +11,10 @@ import { SHOWN_RUN_VALUES, ValueList } from './ValueList';
 export const RunValues = (props: {
   attempt?: AttemptView;
   spec?: WorkloadDetail['spec'];
+  isUnfolded?: boolean;
   frame: ComponentType<{ title: string; children: ReactNode }>;
 }) => {
-  const { attempt, spec, frame: Frame } = props;
+  const { attempt, spec, isUnfolded, frame: Frame } = props;
   const t = useText();
   if (!attempt) return null;
   const { parameters = [], parametersProblem } = attempt;
@@ -25,7 +26,11 @@ export const RunValues = (props: {
   return (
     <Frame title={t('gate.launchParameters')}>
       {values.length > 0 && (
-        <ValueList values={values} initialCount={SHOWN_RUN_VALUES} />
+        <ValueList
+          values={values}
+          initialCount={SHOWN_RUN_VALUES}
+          isUnfolded={isUnfolded}
+        />
       )}
       {parametersProblem && <Muted as="div">{parametersProblem}</Muted>}
     </Frame>

@@ -29,16 +29,23 @@ const useStyles = makeStyles(theme => ({
 export const ValueList = ({
   values,
   initialCount = INITIAL_COUNT,
+  isUnfolded,
   inner = [],
 }: {
   values: GateContext['parameters'];
   initialCount?: number;
+  /** Shows every value in full. */
+  isUnfolded?: boolean;
   /** The groups that are closer to the gate. Their steps may get another value under the same name. */
   inner?: GateContext['groups'];
 }) => {
   const t = useText();
   const classes = useStyles();
-  const { shown, moreButton } = useShowMore(values, PAGE_SIZE, initialCount);
+  const { shown, moreButton } = useShowMore(
+    values,
+    PAGE_SIZE,
+    isUnfolded ? Infinity : initialCount,
+  );
   const showDifference = (name: string, value: string | undefined) => {
     const group =
       value !== undefined &&
@@ -60,7 +67,9 @@ export const ValueList = ({
           <div key={index}>
             <Muted as="dt">{name}</Muted>
             <dd>
-              {value !== undefined && <FoldedText text={value} />}
+              {value !== undefined && (
+                <FoldedText text={value} isValue isUnfolded={isUnfolded} />
+              )}
               {value === undefined && !source && (
                 <Muted as="i">{t('gate.proposal.noValue')}</Muted>
               )}

@@ -6,7 +6,7 @@ import {
 } from '../../files/artifacts';
 import { DiffView } from '../../files/diff/DiffView';
 import { LineComments } from '../../files/diff/LineCommentContext';
-import { VisibleText } from '../../files/diff/VisibleText';
+import { VisibleText } from '../../shared/components/VisibleText';
 import { Muted } from '../../shared/components/Muted';
 import type { BoundEvidence } from './boundEvidence';
 import { StoredText } from '../../files/StoredText';

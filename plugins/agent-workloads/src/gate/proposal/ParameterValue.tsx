@@ -1,6 +1,7 @@
 import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
 import { labelsOf } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { MarkedValue } from '../../shared/components/MarkedValue';
 import { Muted } from '../../shared/components/Muted';
 import { stringifyValue } from './parameters';
 import { useText } from '../../shared/hooks/useText';
@@ -40,7 +41,7 @@ export const ParameterValue = (props: { value: unknown; depth?: number }) => {
       </Link>
     );
   if (typeof value !== 'object' || depth >= MAX_DEPTH)
-    return <>{stringifyValue(value)}</>;
+    return <MarkedValue value={stringifyValue(value)} />;
   const parts = Object.entries(value);
   if (parts.length === 0) return renderPlaceholder('empty');
   const getLabel = labelsOf(Object.keys(value));

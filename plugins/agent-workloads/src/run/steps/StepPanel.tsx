@@ -7,6 +7,7 @@ import type {
   GateState,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { MarkedValue } from '../../shared/components/MarkedValue';
 import { Muted } from '../../shared/components/Muted';
 import { Notice } from '../../shared/components/Notice';
 import { getStepState, type Tone } from '../../shared/theme/tone';
@@ -194,7 +195,9 @@ function Parameters(props: {
       {props.items.map(({ name, value }) => (
         <dl key={name} className={classes.row}>
           <dt>{name}</dt>
-          <dd className={classes.value}>{value ?? '–'}</dd>
+          <dd className={classes.value}>
+            {value === undefined ? '–' : <MarkedValue value={value} />}
+          </dd>
         </dl>
       ))}
     </div>

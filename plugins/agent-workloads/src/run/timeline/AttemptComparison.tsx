@@ -24,6 +24,7 @@ import { StepDuration } from './StepDuration';
 import { useRowStyles } from './stepRows';
 import { useRunValues } from './useRunValues';
 import { QuotingText } from '../../shared/components/RefText';
+import { spellOutHidden } from '../../shared/format/hiddenCharacters';
 import { useText } from '../../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
@@ -226,7 +227,7 @@ function Value({ text = '–' }: { text?: string }) {
   const classes = useStyles();
   return (
     <span className={classes.value}>
-      <TruncatedText text={text} lines={3} />
+      <TruncatedText text={spellOutHidden(text)} lines={3} />
     </span>
   );
 }

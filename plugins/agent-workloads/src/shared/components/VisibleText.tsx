@@ -1,13 +1,13 @@
 import { makeStyles } from '@material-ui/core/styles';
-import { toneColor, toneTint } from '../../shared/theme/toneColors';
-import { formatInvisible, INVISIBLE } from './characters';
+import { toneColor, toneTint } from '../theme/toneColors';
+import { formatInvisible, INVISIBLE } from '../format/characters';
 
 const INVISIBLE_OR_TABS = new RegExp(
   INVISIBLE.source.replace('(', '(\\t+|'),
   'u',
 );
 /** More elements in one line would freeze the page. The rest is still spelled out. */
-const MAX_MARKED_PARTS = 200;
+export const MAX_MARKED_PARTS = 200;
 
 export const useMarkStyles = makeStyles(theme => ({
   mark: {
