@@ -3608,6 +3608,23 @@ components:
         archived: { type: boolean, description: 'True if this data comes from the archive in the database, and not from the cluster.' }
         parameters: { type: array, items: { $ref: '#/components/schemas/Parameter' }, description: 'The values that the attempt runs with, including defaults, with secrets masked. Those that the controller or the environment supplies are omitted. Absent if there are none, and without the permission `agentworkload.artifact.read`.' }
         parametersProblem: { type: string, description: Why `parameters` is absent or lacks the defaults. }
+        outputs:
+          type: object
+          description: "What the Workflow produced: the outputs of its entrypoint, and its global outputs. Absent if there are none, without the permission `agentworkload.artifact.read`, and if a version up to 0.5.0 archived the attempt."
+          required: [parameters, artifacts]
+          properties:
+            parameters: { type: array, items: { $ref: '#/components/schemas/Parameter' }, description: 'The output parameters, with secrets masked. The middle of a very long value is cut out.' }
+            artifacts:
+              type: array
+              description: The output artifacts, without logs.
+              items:
+                type: object
+                required: [name]
+                properties:
+                  name: { type: string, description: The name under which the Workflow outputs the artifact. }
+                  nodeId: { type: string, description: "The Argo node ID of the step that stored it. Absent if the backend can't read the artifact." }
+                  artifact: { type: string, description: "The artifact's name in that step, as `listArtifacts` returns it." }
+        outputsProblem: { type: string, description: Why `outputs` is absent although the Workflow has some. }
         pipelineChanged: { type: boolean, description: "True if the attempt hasn't ended, and its pipeline's steps or fixed parameters have changed since it started. The attempt keeps the earlier version." }
         nodes: { type: array, description: "The attempt's steps and gates, linked by their `children`. Argo's grouping nodes, such as DAGs, are omitted.", items: { $ref: '#/components/schemas/Node' } }
     Artifact:

@@ -4611,6 +4611,22 @@ export interface components {
             parameters?: components["schemas"]["Parameter"][];
             /** @description Why `parameters` is absent or lacks the defaults. */
             parametersProblem?: string;
+            /** @description What the Workflow produced: the outputs of its entrypoint, and its global outputs. Absent if there are none, without the permission `agentworkload.artifact.read`, and if a version up to 0.5.0 archived the attempt. */
+            outputs?: {
+                /** @description The output parameters, with secrets masked. The middle of a very long value is cut out. */
+                parameters: components["schemas"]["Parameter"][];
+                /** @description The output artifacts, without logs. */
+                artifacts: {
+                    /** @description The name under which the Workflow outputs the artifact. */
+                    name: string;
+                    /** @description The Argo node ID of the step that stored it. Absent if the backend can't read the artifact. */
+                    nodeId?: string;
+                    /** @description The artifact's name in that step, as `listArtifacts` returns it. */
+                    artifact?: string;
+                }[];
+            };
+            /** @description Why `outputs` is absent although the Workflow has some. */
+            outputsProblem?: string;
             /** @description True if the attempt hasn't ended, and its pipeline's steps or fixed parameters have changed since it started. The attempt keeps the earlier version. */
             pipelineChanged?: boolean;
             /** @description The attempt's steps and gates, linked by their `children`. Argo's grouping nodes, such as DAGs, are omitted. */

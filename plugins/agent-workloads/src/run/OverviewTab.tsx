@@ -6,6 +6,7 @@ import { Await } from '../shared/components/Await';
 import { AnswerSection } from './AnswerSection';
 import { EmptyState } from '../shared/components/EmptyState';
 import type { AttemptProps } from './AttemptProps';
+import { OutputsSection } from './OutputsSection';
 import { StepsSection } from './steps/StepsSection';
 import { getShownState } from '../shared/theme/tone';
 import { useText } from '../shared/hooks/useText';
@@ -33,6 +34,7 @@ export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
       {record && (isFinalPhase(record.phase) || isRunningActions) && (
         <OutcomeSection workload={record} />
       )}
+      <OutputsSection workload={workload} attempt={attempt} />
       <Await
         query={query}
         errorTitle={t('workload.graph.failed')}

@@ -68,7 +68,12 @@ export const workloadMessages = {
     effect:
       'The requester is now told not to proceed. Actions that already ran aren’t undone.',
   },
-  answer: { title: 'Result', whole: 'Read the full report' },
+  answer: {
+    title: 'Result',
+    whole: 'Read the full report',
+    outputs: 'Outputs',
+    files: 'Show in Artifacts',
+  },
   newest: {
     waitsForYou: 'Attempt {{attempt}} is waiting for your decision',
     waits: 'Attempt {{attempt}} is waiting for a decision',

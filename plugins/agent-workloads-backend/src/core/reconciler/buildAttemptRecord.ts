@@ -77,6 +77,9 @@ export function buildAttemptRecord(
       (previous?.startedAt ? previous.parameters : undefined) ??
       observed.run?.listParameters() ??
       previous?.parameters,
+    outputs: readableRun
+      ? readableRun.readOutputs()
+      : previous?.outputs ?? observed.run?.readOutputs(),
     trace:
       evidence?.trace ??
       (observed.kind.usesConnection

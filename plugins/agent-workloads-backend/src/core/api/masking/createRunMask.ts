@@ -89,5 +89,6 @@ function listValues(attempt: AttemptSnapshot): RunParameter[] {
       ({ inputs }) => inputs?.items ?? [],
     ),
     ...listStepValues(attempt.view.nodes),
+    ...(attempt.outputs?.parameters ?? []),
   ];
 }

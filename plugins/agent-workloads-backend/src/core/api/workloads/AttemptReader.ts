@@ -46,6 +46,7 @@ import {
 } from '../../kube/templates';
 import { getRunScope } from '../../domain/run/scope';
 import { withArchivedGates } from '../../domain/gate/gateWindow';
+import type { RunOutputs } from '../../domain/run/readRunOutputs';
 import type { RunTrace } from '../../domain/run/runTrace';
 import { getRunBucket } from '../../domain/run/getRunBucket';
 import { describeConnectionChange } from '../../domain/run/runKind';
@@ -77,6 +78,8 @@ export interface AttemptSnapshot {
   files: RunFolder | undefined;
   /** What it runs with, unmasked. */
   values(): LastAttempt;
+  /** What it produced, unmasked. */
+  outputs?: RunOutputs;
   /** Set while the attempt runs. */
   hasPipelineChanged?(): boolean;
   /** Set while Argo has the Workflow. The result has the run's values. */
@@ -237,6 +240,7 @@ function buildLiveAttempt(
       trace: run.trace,
     },
     values: () => ({ spec, parameters: run.listParameters() }),
+    outputs: run.readOutputs(),
     ...(!run.ended &&
       !describeConnectionChange({ kind, connection }) && {
         hasPipelineChanged: () =>
@@ -286,6 +290,7 @@ function buildArchivedAttempt(
       spec: record.spec,
       parameters: record.parameters ?? record.trace?.parameters?.items,
     }),
+    outputs: record.outputs,
     gates: () => toGateSnapshots(record.status, seals),
     stopRequest: () => seals.readRequests(record.status).stopRequest,
   };

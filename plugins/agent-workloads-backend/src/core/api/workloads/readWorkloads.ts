@@ -50,6 +50,7 @@ import { limitToConnection } from '../artifacts/limitToConnection';
 import { maskNodeValues, withoutNodeValues } from '../masking/maskValues';
 import {
   getValueAccess,
+  showOutputs,
   showParameterChanges,
   showParameters,
   withMaskedSpec,
@@ -286,7 +287,11 @@ export async function getAttemptView(
     view.nodes = nodes.map(node => maskNodeValues(node, mask));
     view.message &&= mask(view.message);
   }
-  return { ...view, ...(await showParameters(context, snapshot)) };
+  return {
+    ...view,
+    ...(await showParameters(context, snapshot)),
+    ...(await showOutputs(context, snapshot)),
+  };
 }
 
 function findConnection(

@@ -11,7 +11,7 @@ beforeEach(async () => {
 });
 afterEach(() => api.stop());
 
-it('shows defaults masked, and only to those who may read artifacts', async () => {
+it('shows defaults and outputs masked, and only to those who may read artifacts', async () => {
   const value = 'postgres://shop:hunter2hunter2@db/shop';
   const parameters = [
     { name: 'job_id', value: 'job' },
@@ -22,7 +22,10 @@ it('shows defaults masked, and only to those who may read artifacts', async () =
   );
   api.store.put(
     aWorkflow('waiting', {
-      status: { storedWorkflowTemplateSpec: template.spec },
+      status: {
+        storedWorkflowTemplateSpec: template.spec,
+        outputs: { parameters: [{ name: 'database', value }] },
+      },
     }),
   );
   putWaiting(api.store);
@@ -37,6 +40,9 @@ it('shows defaults masked, and only to those who may read artifacts', async () =
   expect((await read('/attempts/1')).parameters).toEqual([
     { name: 'max_pages', value: masked },
   ]);
+  expect((await read('/attempts/1')).outputs.parameters).toEqual([
+    { name: 'database', value: masked },
+  ]);
   expect((await read('')).controls.parameterChanges).toEqual([
     { ...change, default: masked },
   ]);
@@ -46,6 +52,8 @@ it('shows defaults masked, and only to those who may read artifacts', async () =
   await api.forget();
   const hidden = await read('/attempts/1');
   expect(hidden.parameters).toBeUndefined();
+  expect(hidden.outputs).toBeUndefined();
+  expect(hidden.outputsProblem).toContain('agentworkload.artifact.read');
   expect(hidden.parametersProblem).toContain('agentworkload.artifact.read');
   expect((await read('')).controls.parameterChanges).toEqual([change]);
 });

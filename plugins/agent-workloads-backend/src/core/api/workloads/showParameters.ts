@@ -47,11 +47,7 @@ export async function showParameters(
   if (shown.length === 0) return {};
   const access = await getValueAccess(context, attempt).catch(() => undefined);
   if (!access?.isPermitted)
-    return {
-      parametersProblem: access
-        ? `To see the values, you need the permission ${agentWorkloadArtifactReadPermission.name}.`
-        : "The values can't be shown right now. Try again in a moment.",
-    };
+    return { parametersProblem: describeHiddenValues(access) };
   return {
     parameters: shown.map(parameter => ({
       name: parameter.name,
@@ -65,6 +61,29 @@ export async function showParameters(
         : 'Defaults are added when an attempt starts.',
     }),
   };
+}
+
+/** What an attempt produced. It is protected like its parameters. */
+export async function showOutputs(
+  context: CallContext,
+  attempt: AttemptSnapshot,
+): Promise<Pick<AttemptView, 'outputs' | 'outputsProblem'>> {
+  const { outputs } = attempt;
+  if (!outputs) return {};
+  const access = await getValueAccess(context, attempt).catch(() => undefined);
+  if (!access?.isPermitted)
+    return { outputsProblem: describeHiddenValues(access) };
+  const parameters = outputs.parameters.map(item => ({
+    name: item.name,
+    value: showValue(item, access.mask),
+  }));
+  return { outputs: { parameters, artifacts: outputs.artifacts } };
+}
+
+function describeHiddenValues(access: object | undefined): string {
+  return access
+    ? `To see the values, you need the permission ${agentWorkloadArtifactReadPermission.name}.`
+    : "The values can't be shown right now. Try again in a moment.";
 }
 
 /** Where the pipeline differs from the last attempt. Callers who can't see values still get the names. */

@@ -60,7 +60,7 @@ export function locateArtifact(
   };
 }
 
-function readLocation(
+export function readLocation(
   owner: Readonly<Record<string, unknown>> | undefined,
 ): ArtifactLocation | undefined {
   const store = Object.keys(STORES).find(field => owner?.[field]);

@@ -37,6 +37,7 @@ import { listRunArtifacts } from './listRunArtifacts';
 import { planWorkflowSteps } from './planWorkflowSteps';
 import { listDeclaredParameters, type RunTrace, traceRun } from './runTrace';
 import { listRunParameters, type RunParameter } from './runParameters';
+import { readRunOutputs, type RunOutputs } from './readRunOutputs';
 import { addStepTitles } from './addStepTitles';
 import { isFromOlderRelease, type RunKind } from './runKind';
 
@@ -92,6 +93,7 @@ export interface Run {
   /** The values of a gate, its groups and the run, innermost first. Empty for an unknown node. */
   listGateScopes(nodeId: string): GateScope[];
   listParameters(): RunParameter[] | undefined;
+  readOutputs(): RunOutputs | undefined;
   listPodsWithOutput(artifact: string): PodOutput[];
   /** Set if the run is a request, whose files the backend stores. */
   request?: RequestKey;
@@ -218,6 +220,7 @@ export function readWorkflow(
     listGateScopes: id => toNodes([{ id }]).flatMap(readScopes),
     listParameters: () =>
       request ? [] : listRunParameters(workflow, template, nodes),
+    readOutputs: () => readRunOutputs(workflow, nodes, artifacts.readable),
     listPodsWithOutput: name =>
       kind.hasProposals
         ? listPodsWithOutput(workflow, nodes, { name, prefix: context.prefix })

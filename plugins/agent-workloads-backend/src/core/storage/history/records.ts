@@ -8,6 +8,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { RunArtifact } from '../../domain/run/RunArtifact';
 import type { Phase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { RunOutputs } from '../../domain/run/readRunOutputs';
 import type { RunParameter } from '../../domain/run/runParameters';
 import type { RunTrace } from '../../domain/run/runTrace';
 
@@ -63,6 +64,8 @@ export interface AttemptRecord extends AttemptKey {
   trace?: RunTrace;
   /** The values that the attempt started with, including defaults. Absent in old rows. */
   parameters?: RunParameter[];
+  /** Absent if there are none, and in old rows. */
+  outputs?: RunOutputs;
 }
 
 /**
