@@ -18,7 +18,7 @@ import { getStoredItem } from '../shared/browserStorage';
 import { useUserEntityRef } from '../shared/hooks/usePeople';
 import { useText } from '../shared/hooks/useText';
 import type { InboxRow } from './inboxRows';
-import { ValueFacts } from './ValueFacts';
+import { ValueFacts } from '../list/ValueFacts';
 
 const useStyles = makeStyles(theme => ({
   box: { padding: 0, marginRight: theme.spacing(1.5) },

@@ -13,7 +13,7 @@ import { useText } from '../shared/hooks/useText';
 import { useActiveStops } from '../stop/useStops';
 import type { ChosenGate } from './approvable';
 import { useCurrentGates, useWaitingNodes } from './useGates';
-import { ValueFacts } from './ValueFacts';
+import { ValueFacts } from '../list/ValueFacts';
 
 /** Shows what rejecting each gate starts, such as a rollback. */
 export const RejectDialog = (props: {

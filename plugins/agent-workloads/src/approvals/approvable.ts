@@ -9,7 +9,7 @@ import { POLICY_ERROR } from '../gate/policyErrors';
 import { type Artifact, hasEvidence } from '../files/artifacts';
 import { stringifyValue } from '../gate/proposal/parameters';
 import { findLastApproval } from '../gate/decision/selection';
-import type { RowValues } from './rowValues';
+import type { RowValues } from '../list/rowValues';
 
 /** More actions, or longer ones, would hide the other gates of a list. */
 const MAX_ACTIONS = 3;

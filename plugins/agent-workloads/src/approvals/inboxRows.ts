@@ -4,7 +4,11 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Artifact } from '../files/artifacts';
 import type { WaitingGate } from '../list/GateChip';
-import { listRowValues, pickRowValues, type RowValues } from './rowValues';
+import {
+  listRowValues,
+  pickRowValues,
+  type RowValues,
+} from '../list/rowValues';
 import type { InboxPage } from './useInbox';
 
 export type InboxRow = {
