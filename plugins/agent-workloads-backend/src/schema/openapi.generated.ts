@@ -2909,7 +2909,39 @@ export const spec = {
           "Attempts"
         ],
         "summary": "List artifacts",
-        "description": "Lists the files that the attempt's steps stored.",
+        "description": "Lists the files that the attempt's steps stored. Each `.tgz` archive is followed by the files in it. A request unpacks archives from the last step backwards, until it has reached 40 archives, 32 MiB or 1,000 files.",
+        "parameters": [
+          {
+            "name": "nodeId",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Lists only the files of the step with this Argo node ID.",
+            "schema": {
+              "type": "string",
+              "maxLength": 253
+            }
+          },
+          {
+            "name": "artifact",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Lists only the files of the output artifacts with this name.",
+            "schema": {
+              "type": "string",
+              "maxLength": 253
+            }
+          },
+          {
+            "name": "unpack",
+            "in": "query",
+            "allowReserved": true,
+            "description": "If false, lists archives without the files in them, which is faster.",
+            "schema": {
+              "type": "boolean",
+              "default": true
+            }
+          }
+        ],
         "responses": {
           "200": {
             "description": "The files that the attempt's steps stored, without their content.",
@@ -3025,7 +3057,7 @@ export const spec = {
             "name": "file",
             "in": "query",
             "allowReserved": true,
-            "description": "The path of a file inside a directory artifact, as in `file` in the list of artifacts.",
+            "description": "The path of a file inside a directory artifact or an archive, as in `file` in the list of artifacts.",
             "schema": {
               "type": "string",
               "maxLength": 512
@@ -12864,7 +12896,27 @@ export const spec = {
           },
           "file": {
             "type": "string",
-            "description": "The file's path within the artifact, if the artifact is a directory."
+            "description": "The file's path within the artifact, if the artifact is a directory or an archive."
+          },
+          "fileName": {
+            "type": "string",
+            "description": "The name to save the file under, such as `revenue.tgz`. Only set if there is no `file`."
+          },
+          "packedIn": {
+            "type": "string",
+            "description": "The `fileName` of the archive that contains this file."
+          },
+          "contents": {
+            "type": "string",
+            "enum": [
+              "listed",
+              "skipped"
+            ],
+            "description": "Only set for an archive. `skipped` means that this request didn't unpack it. List it alone, with `nodeId` and `artifact`, to get its files."
+          },
+          "note": {
+            "type": "string",
+            "description": "Why files of this archive are missing from the list. The archive itself can still be downloaded."
           },
           "contentType": {
             "type": "string",

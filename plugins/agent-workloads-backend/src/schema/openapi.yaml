@@ -828,7 +828,11 @@ paths:
       operationId: listArtifacts
       tags: [Attempts]
       summary: List artifacts
-      description: Lists the files that the attempt's steps stored.
+      description: Lists the files that the attempt's steps stored. Each `.tgz` archive is followed by the files in it. A request unpacks archives from the last step backwards, until it has reached 40 archives, 32 MiB or 1,000 files.
+      parameters:
+        - { name: nodeId, in: query, allowReserved: true, description: Lists only the files of the step with this Argo node ID., schema: { type: string, maxLength: 253 } }
+        - { name: artifact, in: query, allowReserved: true, description: Lists only the files of the output artifacts with this name., schema: { type: string, maxLength: 253 } }
+        - { name: unpack, in: query, allowReserved: true, description: 'If false, lists archives without the files in them, which is faster.', schema: { type: boolean, default: true } }
       responses:
         '200':
           description: "The files that the attempt's steps stored, without their content."
@@ -855,7 +859,7 @@ paths:
       summary: Download an artifact
       description: Streams one file that a step stored. Supports the `Range` header. HTML is served as plain text, so that browsers don't run it.
       parameters:
-        - { name: file, in: query, allowReserved: true, description: 'The path of a file inside a directory artifact, as in `file` in the list of artifacts.', schema: { type: string, maxLength: 512 } }
+        - { name: file, in: query, allowReserved: true, description: 'The path of a file inside a directory artifact or an archive, as in `file` in the list of artifacts.', schema: { type: string, maxLength: 512 } }
         - { name: download, in: query, allowReserved: true, description: 'If true, tells the browser to save the response as a file instead of displaying it.', schema: { type: boolean, default: false } }
       responses:
         '200': { description: The whole content of the file., content: { '*/*': { schema: { type: string, format: binary } } } }
@@ -3635,7 +3639,11 @@ components:
         nodeId: { type: string, description: 'The Argo node ID of the step, which identifies it within its run.' }
         step: { type: string, description: The step's display name in the Argo Workflow. }
         artifact: { type: string, description: The name of the step's output artifact in Argo. }
-        file: { type: string, description: "The file's path within the artifact, if the artifact is a directory." }
+        file: { type: string, description: "The file's path within the artifact, if the artifact is a directory or an archive." }
+        fileName: { type: string, description: 'The name to save the file under, such as `revenue.tgz`. Only set if there is no `file`.' }
+        packedIn: { type: string, description: The `fileName` of the archive that contains this file. }
+        contents: { type: string, enum: [listed, skipped], description: "Only set for an archive. `skipped` means that this request didn't unpack it. List it alone, with `nodeId` and `artifact`, to get its files." }
+        note: { type: string, description: Why files of this archive are missing from the list. The archive itself can still be downloaded. }
         contentType: { type: string, description: "The file's media type, such as `image/png`." }
         view: { type: string, enum: [image, markdown, json, csv, diff, html, text, download], description: Which viewer the UI uses for the file. `download` means that it has no preview. }
         bytes: { type: integer, description: 'The size of the file in bytes, if known.' }

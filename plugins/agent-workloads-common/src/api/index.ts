@@ -345,6 +345,11 @@ export type ScheduleRequest = Schemas['ScheduleRequest'];
 export type ScheduleChange = Schemas['ScheduleChange'];
 /** A file that a step stored. @public */
 export type ArtifactView = Schemas['Artifact'];
+/** Selects which files of an attempt are listed. @public */
+export type ArtifactQuery = Omit<
+  NonNullable<operations['listArtifacts']['parameters']['query']>,
+  'uid'
+>;
 /** Identifies a Kubernetes object in a cluster. @public */
 export type ObjectKey = Schemas['ObjectKey'];
 /**

@@ -924,7 +924,7 @@ export interface paths {
         };
         /**
          * List artifacts
-         * @description Lists the files that the attempt's steps stored.
+         * @description Lists the files that the attempt's steps stored. Each `.tgz` archive is followed by the files in it. A request unpacks archives from the last step backwards, until it has reached 40 archives, 32 MiB or 1,000 files.
          */
         get: operations["listArtifacts"];
         put?: never;
@@ -4640,8 +4640,19 @@ export interface components {
             step: string;
             /** @description The name of the step's output artifact in Argo. */
             artifact: string;
-            /** @description The file's path within the artifact, if the artifact is a directory. */
+            /** @description The file's path within the artifact, if the artifact is a directory or an archive. */
             file?: string;
+            /** @description The name to save the file under, such as `revenue.tgz`. Only set if there is no `file`. */
+            fileName?: string;
+            /** @description The `fileName` of the archive that contains this file. */
+            packedIn?: string;
+            /**
+             * @description Only set for an archive. `skipped` means that this request didn't unpack it. List it alone, with `nodeId` and `artifact`, to get its files.
+             * @enum {string}
+             */
+            contents?: "listed" | "skipped";
+            /** @description Why files of this archive are missing from the list. The archive itself can still be downloaded. */
+            note?: string;
             /** @description The file's media type, such as `image/png`. */
             contentType: string;
             /**
@@ -6076,6 +6087,12 @@ export interface operations {
             query?: {
                 /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
+                /** @description Lists only the files of the step with this Argo node ID. */
+                nodeId?: string;
+                /** @description Lists only the files of the output artifacts with this name. */
+                artifact?: string;
+                /** @description If false, lists archives without the files in them, which is faster. */
+                unpack?: boolean;
             };
             header?: never;
             path: {
@@ -6112,7 +6129,7 @@ export interface operations {
             query?: {
                 /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
-                /** @description The path of a file inside a directory artifact, as in `file` in the list of artifacts. */
+                /** @description The path of a file inside a directory artifact or an archive, as in `file` in the list of artifacts. */
                 file?: string;
                 /** @description If true, tells the browser to save the response as a file instead of displaying it. */
                 download?: boolean;

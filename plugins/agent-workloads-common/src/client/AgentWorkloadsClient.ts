@@ -3,6 +3,7 @@ import type {
   ApprovalReceipt,
   ApprovalRequest,
   AskedApproval,
+  ArtifactQuery,
   ArtifactView,
   AttemptView,
   Batch,
@@ -121,7 +122,7 @@ export interface ArtifactRef {
   nodeId: string;
   /** The name of the step's output artifact in Argo. */
   artifact: string;
-  /** The path of the file inside a directory artifact. Omit it if the artifact is a single file. */
+  /** The path of the file inside a directory artifact or an archive. Omit it for a single file, or the archive itself. */
   file?: string;
 }
 
@@ -538,9 +539,11 @@ export class AgentWorkloadsClient {
   async listArtifacts(
     workload: WorkloadRef,
     attempt: number,
-    options?: RequestOptions,
+    options?: RequestOptions & ArtifactQuery,
   ): Promise<ArtifactView[]> {
-    const input = { path: { ...workload, attempt } };
+    const { nodeId, artifact, unpack } = options ?? {};
+    const query = { nodeId, artifact, unpack };
+    const input = { path: { ...workload, attempt }, query };
     const route =
       '/workloads/{cluster}/{namespace}/{name}/attempts/{attempt}/artifacts';
     return (await this.#json('get', route, input, options)).items;

@@ -2,7 +2,7 @@ import Button from '@material-ui/core/Button';
 import Tooltip from '@material-ui/core/Tooltip';
 import { type Column, DataTable } from '../shared/components/DataTable';
 import { Muted } from '../shared/components/Muted';
-import { type Artifact, getArtifactKey } from './artifacts';
+import { type Artifact, getArtifactKey, getArtifactPath } from './artifacts';
 import { formatBytes, shortenDigest } from '../shared/format/format';
 import { TruncatedText } from '../shared/components/TruncatedText';
 import { DownloadButton } from './DownloadButton';
@@ -14,10 +14,13 @@ type Props = {
   /** By node ID. */
   stepTitles?: ReadonlyMap<string, string>;
   onView(artifact: Artifact): void;
+  /** For an archive whose files aren't listed. */
+  onShowFiles(archive: Artifact): void;
 };
 
 /** All stored files. */
-export const ArtifactTable = ({ artifacts, stepTitles, onView }: Props) => {
+export const ArtifactTable = (props: Props) => {
+  const { artifacts, stepTitles } = props;
   const t = useText();
   const digest: Column<Artifact> = {
     title: t('workload.artifacts.digest'),
@@ -38,15 +41,7 @@ export const ArtifactTable = ({ artifacts, stepTitles, onView }: Props) => {
     {
       title: t('workload.artifacts.file'),
       width: '40%',
-      render: ({ file, artifact, title, problem }) => (
-        <>
-          <TruncatedText text={file ?? artifact} />
-          <Muted small>
-            {title && <TruncatedText text={title} />}
-            {problem}
-          </Muted>
-        </>
-      ),
+      render: artifact => <FileCell artifact={artifact} />,
     },
     {
       title: t('workload.artifacts.step'),
@@ -64,9 +59,7 @@ export const ArtifactTable = ({ artifacts, stepTitles, onView }: Props) => {
     {
       title: t('workload.artifacts.actions'),
       align: 'right',
-      render: artifact => (
-        <Actions artifact={artifact} onView={() => onView(artifact)} />
-      ),
+      render: artifact => <Actions {...props} artifact={artifact} />,
     },
   ];
   return (
@@ -79,11 +72,30 @@ export const ArtifactTable = ({ artifacts, stepTitles, onView }: Props) => {
   );
 };
 
-type RowProps = { artifact: Artifact; onView(): void };
-
-function Actions({ artifact, onView }: RowProps) {
+function FileCell({ artifact }: { artifact: Artifact }) {
   const t = useText();
-  const file = artifact.file ?? artifact.artifact;
+  const { title, packedIn: archive, problem, note } = artifact;
+  return (
+    <>
+      <TruncatedText text={getArtifactPath(artifact)} />
+      <Muted small>
+        {title && <TruncatedText text={title} />}
+        {archive && (
+          <TruncatedText text={t('workload.artifacts.packedIn', { archive })} />
+        )}
+        {problem ?? note}
+      </Muted>
+    </>
+  );
+}
+
+function Actions({
+  artifact,
+  onView,
+  onShowFiles,
+}: Props & { artifact: Artifact }) {
+  const t = useText();
+  const file = getArtifactPath(artifact);
   return (
     <>
       {artifact.view !== 'download' && (
@@ -91,9 +103,19 @@ function Actions({ artifact, onView }: RowProps) {
           size="small"
           color="primary"
           aria-label={t('workload.artifacts.viewNamed', { file })}
-          onClick={onView}
+          onClick={() => onView(artifact)}
         >
           {t('workload.artifacts.view')}
+        </Button>
+      )}
+      {artifact.contents === 'skipped' && (
+        <Button
+          size="small"
+          color="primary"
+          aria-label={t('workload.artifacts.showFilesNamed', { archive: file })}
+          onClick={() => onShowFiles(artifact)}
+        >
+          {t('workload.artifacts.showFiles')}
         </Button>
       )}
       {!artifact.problem && <DownloadButton artifact={artifact} />}

@@ -6,8 +6,9 @@ import { useText } from '../shared/hooks/useText';
 export const DownloadButton = (props: { artifact: Artifact }) => {
   const t = useText();
   const name = getFileName(props.artifact);
-  const { isBusy, download } = useDownload(name, api =>
-    api.readArtifact(props.artifact),
+  const { isBusy, download } = useDownload(
+    props.artifact.fileName ?? name,
+    api => api.readArtifact(props.artifact),
   );
   return (
     <Button

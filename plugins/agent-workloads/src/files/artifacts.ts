@@ -1,5 +1,6 @@
 import type {
   AgentWorkloadsApi,
+  ArtifactQuery,
   ArtifactRef,
   ArtifactView,
   WorkloadRef,
@@ -16,7 +17,7 @@ export async function listArtifacts(
   api: Pick<AgentWorkloadsApi, 'listArtifacts'>,
   { cluster, namespace, name, uid }: WorkloadRef,
   attempt: number,
-  options: { signal: AbortSignal },
+  options: ArtifactQuery & { signal: AbortSignal },
 ): Promise<Artifact[]> {
   const workload = { cluster, namespace, name, uid };
   const files = await api.listArtifacts(workload, attempt, options);
@@ -32,7 +33,13 @@ export function getArtifactKey(
 
 /** An artifact's display name. */
 export function getArtifactTitle(artifact: Artifact): string {
-  return artifact.title ?? artifact.file ?? artifact.artifact;
+  return artifact.title ?? getArtifactPath(artifact);
+}
+
+/** What a list calls a file: its path in a directory or an archive, the name of an archive, or else the artifact's name. */
+export function getArtifactPath(stored: Artifact): string {
+  const { file, contents, fileName, artifact } = stored;
+  return file ?? (contents && fileName) ?? artifact;
 }
 
 /** A short name for small places: without the host, which many artifacts share. */
@@ -55,9 +62,9 @@ export function disambiguateTitles(files: readonly Artifact[]): Artifact[] {
   });
 }
 
-/** File name for downloads. */
+/** The last part of a file's path. */
 export function getFileName(artifact: Artifact): string {
-  const path = artifact.file ?? artifact.artifact;
+  const path = getArtifactPath(artifact);
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
@@ -139,7 +146,10 @@ export function findReport(
   return (
     texts.find(artifact => artifact.artifact === 'report') ??
     texts.find(artifact => getFileName(artifact) === 'report.md') ??
-    texts[texts.length - 1]
+    // A packed directory, such as a checkout, has Markdown files that say nothing about the run.
+    texts
+      .filter(({ packedIn, file }) => !packedIn || !file?.includes('/'))
+      .pop()
   );
 }
 

@@ -1,6 +1,7 @@
 import {
   MAX_BOUND_FILE_BYTES,
   readText,
+  type ArtifactQuery,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLiveQuery, useServerQuery } from '../shared/hooks/useServerQuery';
@@ -13,10 +14,15 @@ import { readImage } from './readImage';
 const MAX_TEXT_BYTES = 2 * 1024 * 1024;
 
 /** The stored files of one attempt, live. */
-export function useArtifacts(workload: WorkloadDetail, attempt: number) {
+export function useArtifacts(
+  workload: WorkloadDetail,
+  attempt: number,
+  query: ArtifactQuery = {},
+) {
   return useLiveQuery(
-    ['artifacts', workload.uid, attempt],
-    (api, options) => listArtifacts(api, workload, attempt, options),
+    ['artifacts', workload.uid, attempt, query],
+    (api, options) =>
+      listArtifacts(api, workload, attempt, { ...options, ...query }),
     {
       isAffectedBy: uid => uid === workload.uid,
       isFinal: hasAllFiles(workload, attempt),

@@ -92,7 +92,8 @@ export const GatePanel = (props: {
   const heading = useRef<HTMLHeadingElement>(null);
   const evidence = useRef<HTMLHeadingElement>(null);
   const attempt = useAttempt(workload, gate.attempt);
-  const artifacts = useArtifacts(workload, gate.attempt);
+  // The same files as in the inbox's preview.
+  const artifacts = useArtifacts(workload, gate.attempt, { unpack: false });
   const dossier = useDossier(workload, gate);
   const facts = dossier.data;
   const actions = useMemo(

@@ -9,6 +9,7 @@ import { Section } from '../shared/components/Section';
 import { useText } from '../shared/hooks/useText';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useWorkloadAtAttempt } from '../shared/hooks/useWorkload';
+import { useShownArchives } from '../files/useShownArchives';
 import { useArtifacts } from '../files/useStoredFile';
 import { OutcomeSection } from '../gate/outcome/OutcomeSection';
 import {
@@ -52,13 +53,14 @@ export const ArtifactsTab = ({ workload, attempt }: AttemptProps) => {
 };
 
 function ArtifactSections(props: AttemptProps & { items: Artifact[] }) {
-  const { items, workload, attempt } = props;
+  const { workload, attempt } = props;
   const t = useText();
   const record = useWorkloadAtAttempt(workload, attempt).data;
   const [viewed, setViewed] = useSearchParam('artifact');
+  const { items, showFiles } = useShownArchives(props.items, viewed);
   const stepTitles = useStepTitles(props);
-  const report = findReport(items);
-  const images = listImages(items);
+  const report = findReport(props.items);
+  const images = listImages(props.items);
   const shown = disambiguateTitles(items).find(
     item => getArtifactKey(item) === viewed,
   );
@@ -85,6 +87,7 @@ function ArtifactSections(props: AttemptProps & { items: Artifact[] }) {
           artifacts={items}
           stepTitles={stepTitles}
           onView={artifact => setViewed(getArtifactKey(artifact))}
+          onShowFiles={showFiles}
         />
       </Section>
       {shown && (

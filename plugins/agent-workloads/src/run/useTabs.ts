@@ -14,7 +14,12 @@ export function useTabs(workload: WorkloadDetail, open: RunTab): RunTab[] {
   const hasArtifacts = useServerQuery(
     ['has artifacts', uid, attempt],
     async (api, options) =>
-      (await listArtifacts(api, workload, attempt, options)).length > 0,
+      (
+        await listArtifacts(api, workload, attempt, {
+          ...options,
+          unpack: false,
+        })
+      ).length > 0,
     // A listing costs requests to the S3 bucket, so it waits until it can't change.
     { enabled: isFinalPhase(phase) },
   ).data;

@@ -2,6 +2,8 @@ import type { UnreadArtifact } from '../../domain/run/RunArtifact';
 
 export const NOT_IN_BUCKET =
   "It isn't in the S3 bucket. The step didn't write it, or it was deleted, for example by Argo's artifact garbage collection.";
+export const CHANGED =
+  "It was changed after the step stored it, so it isn't shown.";
 
 /** Names an artifact that the backend can't show. `runUrl` is the run's page in Argo's UI. */
 export function describeUnreadArtifact(

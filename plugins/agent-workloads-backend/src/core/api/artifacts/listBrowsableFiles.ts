@@ -1,10 +1,9 @@
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { DIGEST_VERSION, type StoredFile } from '../../domain/gate/evidence';
-import { isLogArtifact } from '../../domain/run/stepLog';
 import { readStepFiles } from '../../storage/runFiles/readStepFiles';
 import type { AttemptSnapshot } from '../workloads/AttemptReader';
 import { guessContentType } from './contentTypes';
-import { isInFolder } from '../../domain/run/RunArtifact';
+import { isInFolder, type RunArtifact } from '../../domain/run/RunArtifact';
 
 /** A file that people can look at. */
 export interface BrowsableFile extends StoredFile {
@@ -19,23 +18,18 @@ export const MAX_FILES = 1000;
 export const ILLEGAL_NAME =
   'This file name isn\'t supported. Remove invisible characters, backslashes, ".." and percent signs from it';
 
-/** Lists the files of a step for the UI. Rejects if the store is unavailable. */
+/** Lists the files of one step's artifacts for the UI. Rejects if the store is unavailable. */
 export async function listBrowsableFiles(
   store: ArtifactStore,
   { files }: AttemptSnapshot,
-  nodeId: string,
+  artifacts: readonly RunArtifact[],
   signal: AbortSignal,
 ): Promise<BrowsableFile[]> {
-  const { bucket, prefix = '', artifacts = [] } = files ?? {};
+  const { bucket, prefix = '' } = files ?? {};
   if (!bucket) return [];
   const found = await readStepFiles(store, {
     bucket,
-    artifacts: artifacts.filter(
-      artifact =>
-        artifact.nodeId === nodeId &&
-        !isLogArtifact(artifact) &&
-        isInFolder(artifact, prefix),
-    ),
+    artifacts: artifacts.filter(artifact => isInFolder(artifact, prefix)),
     limit: MAX_FILES,
     version: DIGEST_VERSION,
     signal,

@@ -11,15 +11,17 @@ import { readAll } from '../../storage/artifacts/readAll';
 import { FILE_LIST_ARTIFACT } from '../../storage/runFiles/fileList';
 import { MAX_FILES_PER_ARTIFACT } from '../../storage/runFiles/listNearestFiles';
 import {
-  MAX_PREVIEW_BYTES,
   previewFile,
-  TOO_LARGE,
-  TOO_MANY_FILES,
   type FilePreview,
 } from '../../storage/runFiles/previewFile';
 import type { RunFiles } from '../../storage/runFiles/RunFiles';
+import {
+  describeTooManyFiles,
+  MAX_UNPACKED_BYTES,
+  TOO_LARGE,
+} from '../../storage/runFiles/unpack';
 import type { TextMask } from '../masking/maskValues';
-import { NOT_IN_BUCKET } from './describeUnreadArtifact';
+import { CHANGED, NOT_IN_BUCKET } from './describeUnreadArtifact';
 import { keepBothEnds } from './keepBothEnds';
 import { ILLEGAL_NAME } from './listBrowsableFiles';
 import type { GateContext } from './showGateValues';
@@ -31,7 +33,6 @@ const BUDGET = { reads: 40, bytes: 32 * 1024 * 1024, text: 512 * 1024 };
 const MIN_TEXT_LENGTH = 4096;
 const NO_ROOM =
   'The gate has too many files to show this one. Download it to read it.';
-const CHANGED = "It was changed after the step stored it, so it isn't shown.";
 
 interface Source {
   files: RunFiles;
@@ -63,7 +64,8 @@ export async function previewArtifacts(
         const path = [file.file, preview.file].filter(Boolean).join('/');
         add({ ...fit(preview, source.mask, budget), file: path || undefined });
       }
-    if (own.length > MAX_FILES_PER_ARTIFACT) add({ problem: TOO_MANY_FILES });
+    if (own.length > MAX_FILES_PER_ARTIFACT)
+      add({ problem: describeTooManyFiles(MAX_FILES_PER_ARTIFACT) });
   }
   return shown;
 }
@@ -82,7 +84,7 @@ async function read(
 ): Promise<FilePreview[]> {
   if (!store || bucket === undefined) return [];
   if (!isInFolder(file, prefix)) return [{ problem: ILLEGAL_NAME }];
-  if (file.bytes > MAX_PREVIEW_BYTES) return [{ problem: TOO_LARGE }];
+  if (file.bytes > MAX_UNPACKED_BYTES) return [{ problem: TOO_LARGE }];
   if (budget.reads <= 0 || budget.text <= 0 || file.bytes > budget.bytes)
     return [{ problem: NO_ROOM }];
   budget.reads -= 1;

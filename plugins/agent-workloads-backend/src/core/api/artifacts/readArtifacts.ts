@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { Readable } from 'node:stream';
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
@@ -9,6 +10,7 @@ import {
 import {
   agentWorkloadArtifactReadPermission,
   agentWorkloadReadPermission,
+  type ArtifactQuery,
   type ArtifactView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
@@ -20,7 +22,11 @@ import { toStoredRun } from '../../storage/runFiles/storedRun';
 import type { AttemptSnapshot } from '../workloads/AttemptReader';
 import { loadAttempt } from '../workloads/readWorkloads';
 import { parseRange, type ByteRange } from './byteRange';
-import { getServeOptions, type ServeOptions } from './contentTypes';
+import {
+  getServeOptions,
+  guessContentType,
+  type ServeOptions,
+} from './contentTypes';
 import { readAll } from '../../storage/artifacts/readAll';
 import {
   type BrowsableFile,
@@ -39,6 +45,10 @@ import {
   NOT_IN_BUCKET,
 } from './describeUnreadArtifact';
 import { isLogArtifact } from '../../domain/run/stepLog';
+import { groupBy } from '../../domain/groupBy';
+import { addPackedFiles } from './addPackedFiles';
+import { isArchive, readArchive, type ArchiveContents } from './readArchive';
+import { toArtifactView } from './toArtifactView';
 
 /** Files up to this size are checked before the first byte is sent. */
 const MAX_BUFFERED_BYTES = 8 * 1024 * 1024;
@@ -60,9 +70,11 @@ export interface AttemptRef extends WorkloadRef {
 export interface FileRef extends AttemptRef {
   nodeId: string;
   artifact: string;
-  /** Path inside a directory artifact. */
+  /** Path inside a directory artifact or an archive. */
   file?: string;
 }
+
+type StepArtifact = Pick<FileRef, 'nodeId' | 'artifact'>;
 
 /** A file that is ready to send. */
 export interface OpenFile {
@@ -99,18 +111,23 @@ export function assertCanReadArtifacts(
 export async function listArtifacts(
   context: ReadContext,
   ref: AttemptRef,
+  { unpack = true, ...only }: ArtifactQuery = {},
 ): Promise<ArtifactView[]> {
   const attempt = await getReadableAttempt(context, ref);
   if (!attempt.files) {
     return [];
   }
   const { artifacts, trace, argoUrl } = attempt.files;
+  const isSelected = ({ nodeId, artifact }: StepArtifact) =>
+    nodeId === (only.nodeId ?? nodeId) &&
+    artifact === (only.artifact ?? artifact);
   // The pipelines of environments declare optional artifacts that most runs don't write.
   const unread = (trace?.unreadArtifacts ?? [])
     .filter(
       ({ isLog, reason }) =>
         !isLog && (reason === 'elsewhere' || trace?.isConnected),
     )
+    .filter(isSelected)
     .map(artifact => ({
       ...describeUnreadArtifact(artifact, argoUrl),
       ...NO_CONTENT,
@@ -118,17 +135,17 @@ export async function listArtifacts(
   if (artifacts.length === 0 && (trace?.isConnected || unread.length > 0))
     return unread;
   const store = getStore(context, attempt);
-  const nodeIds = artifacts.map(({ nodeId }) => nodeId);
-  const perStep = await mapLimited(
-    [...new Set(nodeIds)],
-    READ_CONCURRENCY,
-    nodeId => listStep(context, store, attempt, nodeId),
+  const { files: all, cut } = await listStoredFiles(
+    context,
+    store,
+    attempt,
+    only.nodeId,
   );
-  const files = perStep.flat();
+  const files = all.filter(isSelected);
   const listed = new Set(files.map(file => `${file.nodeId}/${file.artifact}`));
-  const cut = new Set(perStep.flatMap(step => step[MAX_FILES]?.nodeId ?? []));
   const missing = artifacts
     .filter(artifact => artifact.isPlain && !isLogArtifact(artifact))
+    .filter(isSelected)
     .filter(
       ({ nodeId, artifact }) =>
         !listed.has(`${nodeId}/${artifact}`) && !cut.has(nodeId),
@@ -140,7 +157,19 @@ export async function listArtifacts(
       problem: NOT_IN_BUCKET,
       ...NO_CONTENT,
     }));
-  return [...files.map(toArtifactView), ...missing, ...unread];
+  const views = unpack
+    ? await addPackedFiles(files, {
+        store,
+        signal: context.signal,
+        readCached: (key, read) =>
+          context.artifactCache.get(
+            `archive ${attempt.workloadUid} ${key}`,
+            toCacheOptions(attempt),
+            read,
+          ),
+      })
+    : files.map(toArtifactView);
+  return [...views, ...missing, ...unread];
 }
 
 /** Rejects with NotFoundError if the step has no such file. */
@@ -151,48 +180,95 @@ export async function openArtifact(
 ): Promise<OpenFile> {
   const attempt = await getReadableAttempt(context, ref);
   const store = getStore(context, attempt);
-  const found = await listStep(context, store, attempt, ref.nodeId);
-  const file = found.find(
-    entry => entry.artifact === ref.artifact && entry.file === ref.file,
-  );
+  const { files } = await listStoredFiles(context, store, attempt, ref.nodeId);
+  const own = files.filter(({ artifact }) => artifact === ref.artifact);
+  const file = own.find(entry => entry.file === ref.file);
   if (!file) {
-    throw new NotFoundError(
-      `The step has no file ${[ref.artifact, ref.file]
-        .filter(Boolean)
-        .join('/')}`,
-    );
+    const archive = own.find(isArchive);
+    if (!archive) throw new NotFoundError(describeMissingFile(ref));
+    const contents = await readArchive(store, archive, context.signal);
+    return openPackedFile(contents, ref, rangeHeader);
   }
   if (file.problem) throw new NotFoundError(file.problem);
   const range = parseRange(rangeHeader, file.bytes);
   return {
     serving: getServeOptions(file.contentType),
-    fileName: getDownloadName(file),
+    fileName: posix.basename(file.file ?? file.key),
     length: file.bytes,
     ...(range && { range }),
     body: await openBody(store, file, range, context.signal),
   };
 }
 
-async function listStep(
+function openPackedFile(
+  { files, problem }: ArchiveContents,
+  ref: FileRef,
+  rangeHeader: string | undefined,
+): OpenFile {
+  const packed = files.find(({ file }) => file === ref.file);
+  if (!packed)
+    throw new NotFoundError(
+      problem
+        ? `${ref.file} can't be read from the archive ${ref.artifact}. ${problem}`
+        : describeMissingFile(ref),
+    );
+  if (packed.problem) throw new NotFoundError(packed.problem);
+  const { file, content } = packed;
+  const range = parseRange(rangeHeader, content.length);
+  return {
+    serving: getServeOptions(guessContentType(file)),
+    fileName: posix.basename(file),
+    length: content.length,
+    ...(range && { range }),
+    body: toBody(content, range),
+  };
+}
+
+function describeMissingFile({ artifact, file }: FileRef): string {
+  return `The step has no file ${[artifact, file].filter(Boolean).join('/')}`;
+}
+
+/** The files of one step, or of all. `cut` has the IDs of the steps that stored more. */
+async function listStoredFiles(
   context: ReadContext,
   store: ArtifactStore,
   attempt: AttemptSnapshot,
-  nodeId: string,
-): Promise<BrowsableFile[]> {
-  // A list is outdated as soon as the Workflow's status names other locations.
-  const locations = attempt.files?.artifacts
-    .filter(artifact => artifact.nodeId === nodeId)
-    .map(artifact => artifact.key);
-  const key = `list ${attempt.workloadUid}/${attempt.view.attempt}/${attempt.view.workflowUid}/${nodeId} ${locations}`;
+  onlyNodeId: string | undefined,
+): Promise<{ files: BrowsableFile[]; cut: Set<string> }> {
   const { artifactCache } = context;
-  const listed = await artifactCache.get(key, toCacheOptions(attempt), () =>
-    listBrowsableFiles(store, attempt, nodeId, AbortSignal.timeout(TIMEOUT_MS)),
+  const steps = groupBy(
+    (attempt.files?.artifacts ?? []).filter(
+      artifact =>
+        artifact.nodeId === (onlyNodeId ?? artifact.nodeId) &&
+        !isLogArtifact(artifact),
+    ),
+    ({ nodeId }) => nodeId,
   );
-  return withBoundDigests(
-    listed,
-    attempt,
-    getRunFiles(context, attempt, artifactCache),
+  const perStep = await mapLimited(
+    [...steps],
+    READ_CONCURRENCY,
+    ([nodeId, artifacts]) => {
+      // A list is outdated as soon as the Workflow's status names other locations.
+      const locations = artifacts.map(artifact => artifact.key);
+      const key = `list ${attempt.workloadUid}/${attempt.view.attempt}/${attempt.view.workflowUid}/${nodeId} ${locations}`;
+      return artifactCache.get(key, toCacheOptions(attempt), () =>
+        listBrowsableFiles(
+          store,
+          attempt,
+          artifacts,
+          AbortSignal.timeout(TIMEOUT_MS),
+        ),
+      );
+    },
   );
+  return {
+    files: await withBoundDigests(
+      perStep.flat(),
+      attempt,
+      getRunFiles(context, attempt, artifactCache),
+    ),
+    cut: new Set(perStep.flatMap(step => step[MAX_FILES]?.nodeId ?? [])),
+  };
 }
 
 /** The files that an attempt's steps stored for the backend. */
@@ -271,8 +347,7 @@ async function openBody(
     if (sha256) assertDigest(bytes, sha256);
     else if (bytes.length !== file.bytes)
       throw new ConflictError('Somebody changed this file. Try again');
-    const part = range ? bytes.subarray(range.first, range.last + 1) : bytes;
-    return Readable.from(part.length > 0 ? [part] : []);
+    return toBody(bytes, range);
   }
   if (range) {
     const header = `bytes=${range.first}-${range.last}`;
@@ -284,6 +359,11 @@ async function openBody(
   body.on('error', error => verified.destroy(error));
   verified.on('close', () => body.destroy());
   return body.pipe(verified);
+}
+
+function toBody(bytes: Buffer, range: ByteRange | undefined): Readable {
+  const part = range ? bytes.subarray(range.first, range.last + 1) : bytes;
+  return Readable.from(part.length > 0 ? [part] : []);
 }
 
 function getStore(
@@ -306,25 +386,4 @@ function toCacheOptions({ view, files }: AttemptSnapshot): {
   return {
     isEnded: view.finishedAt !== undefined && !files?.trace?.isConnected,
   };
-}
-
-function toArtifactView(file: BrowsableFile): ArtifactView {
-  const { nodeId, step, artifact, bytes, sha256, title, problem } = file;
-  const { contentType, view } = getServeOptions(file.contentType);
-  return {
-    nodeId,
-    step,
-    artifact,
-    ...(file.file !== undefined && { file: file.file }),
-    contentType,
-    view,
-    bytes,
-    ...(sha256 && { sha256 }),
-    ...(title && { title }),
-    ...(problem && { problem, view: 'download' }),
-  };
-}
-
-function getDownloadName({ file, key }: BrowsableFile): string {
-  return (file ?? key).split('/').at(-1) ?? 'artifact';
 }

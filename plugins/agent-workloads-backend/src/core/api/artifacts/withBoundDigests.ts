@@ -29,11 +29,14 @@ export async function withBoundDigests(
     const bound = proposal
       ? listBoundFiles(files.run, gate.nodeId, proposal)
       : [];
+    const digests = new Map(
+      bound.reverse().map(({ key, sha256 }) => [key, sha256]),
+    );
     result = result.map(file => {
       // Otherwise somebody could replace both files while an approver reads, and put them back afterwards.
       if (!proposal && gate.state === 'Waiting' && isInFolder(file))
         return { ...file, problem: PROPOSAL_CHANGED };
-      const { sha256 } = bound.find(({ key }) => key === file.key) ?? {};
+      const sha256 = digests.get(file.key);
       return sha256 ? { ...file, sha256 } : file;
     });
   }

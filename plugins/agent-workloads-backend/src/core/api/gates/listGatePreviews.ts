@@ -58,7 +58,8 @@ async function readPreview(
   }
   if (connection || gates.length === 0) return preview;
   try {
-    return { ...preview, artifacts: await listArtifacts(context, ref) };
+    const artifacts = await listArtifacts(context, ref, { unpack: false });
+    return { ...preview, artifacts };
   } catch (error) {
     return { ...preview, problem: getErrorMessage(error) };
   }

@@ -1,5 +1,6 @@
 import type { Request, Router } from 'express';
 import { NotFoundError } from '@backstage/errors';
+import type { ArtifactQuery } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { REQUEST_LOST_MESSAGE } from '../../domain/restore/lostActions';
 import {
   listArtifacts,
@@ -30,7 +31,11 @@ export function addArtifactRoutes(
   router.get(
     `${ATTEMPT_PATH}/artifacts`,
     readFiles(async (req, caller) => ({
-      items: await listArtifacts(as(caller), parseAttemptParams(req)),
+      items: await listArtifacts(
+        as(caller),
+        parseAttemptParams(req),
+        getValidatedQuery<ArtifactQuery>(req),
+      ),
     })),
   );
 

@@ -12,6 +12,8 @@ export interface RunArtifact {
   inPortal?: true;
   /** True in a connected namespace, where names such as `proposal` have no meaning. */
   isPlain?: true;
+  /** True if Argo packed it, although its key doesn't say so. Absent in older records. */
+  isPacked?: true;
 }
 
 /** An artifact that the backend can only name. */
@@ -29,6 +31,10 @@ export function hasRole(
   name: string,
 ): boolean {
   return artifact === name && !isPlain;
+}
+
+export function hasArchiveExtension(key: string): boolean {
+  return /\.(tgz|tar\.gz)$/i.test(key);
 }
 
 /** True if the backend may read the key. Only a connected namespace can allow a whole bucket. */

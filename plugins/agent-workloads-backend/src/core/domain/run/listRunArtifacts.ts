@@ -1,11 +1,12 @@
 import type { Connection } from '../connection/Connection';
-import type { ArgoNode, Workflow } from './argo';
+import type { ArgoArtifact, ArgoNode, Workflow } from './argo';
 import {
   describeKeyProblem,
   findConnectionProblem,
   locateArtifact,
 } from './artifactLocation';
 import {
+  hasArchiveExtension,
   isInFolder,
   type RunArtifact,
   type UnreadArtifact,
@@ -34,6 +35,8 @@ export function listRunArtifacts(
         ...ref,
         key,
         ...(name.endsWith('-logs') && !logs.has(name) && { isOwn: true }),
+        ...(isPacked(output) &&
+          !hasArchiveExtension(key) && { isPacked: true }),
         ...(!kind.hasProposals && {
           key: key.replace(/\/$/, ''),
           isPlain: true,
@@ -59,6 +62,11 @@ export function listRunArtifacts(
         });
     }
   return { readable, unread };
+}
+
+/** Argo packs what a step wrote as a `.tgz`, unless the template says otherwise. Logs have no path. */
+function isPacked({ path, archive }: ArgoArtifact): boolean {
+  return path !== undefined && !archive?.none && !archive?.zip;
 }
 
 /** Names of the artifacts in which Argo stores logs. Only templates with several containers name their own. */

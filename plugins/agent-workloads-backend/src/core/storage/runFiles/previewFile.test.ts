@@ -1,6 +1,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { aTarball } from './__testUtils__/aTarball';
-import { MAX_PREVIEW_BYTES, previewFile } from './previewFile';
+import { previewFile } from './previewFile';
+import { MAX_UNPACKED_BYTES } from './unpack';
 
 const PLAN = 'Größe: 3 to destroy\n';
 
@@ -29,7 +30,7 @@ it('lists each file of an archive', async () => {
 it.each([
   [
     'a bomb',
-    aTarball({ zeros: Buffer.alloc(MAX_PREVIEW_BYTES) }),
+    aTarball({ zeros: Buffer.alloc(MAX_UNPACKED_BYTES) }),
     /larger than 8 MiB/,
   ],
   ['a second layer', gzipSync(aTarball({ plan: PLAN })), /isn't a text/],
