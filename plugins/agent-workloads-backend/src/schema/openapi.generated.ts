@@ -2277,10 +2277,19 @@ export const spec = {
             "name": "q",
             "in": "query",
             "allowReserved": true,
-            "description": "Returns only results whose name or objective contains this text.",
+            "description": "Returns only workloads whose name or objective contains this text, or that have an Argo Workflow or a pod with this name. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title.",
             "schema": {
               "type": "string",
               "maxLength": 200
+            }
+          },
+          {
+            "name": "withParameters",
+            "in": "query",
+            "allowReserved": true,
+            "description": "If true, the workloads of connected namespaces have their `parameters`.",
+            "schema": {
+              "type": "boolean"
             }
           },
           {
@@ -6760,6 +6769,10 @@ export const spec = {
             },
             "description": "The entity refs of the catalog components that depend on the pipeline."
           },
+          "kubernetesId": {
+            "type": "string",
+            "description": "The label `backstage.io/kubernetes-id` that the template gives its Workflows, or else has itself. That component's page offers the pipeline first."
+          },
           "targetParameter": {
             "type": "string",
             "description": "The name of the pipeline parameter that takes the entity ref of the catalog component to work on, such as `component:default/shop`. That component's owner must approve the run. Absent if the pipeline doesn't work on a component."
@@ -7043,6 +7056,13 @@ export const spec = {
           "schedule": {
             "type": "string",
             "description": "The name of the schedule that launched the workload, if any."
+          },
+          "parameters": {
+            "type": "array",
+            "items": {
+              "$ref": "#/components/schemas/Parameter"
+            },
+            "description": "Up to 64 values that the attempt runs with, with secrets masked. Those that are empty, longer than 1,000 characters or read from a ConfigMap are omitted. Only in a list with `withParameters`, in a connected namespace, and with the permission `agentworkload.artifact.read`."
           },
           "connection": {
             "type": "object",

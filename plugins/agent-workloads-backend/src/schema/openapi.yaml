@@ -663,7 +663,8 @@ paths:
         - { name: finishedSince, in: query, allowReserved: true, description: Returns only workloads that have finished since this time., schema: { type: string, format: date-time } }
         - { name: mine, in: query, allowReserved: true, description: 'If true, returns only workloads whose latest attempt the caller started, or that the caller or one of their groups owns.', schema: { type: boolean } }
         - { name: waitingForMe, in: query, allowReserved: true, description: "If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide.", schema: { type: boolean } }
-        - { name: q, in: query, allowReserved: true, description: Returns only results whose name or objective contains this text., schema: { type: string, maxLength: 200 } }
+        - { name: q, in: query, allowReserved: true, description: "Returns only workloads whose name or objective contains this text, or that have an Argo Workflow or a pod with this name. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title.", schema: { type: string, maxLength: 200 } }
+        - { name: withParameters, in: query, allowReserved: true, description: 'If true, the workloads of connected namespaces have their `parameters`.', schema: { type: boolean } }
         - { name: sort, in: query, allowReserved: true, description: The field to sort by. A leading `-` sorts in descending order., schema: { type: string, enum: [created, -created, name, -name, owner, -owner, pipeline, -pipeline, state, -state, deadline, -deadline], default: -created } }
         - { name: cursor, in: query, allowReserved: true, description: The `nextCursor` of the previous page. Omit it to get the first page., schema: { type: string, maxLength: 1024 } }
         - { name: limit, in: query, allowReserved: true, description: The maximum number of items on a page., schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
@@ -1886,6 +1887,7 @@ components:
         owner: { type: string, description: 'The entity ref of the user or group that owns the pipeline, such as `group:default/payments`.' }
         system: { type: string, description: The entity ref of the catalog system that the pipeline belongs to. }
         dependencyOf: { type: array, items: { type: string }, description: The entity refs of the catalog components that depend on the pipeline. }
+        kubernetesId: { type: string, description: "The label `backstage.io/kubernetes-id` that the template gives its Workflows, or else has itself. That component's page offers the pipeline first." }
         targetParameter: { type: string, description: "The name of the pipeline parameter that takes the entity ref of the catalog component to work on, such as `component:default/shop`. That component's owner must approve the run. Absent if the pipeline doesn't work on a component." }
         launchable: { type: boolean, description: True if the pipeline is also offered as a software template in the catalog. }
         connected: { type: boolean, description: "True if the pipeline is a team's existing Argo template in a namespace listed in `agentWorkloads.connectedNamespaces`. Its owner and approvers are then set in app-config, and Backstage gives it no pipeline policy, budget or timeouts. The platform policy can still block approval, but never auto-approves." }
@@ -1956,6 +1958,7 @@ components:
         target: { type: string, description: The ref of the catalog entity that the run works on. }
         batch: { type: string, description: 'The ID of the batch that launched the workload, if any.' }
         schedule: { type: string, description: 'The name of the schedule that launched the workload, if any.' }
+        parameters: { type: array, items: { $ref: '#/components/schemas/Parameter' }, description: 'Up to 64 values that the attempt runs with, with secrets masked. Those that are empty, longer than 1,000 characters or read from a ConfigMap are omitted. Only in a list with `withParameters`, in a connected namespace, and with the permission `agentworkload.artifact.read`.' }
         connection:
           type: object
           description: "Present if the workload runs a team's existing Argo workflow, in a namespace listed in `agentWorkloads.connectedNamespaces`."

@@ -2246,6 +2246,8 @@ export interface components {
             system?: string;
             /** @description The entity refs of the catalog components that depend on the pipeline. */
             dependencyOf?: string[];
+            /** @description The label `backstage.io/kubernetes-id` that the template gives its Workflows, or else has itself. That component's page offers the pipeline first. */
+            kubernetesId?: string;
             /** @description The name of the pipeline parameter that takes the entity ref of the catalog component to work on, such as `component:default/shop`. That component's owner must approve the run. Absent if the pipeline doesn't work on a component. */
             targetParameter?: string;
             /** @description True if the pipeline is also offered as a software template in the catalog. */
@@ -2356,6 +2358,8 @@ export interface components {
             batch?: string;
             /** @description The name of the schedule that launched the workload, if any. */
             schedule?: string;
+            /** @description Up to 64 values that the attempt runs with, with secrets masked. Those that are empty, longer than 1,000 characters or read from a ConfigMap are omitted. Only in a list with `withParameters`, in a connected namespace, and with the permission `agentworkload.artifact.read`. */
+            parameters?: components["schemas"]["Parameter"][];
             /** @description Present if the workload runs a team's existing Argo workflow, in a namespace listed in `agentWorkloads.connectedNamespaces`. */
             connection?: {
                 /** @description The run's page in Argo's UI, if one is configured. */
@@ -5784,8 +5788,10 @@ export interface operations {
                 mine?: boolean;
                 /** @description If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide. */
                 waitingForMe?: boolean;
-                /** @description Returns only results whose name or objective contains this text. */
+                /** @description Returns only workloads whose name or objective contains this text, or that have an Argo Workflow or a pod with this name. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title. */
                 q?: string;
+                /** @description If true, the workloads of connected namespaces have their `parameters`. */
+                withParameters?: boolean;
                 /** @description The field to sort by. A leading `-` sorts in descending order. */
                 sort?: "created" | "-created" | "name" | "-name" | "owner" | "-owner" | "pipeline" | "-pipeline" | "state" | "-state" | "deadline" | "-deadline";
                 /** @description The `nextCursor` of the previous page. Omit it to get the first page. */

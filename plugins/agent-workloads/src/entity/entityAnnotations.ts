@@ -63,10 +63,27 @@ export function isAgentEnvironment(entity: Entity): boolean {
   return ref !== undefined && ref.pipeline === undefined;
 }
 
-/** The query of the launch page. For a pipeline's entity, that pipeline is already chosen. */
-export function toLaunchQuery(entity: Entity): { pipeline?: string } {
+/** As in Backstage's Kubernetes plugin, the ID defaults to the component's name, and an annotation can limit the namespace. */
+export function getKubernetesLabel(
+  entity: Entity,
+): { kubernetesId: string; namespace?: string } | undefined {
+  const { name, annotations = {} } = entity.metadata;
+  const kubernetesId =
+    annotations['backstage.io/kubernetes-id'] || (isComponent(entity) && name);
+  const namespace = annotations['backstage.io/kubernetes-namespace'];
+  return kubernetesId
+    ? { kubernetesId, ...(namespace && { namespace }) }
+    : undefined;
+}
+
+/** The query of the launch page. For a pipeline's entity, that pipeline is already chosen. Others get those with their label first. */
+export function toLaunchQuery(entity: Entity): {
+  pipeline?: string;
+  kubernetesId?: string;
+  namespace?: string;
+} {
   const annotated = getAnnotatedRef(entity);
-  if (!annotated?.pipeline) return {};
+  if (!annotated?.pipeline) return getKubernetesLabel(entity) ?? {};
   const ref = { ...annotated, name: annotated.pipeline };
   const shared = { ...ref, kind: 'ClusterWorkflowTemplate' } as const;
   const isShared = entity.metadata.name === pipelineEntityName(shared);

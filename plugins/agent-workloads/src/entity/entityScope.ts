@@ -5,7 +5,12 @@ import type {
   PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isSameEnvironment } from '../shared/isSameEnvironment';
-import { isComponent, getAnnotatedRef, toEntityRef } from './entityAnnotations';
+import {
+  isComponent,
+  getAnnotatedRef,
+  getKubernetesLabel,
+  toEntityRef,
+} from './entityAnnotations';
 
 /** A query for some of the entity's runs. */
 export type ScopeQuery = Pick<
@@ -79,15 +84,9 @@ export function getScopeQueries(
   ];
 }
 
-/** As in Backstage's Kubernetes plugin, the ID defaults to the component's name, and an annotation can limit the namespace. */
 function getLabelQueries(entity: Entity): ScopeQuery[] {
-  const { name, annotations = {} } = entity.metadata;
-  const kubernetesId =
-    annotations['backstage.io/kubernetes-id'] || (isComponent(entity) && name);
-  const namespace = annotations['backstage.io/kubernetes-namespace'];
-  return kubernetesId
-    ? [{ kubernetesId, ...(namespace && { namespace }) }]
-    : [];
+  const label = getKubernetesLabel(entity);
+  return label ? [label] : [];
 }
 
 function isSameRef(

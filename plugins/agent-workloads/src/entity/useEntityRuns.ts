@@ -47,7 +47,10 @@ async function findRuns(
   const listRuns = (change: ListWorkloadsQuery, queries = scope) =>
     Promise.all(
       queries.map(query =>
-        api.listWorkloads({ ...query, ...change, limit }, { signal }),
+        api.listWorkloads(
+          { ...query, ...change, limit, withParameters: true },
+          { signal },
+        ),
       ),
     );
   // Waiting runs may be older than the newest ones, so ask for both.

@@ -83,7 +83,10 @@ export const LaunchPanel = (props: {
   const classes = useStyles();
   const attempts = useSubmitAttempts<HTMLDivElement>();
   const [params, setParams] = useSearchParams();
-  const { pipelines, chosen } = usePipelineChoices(props.pipelines, schedule);
+  const { pipelines, chosen, suggested, unclearName } = usePipelineChoices(
+    props.pipelines,
+    schedule,
+  );
   const [changed, setChanged] = useState<PipelineView>();
   const isChanged = changed !== undefined && toPipelineKey(changed) === chosen;
   const pipeline = isChanged
@@ -236,6 +239,14 @@ export const LaunchPanel = (props: {
   };
   return (
     <Paper variant="outlined" className={classes.form} ref={attempts.form}>
+      {unclearName && (
+        <Notice severity="warning">
+          {t(
+            `launch.pipeline.${suggested.length > 0 ? 'ambiguous' : 'unknown'}`,
+            { name: unclearName },
+          )}
+        </Notice>
+      )}
       {chosen && !pipeline && (
         <Notice severity="warning">
           {t('launch.pipeline.gone', {
@@ -266,6 +277,7 @@ export const LaunchPanel = (props: {
       )}
       <PipelineSelect
         pipelines={pipelines}
+        suggested={suggested}
         value={pipeline}
         problem={
           attempts.wasSubmitted && !pipeline

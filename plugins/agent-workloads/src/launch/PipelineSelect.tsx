@@ -18,11 +18,13 @@ const useStyles = makeStyles({
 /** A searchable list of pipelines. */
 export const PipelineSelect = (props: {
   pipelines: PipelineView[];
+  /** The first of `pipelines`, which get a heading of their own. */
+  suggested: readonly PipelineView[];
   value?: PipelineView;
   problem?: string;
   onChange(pipeline: PipelineView): void;
 }) => {
-  const { pipelines, value, problem, onChange } = props;
+  const { pipelines, suggested, value, problem, onChange } = props;
   const t = useText();
   const classes = useStyles();
   const id = useId();
@@ -34,6 +36,12 @@ export const PipelineSelect = (props: {
   // All environments come from one template, so their pipelines often differ only in their place.
   const formatLabel = (pipeline: PipelineView) =>
     `${pipeline.title} · ${formatLocation(pipeline)}`;
+  const getGroup = (pipeline: PipelineView) =>
+    t(
+      `launch.pipeline.${
+        suggested.includes(pipeline) ? 'suggested' : 'others'
+      }`,
+    );
   return (
     <Autocomplete
       // The input keeps its first label, although the environment's title can load later.
@@ -44,6 +52,7 @@ export const PipelineSelect = (props: {
       autoHighlight
       value={value ?? null}
       options={pipelines}
+      groupBy={suggested.length > 0 ? getGroup : undefined}
       getOptionLabel={formatLabel}
       filterOptions={(all, { inputValue }) =>
         findPipelines(all, inputValue, formatLocation)

@@ -23,6 +23,12 @@ export const launchMessages = {
     choose: 'Choose a pipeline.',
     failed: 'Couldn’t load pipelines',
     gone: 'The pipeline “{{name}}” no longer exists. Choose another one. Your input is kept.',
+    unknown:
+      'There is no pipeline “{{name}}” that you can see. Choose another one.',
+    ambiguous:
+      'Several pipelines are named “{{name}}”. Choose one. This page’s address then links to exactly that one.',
+    suggested: 'Suggested',
+    others: 'Other pipelines',
     changed:
       'The pipeline has changed since you opened this form. Check the parameters and approval rules, then try again. Your input is kept.',
     empty: 'No pipelines available',

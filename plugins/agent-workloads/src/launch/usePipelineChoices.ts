@@ -7,21 +7,51 @@ import { toPipelineKey } from '../shared/hooks/useLinks';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { isSameEnvironment } from '../shared/isSameEnvironment';
 
-/** The pipelines that the user can launch, and the key of the one in the URL or else of the only one. A schedule stays in its environment. */
+type PipelineChoices = {
+  /** Those that the user can launch, the suggested ones first. */
+  pipelines: PipelineView[];
+  /** The key of the one in the URL, or else of the only suggested one, or else of the only one. */
+  chosen?: string;
+  /** Those with the name in the URL if there are several, or else those with a component's label. */
+  suggested: PipelineView[];
+  /** The name in the URL, unless exactly one pipeline has it. */
+  unclearName?: string;
+};
+
+/** The URL has a pipeline's key or only its name. A schedule stays in its environment. */
 export function usePipelineChoices(
   all: readonly PipelineView[],
   schedule?: EnvironmentRef,
-): { pipelines: PipelineView[]; chosen?: string } {
+): PipelineChoices {
   const [inUrl] = useSearchParam('pipeline');
+  const [kubernetesId] = useSearchParam('kubernetesId');
+  const [namespace] = useSearchParam('namespace');
   const refused = useEnvironments().data?.items.filter(each => !each.mayLaunch);
   const isOffered = (pipeline: PipelineView) =>
     !pipeline.forPrograms &&
     !refused?.some(each => isSameEnvironment(each, pipeline));
-  const pipelines = all.filter(
+  const isNamed = (pipeline: PipelineView) =>
+    inUrl === pipeline.name || inUrl === toPipelineKey(pipeline);
+  const hasLabel = (pipeline: PipelineView) =>
+    Boolean(kubernetesId) &&
+    pipeline.kubernetesId === kubernetesId &&
+    (!namespace || pipeline.namespace === namespace);
+  const offered = all.filter(
     each =>
-      (isOffered(each) || toPipelineKey(each) === inUrl) &&
+      (isOffered(each) || isNamed(each)) &&
       (!schedule || isSameEnvironment(schedule, each)),
   );
-  const [first, second] = pipelines.map(toPipelineKey);
-  return { pipelines, chosen: inUrl ?? (second ? undefined : first) };
+  const named = offered.filter(isNamed);
+  const isUnclear = inUrl && !inUrl.includes('/') && named.length !== 1;
+  const suggested = isUnclear ? named : offered.filter(hasLabel);
+  const pipelines = [...new Set([...suggested, ...offered])];
+  if (isUnclear) return { pipelines, suggested, unclearName: inUrl };
+  const chosen = inUrl
+    ? getOnlyKey(named) ?? inUrl
+    : getOnlyKey(suggested) ?? getOnlyKey(pipelines);
+  return { pipelines, suggested, chosen };
+}
+
+function getOnlyKey([first, second]: PipelineView[]): string | undefined {
+  return first && !second ? toPipelineKey(first) : undefined;
 }

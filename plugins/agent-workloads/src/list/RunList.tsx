@@ -3,11 +3,14 @@ import { DividedList } from '../shared/components/DividedList';
 import { RelativeTime } from '../shared/components/Times';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
+import { findRowValues } from './findRowValues';
+import { formatLauncher } from './formatLauncher';
 import { ListRow } from './ListRow';
 import { type BatchCounts, BatchStates, findBatch } from './BatchStates';
 import { RowFacts } from './RowFacts';
 import { findNeededIds } from './rowIds';
 import { RunState, RunProblem } from './RunState';
+import { ValueFacts } from './ValueFacts';
 
 export const getRunKey = ({ cluster, uid, attempt }: WorkloadSummary): string =>
   `${cluster}/${uid}/${attempt}`;
@@ -25,10 +28,12 @@ export const RunList = ({
   const t = useText();
   const links = useLinks();
   const getId = findNeededIds(runs);
+  const valuesByRun = findRowValues(runs);
   return (
     <DividedList inset={inset} aria-label={t('list.table')}>
       {runs.map(run => {
         const batch = findBatch(run, batches);
+        const values = valuesByRun.get(run);
         return batch ? (
           <ListRow
             key={batch.id}
@@ -45,9 +50,14 @@ export const RunList = ({
             to={links.workload(run)}
             end={<RunState run={run} links={links} />}
           >
+            {values && <ValueFacts values={values} />}
             <RowFacts
               target={run.target}
-              items={[getId(run), <RelativeTime at={run.createdAt} short />]}
+              items={[
+                formatLauncher(t, run),
+                getId(run),
+                <RelativeTime at={run.createdAt} short />,
+              ]}
             />
             <RunProblem run={run} />
           </ListRow>

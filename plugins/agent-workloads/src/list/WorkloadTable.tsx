@@ -14,10 +14,13 @@ import { useText } from '../shared/hooks/useText';
 import { type ListSort, toggleSort } from './listFilters';
 import { RowCheckbox, type Selection } from '../shared/components/RowCheckbox';
 import { type BatchCounts, BatchStates, findBatch } from './BatchStates';
+import { findRowValues } from './findRowValues';
+import { formatLauncher } from './formatLauncher';
 import { RowFacts } from './RowFacts';
 import { findNeededIds } from './rowIds';
 import { RunList, getRunKey } from './RunList';
 import { RunState, RunProblem } from './RunState';
+import { ValueFacts } from './ValueFacts';
 
 /** The server's sort key for each column. */
 const SORT_KEYS = {
@@ -48,6 +51,7 @@ export const WorkloadTable = (props: {
 
   const isSingle = (run: WorkloadSummary) => !findBatch(run, batches);
   const getId = findNeededIds(workloads);
+  const valuesByRun = findRowValues(workloads);
   const heading = (name: keyof typeof SORT_KEYS) => {
     const key = SORT_KEYS[name];
     const title = t(`list.column.${name}`);
@@ -80,6 +84,7 @@ export const WorkloadTable = (props: {
       ...heading('workload'),
       render: run => {
         const batch = findBatch(run, batches);
+        const values = valuesByRun.get(run);
         return batch ? (
           <>
             <TitleLink title={run.objective} to={links.batch(batch.id)} />
@@ -88,10 +93,11 @@ export const WorkloadTable = (props: {
         ) : (
           <>
             <TitleLink title={run.objective} to={links.workload(run)} />
+            {values && <ValueFacts values={values} />}
             <RowFacts
               target={run.target}
               items={[
-                run.external && t('workload.meta.external'),
+                formatLauncher(t, run),
                 run.attempt > 1 &&
                   t('list.attempt', { attempt: String(run.attempt) }),
                 getId(run),
@@ -171,6 +177,7 @@ export const WorkloadTable = (props: {
         t,
         links,
         getId(run),
+        [...(valuesByRun.get(run)?.keys() ?? [])].join(),
         selection?.chosen,
         run.batch && batches,
       ]}

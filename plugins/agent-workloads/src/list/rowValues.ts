@@ -26,12 +26,20 @@ export function listRowValues({
     values.set(name, source || isContradicted ? undefined : value);
   }
   const names = new Set([...inputs, ...around].map(({ name }) => name));
+  return toRowValues(
+    [...names].map(name => ({ name, value: values.get(name) })),
+  );
+}
+
+/** Shortens the values, and leaves out those that say nothing. */
+export function toRowValues(
+  parameters: ReadonlyArray<{ name: string; value?: string }>,
+): RowValues {
   return new Map(
-    [...names]
-      .flatMap(name => {
-        const value = values.get(name);
-        return value && value !== MASK ? [[name, shorten(value)] as const] : [];
-      })
+    parameters
+      .flatMap(({ name, value }) =>
+        value && value !== MASK ? [[name, shorten(value)] as const] : [],
+      )
       .slice(0, MAX_COMPARED),
   );
 }

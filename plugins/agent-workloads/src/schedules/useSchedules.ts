@@ -33,10 +33,11 @@ export function usePagedRuns(
 ) {
   return useLiveQuery(['runs', query, cursor], async (api, options) => {
     const state = [...ACTIVE_STATES];
+    const rows = { ...query, withParameters: true };
     const [current, ended] = await Promise.all([
-      api.listWorkloads({ ...query, state, limit: 100 }, options),
+      api.listWorkloads({ ...rows, state, limit: 100 }, options),
       api.listWorkloads(
-        { ...query, archived: true, cursor, limit: 10 },
+        { ...rows, archived: true, cursor, limit: 10 },
         options,
       ),
     ]);

@@ -38,10 +38,10 @@ export const WorkloadsPage = () => {
   const t = useText();
   const [filters, setFilters] = useListFilters();
   // A search finds single workloads, also those of a batch.
-  const query = useWorkloads(
-    filters,
-    filters.text ? {} : { groupBatches: true },
-  );
+  const query = useWorkloads(filters, {
+    withParameters: true,
+    ...(!filters.text && { groupBatches: true }),
+  });
   const clusters = useClusters().data ?? [];
 
   const counts = useLastValue(query.data?.counts);

@@ -45,6 +45,7 @@ export function buildAttemptRecord(
     target: observed.target?.entityRef ?? previous?.target,
     repository: observed.target?.repository ?? previous?.repository,
     kubernetesId: (observed.run ?? previous)?.kubernetesId,
+    searchTitle: observed.run?.readSearchTitle() ?? previous?.searchTitle,
     batch: metadata.labels?.[LABELS.batch],
     schedule: metadata.labels?.[LABELS.schedule],
     pipeline: { name, kind: kind ?? 'WorkflowTemplate' },

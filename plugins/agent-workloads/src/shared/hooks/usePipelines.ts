@@ -21,7 +21,7 @@ export const useFreshPipelines = () =>
 /** The pipeline with this name, or null if there is none. A namespace's own comes before a cluster-wide one. */
 export function usePipeline(
   ref: PipelineRef,
-  options: { poll?: boolean } = {},
+  options: { enabled?: boolean; poll?: boolean } = {},
 ): ServerQuery<PipelineView | null> {
   const query = usePipelines(options);
   const found = query.data?.items.find(

@@ -48,6 +48,7 @@ import {
 } from '../../kube/templates';
 import type { Connection } from '../../domain/connection/Connection';
 import { isConnectedPipeline } from '../../domain/pipeline/connected/listedTemplates';
+import { readTemplateKubernetesId } from '../../domain/run/kubernetesId';
 import { toConnectedPipelineView } from './toConnectedPipelineView';
 
 const SPEC_FIELD_BY_PARAMETER = new Map<
@@ -129,7 +130,8 @@ function toPipelineViewSafely(
 ): PipelineView {
   const connection = store.connections.get(namespace);
   try {
-    return connection
+    const kubernetesId = readTemplateKubernetesId(template);
+    const view = connection
       ? toConnectedPipelineView(
           connection,
           template,
@@ -137,6 +139,7 @@ function toPipelineViewSafely(
           settings,
         )
       : toPipelineView(store, template, namespace, settings);
+    return { ...view, ...(kubernetesId && { kubernetesId }) };
   } catch (error) {
     const { name } = template.metadata;
     return {

@@ -4,12 +4,14 @@ import {
   type WorkloadState,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { normalizeTargetRef } from '../../domain/target/target';
+import { parseSearch } from '../../domain/workload/parseSearch';
 import { matchesStateFilter } from '../../domain/workload/standing';
 import type {
   HistoryColumn,
   HistoryFilter,
   HistoryQuery,
 } from '../../storage/history/History';
+import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
 import type { Caller } from './CallerResolver';
 import { DEFAULT_SORT } from './queryLiveWorkloads';
 import { DEFAULT_LIMIT } from './paginateRows';
@@ -23,7 +25,7 @@ const ACTIVE_STATES: readonly WorkloadState[] = [
 /** Translates a list query for the archive, and limits it to what the caller may read. */
 export function buildArchiveQuery(
   query: ListWorkloadsQuery,
-  caller: Caller,
+  caller: Caller & { values?: AllowedWorkloads },
 ): HistoryQuery {
   const equals = (
     column: HistoryColumn,
@@ -47,14 +49,17 @@ export function buildArchiveQuery(
     ...(query.createdSince ? [{ createdSince: query.createdSince }] : []),
     ...(query.createdUntil ? [{ createdUntil: query.createdUntil }] : []),
     ...(query.finishedSince ? [{ finishedSince: query.finishedSince }] : []),
-    ...(query.q ? [{ text: query.q }] : []),
     ...(query.mine ? [buildOwnershipFilter(caller)] : []),
     // Archived gates wait for nobody.
     ...(query.waitingForMe === undefined ? [] : [{ anyOf: [] }]),
     ...(caller.readable.filter ? [caller.readable.filter] : []),
   ];
+  const titles = caller.values
+    ? caller.values.filter ?? { allOf: [] }
+    : { anyOf: [] };
   return {
     filter: { allOf },
+    ...(query.q && { search: { ...parseSearch(query.q), titles } }),
     kubernetesId: query.kubernetesId,
     sort: query.sort ?? DEFAULT_SORT,
     cursor: query.cursor,

@@ -7,6 +7,8 @@ import {
 import { getCurrentDeadline } from '../../domain/gate/deadlines';
 import { readKubernetesId } from '../../domain/run/kubernetesId';
 import { listSearchTexts } from '../../domain/workload/listSearchTexts';
+import { parseSearch } from '../../domain/workload/parseSearch';
+import { readSearchTitle } from '../../domain/run/readSearchTitle';
 import { toKubeTimestamp } from '../../domain/time';
 import { isScheduledRunName } from '../../domain/schedule/scheduledNames';
 import { normalizeTargetRef } from '../../domain/target/target';
@@ -56,7 +58,7 @@ export function queryLiveWorkloads(
     failed24h: 0,
     failures24h: 0,
   };
-  const filters = buildRowFilters(query);
+  const filters = buildRowFilters(query, context);
   const matches = ({ source }: WorkloadIndexRow<WorkloadSnapshot>) =>
     filters.every(filter => filter(source));
   const matchingGroups = new Set<WorkloadGroup<WorkloadSnapshot>>();
@@ -172,7 +174,10 @@ function matchesOptional<T>(value: T | undefined, actual: T): boolean {
 type Filter = (seen: WorkloadSnapshot) => boolean;
 
 /** Builds the query's filters on fields that differ within a group. */
-function buildRowFilters(query: ListWorkloadsQuery): Filter[] {
+function buildRowFilters(
+  query: ListWorkloadsQuery,
+  context: ViewContext,
+): Filter[] {
   const { pipeline, schedule, createdSince, createdUntil } = query;
   const { finishedSince, kubernetesId, q } = query;
   const target =
@@ -188,16 +193,33 @@ function buildRowFilters(query: ListWorkloadsQuery): Filter[] {
     createdSince && (({ createdAt }) => createdAt >= createdSince),
     createdUntil && (({ createdAt }) => createdAt <= createdUntil),
     finishedSince && (snapshot => hasEndedSince(snapshot, finishedSince)),
-    q && (snapshot => hasText(snapshot, q)),
+    q && createSearchFilter(q, context),
   ];
   return filters.flatMap(filter => filter || []);
 }
 
-function hasText({ resource, spec }: WorkloadSnapshot, text: string): boolean {
+function createSearchFilter(input: string, { values }: ViewContext): Filter {
+  const { text, workflowNames, attempts } = parseSearch(input);
   const needle = toSearchText(text);
-  return listSearchTexts(resource.name, spec).some(each =>
-    toSearchText(each).includes(needle),
-  );
+  return ({ resource, spec, attempt, workflow }) => {
+    const { workflowRef } = spec.orchestration;
+    const isNamed = workflowRef
+      ? workflowNames.includes(workflowRef.name)
+      : attempts.some(
+          each => each.name === resource.name && each.attempt <= attempt,
+        );
+    return (
+      isNamed ||
+      listSearchTexts(resource.name, spec).some(each =>
+        toSearchText(each).includes(needle),
+      ) ||
+      Boolean(
+        workflow &&
+          readSearchTitle(workflow)?.includes(needle) &&
+          values?.includes(resource),
+      )
+    );
+  };
 }
 
 function isMine(

@@ -33,6 +33,7 @@ import {
 } from './CallerResolver';
 import { collectFilterValues } from './collectFilterValues';
 import type { LaunchedWorkload } from './launchWorkload';
+import { listRowValues } from './listRowValues';
 import { oneDayBefore, queryLiveWorkloads } from './queryLiveWorkloads';
 import type { LiveWorkload, LiveWorkloads } from './LiveWorkloads';
 import { CONTROL_PERMISSIONS, buildRunControls } from './buildRunControls';
@@ -64,26 +65,43 @@ type WorkloadLookup =
 /** The most combinations of cluster, namespace, owner and pipeline that are read for filters. */
 const MAX_FILTER_SCOPES = 5_000;
 
+const VALUE_PERMISSIONS = {
+  ...VIEW_PERMISSIONS,
+  values: agentWorkloadArtifactReadPermission,
+};
+
 /** Returns only what the caller may read. That includes the counts. */
 export async function listWorkloads(
   context: CallContext,
   query: ListWorkloadsQuery,
 ): Promise<WorkloadPage> {
   const { audience, callers, history, liveWorkloads } = context;
-  const view = buildViewContext(
-    context,
-    await callers.resolve(context.credentials, VIEW_PERMISSIONS),
+  const caller: Caller & { values?: AllowedWorkloads } = await callers.resolve(
+    context.credentials,
+    query.q || query.withParameters ? VALUE_PERMISSIONS : VIEW_PERMISSIONS,
   );
-  audience.add(view.caller);
-  const toItems = (items: WorkloadSnapshot[]) =>
-    items.map(snapshot => toWorkloadSummary(snapshot, view));
+  const view = { ...buildViewContext(context, caller), values: caller.values };
+  audience.add(caller);
+  const toItems = async (
+    rows: WorkloadSnapshot[],
+    records?: AttemptRecord[],
+  ) => {
+    const values =
+      query.withParameters && caller.values
+        ? await listRowValues(context, rows, caller.values, records)
+        : [];
+    return rows.map((snapshot, index) => ({
+      ...toWorkloadSummary(snapshot, view),
+      ...(values[index] && { parameters: values[index] }),
+    }));
+  };
   if (!query.archived) {
     const page = queryLiveWorkloads(liveWorkloads.list, query, view);
-    return { ...page, items: toItems(page.items) };
+    return { ...page, items: await toItems(page.items) };
   }
   const { counts } = queryLiveWorkloads(liveWorkloads.list, {}, view);
   const find = (asked: ListWorkloadsQuery) =>
-    history.list(buildArchiveQuery(asked, view.caller));
+    history.list(buildArchiveQuery(asked, caller));
   const finishedSince = oneDayBefore(view.now);
   const [page, failures] = await Promise.all([
     find(query),
@@ -92,8 +110,9 @@ export async function listWorkloads(
   ]);
   return {
     ...page,
-    items: toItems(
+    items: await toItems(
       page.items.map(record => liveWorkloads.getArchivedSnapshot(record)),
+      page.items,
     ),
     counts: { ...counts, failures24h: failures.total },
   };
@@ -122,11 +141,7 @@ export async function getWorkload(
   { attempt: requestedAttempt, ...ref }: WorkloadRef & { attempt?: number },
 ): Promise<WorkloadDetail> {
   const { audience, callers, history, liveWorkloads } = context;
-  const asked = {
-    ...VIEW_PERMISSIONS,
-    ...CONTROL_PERMISSIONS,
-    values: agentWorkloadArtifactReadPermission,
-  };
+  const asked = { ...VALUE_PERMISSIONS, ...CONTROL_PERMISSIONS };
   const caller = await callers.resolve(context.credentials, asked);
   audience.add(caller);
   const found = await findWorkload(context, ref, caller);

@@ -13,6 +13,7 @@ import { toKubeTimestamp } from '../../domain/time';
 import { findBlockedMessage } from '../../domain/run/blockedStep';
 import { computeStanding } from '../../domain/workload/standing';
 import { toGateViewer, type Caller } from './CallerResolver';
+import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
 import { getViewerPermissions } from '../gates/viewer';
 import type { PipelineTitleLookup } from './collectFilterValues';
 import { toGateView } from './toGateView';
@@ -28,6 +29,8 @@ const MAX_OBJECTIVE_LENGTH = 200;
 /** The inputs of a view, besides the workload. */
 export interface ViewContext {
   caller: Caller;
+  /** The workloads whose values the caller may see. Default: none. */
+  values?: AllowedWorkloads;
   now: Date;
   getTitle: PipelineTitleLookup;
   getConnection?(ref: {

@@ -117,6 +117,10 @@ export interface ArgoWorkflowSpec {
   /** For all templates without their own, including gates and groups. */
   retryStrategy?: Record<string, unknown>;
   workflowTemplateRef?: { name: string; clusterScope?: boolean };
+  workflowMetadata?: {
+    labels?: Record<string, string>;
+    [other: string]: unknown;
+  };
   shutdown?: 'Stop' | 'Terminate';
   suspend?: boolean;
   activeDeadlineSeconds?: number;

@@ -38,6 +38,7 @@ import { planWorkflowSteps } from './planWorkflowSteps';
 import { listDeclaredParameters, type RunTrace, traceRun } from './runTrace';
 import { listRunParameters, type RunParameter } from './runParameters';
 import { readRunOutputs, type RunOutputs } from './readRunOutputs';
+import { readSearchTitle } from './readSearchTitle';
 import { addStepTitles } from './addStepTitles';
 import { isFromOlderRelease, type RunKind } from './runKind';
 
@@ -94,6 +95,7 @@ export interface Run {
   listGateScopes(nodeId: string): GateScope[];
   listParameters(): RunParameter[] | undefined;
   readOutputs(): RunOutputs | undefined;
+  readSearchTitle(): string | undefined;
   listPodsWithOutput(artifact: string): PodOutput[];
   /** Set if the run is a request, whose files the backend stores. */
   request?: RequestKey;
@@ -221,6 +223,7 @@ export function readWorkflow(
     listParameters: () =>
       request ? [] : listRunParameters(workflow, template, nodes),
     readOutputs: () => readRunOutputs(workflow, nodes, artifacts.readable),
+    readSearchTitle: () => readSearchTitle(workflow),
     listPodsWithOutput: name =>
       kind.hasProposals
         ? listPodsWithOutput(workflow, nodes, { name, prefix: context.prefix })

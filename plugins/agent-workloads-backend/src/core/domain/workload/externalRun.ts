@@ -29,8 +29,16 @@ export function getExternalWorkloadName({
   name: string;
   uid: string;
 }): string {
-  const stem = name.replaceAll('.', '-').slice(0, MAX_STEM_LENGTH);
-  return `${stem}-${sha256Hex(uid).slice(0, HASH_LENGTH)}`;
+  return `${toStem(name)}-${sha256Hex(uid).slice(0, HASH_LENGTH)}`;
+}
+
+/** The same for any UID, as a pattern for SQL's `like`. */
+export function toExternalNamePattern(workflowName: string): string {
+  return `${toStem(workflowName)}-${'_'.repeat(HASH_LENGTH)}`;
+}
+
+function toStem(workflowName: string): string {
+  return workflowName.replaceAll('.', '-').slice(0, MAX_STEM_LENGTH);
 }
 
 /** True if the Workflow waits for people. If its nodes are unreadable, it may, and its workload says so. */

@@ -11,7 +11,7 @@ import {
   parseSort,
   type SortOrder,
 } from './cursor';
-import { applyFilter } from './filterSql';
+import { applyFilter, applySearch } from './filterSql';
 import type {
   AttemptKey,
   AttemptRecord,
@@ -53,6 +53,7 @@ export interface AttemptRow {
   created_at: string;
   finished_at: string | null;
   search: string;
+  search_title: string | null;
   record: string;
 }
 
@@ -179,6 +180,7 @@ export class DatabaseHistory {
     const sort = parseSort(query.sort);
     const matches = this.#db<AttemptRow>(TABLE).where({ newest: true });
     if (query.filter) applyFilter(matches, query.filter);
+    if (query.search) applySearch(matches, query.search);
     if (query.kubernetesId)
       matches.where({ kubernetes_id: toStorable(query.kubernetesId) });
     const count = await matches.clone().count({ total: '*' }).first();
@@ -398,6 +400,7 @@ function toAttemptRow(record: AttemptRecord): AttemptRow {
     search: toStorable(
       toSearchText(listSearchTexts(record.name, record.spec).join('\n')),
     ),
+    search_title: record.searchTitle ?? null,
     record: JSON.stringify(record),
   };
 }

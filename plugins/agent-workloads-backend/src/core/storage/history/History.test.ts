@@ -4,6 +4,8 @@ import type { WorkloadCondition } from '@agent-workloads/backstage-plugin-agent-
 import type { Knex } from 'knex';
 import { DatabaseHistory } from './DatabaseHistory';
 import type { AttemptRecord, History, HistoryFilter } from './History';
+import { getExternalWorkloadName } from '../../domain/workload/externalRun';
+import { parseSearch } from '../../domain/workload/parseSearch';
 
 const aRecord = (overrides: Partial<AttemptRecord> = {}): AttemptRecord => ({
   cluster: 'embedded',
@@ -384,6 +386,29 @@ function describeHistory(open: () => Promise<History>) {
       );
     for (const text of ['caf\u00c9', 'CAFE\u0301', 'cafe'])
       expect(await names({ text })).toHaveLength(2);
+  });
+
+  it('finds a run that started elsewhere by a pod, although its own name is shortened', async () => {
+    const workflowRef = { name: `v1.2-${'long-'.repeat(9)}x7k2p`, uid: 'u1' };
+    const { spec } = aRecord();
+    await history.upsert(
+      aRecord({
+        name: getExternalWorkloadName(workflowRef),
+        spec: {
+          ...spec,
+          orchestration: { ...spec.orchestration, workflowRef },
+        },
+      }),
+    );
+    const count = async (text: string) => {
+      const search = { ...parseSearch(text), titles: { anyOf: [] } };
+      return (await history.list({ search, limit: 1 })).total;
+    };
+    const pod = `${workflowRef.name}-deploy-2837461923`;
+    expect(await count(`wf/${workflowRef.name}`)).toBe(1);
+    expect(await count(pod)).toBe(1);
+    expect(await count(pod.replace('x7k2p', 'other'))).toBe(0);
+    expect(await count('a\0')).toBe(0);
   });
 
   it('finds words that stand on two lines', async () => {

@@ -1,6 +1,7 @@
 import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
-import type { HistoryColumn, HistoryFilter } from './records';
+import type { HistoryColumn, HistoryFilter, HistorySearch } from './records';
+import { toExternalNamePattern } from '../../domain/workload/externalRun';
 import { MIN_EPOCH_MINUTE } from '../../domain/schedule/scheduledNames';
 import { isStorable } from './storable';
 
@@ -76,6 +77,38 @@ export function applyFilter(
   else whereOneOf(query, filter.column, filter.values.filter(isStorable));
 }
 
+/** Derives the names of Workflows from columns that every version has written, so that it also finds old rows. */
+export function applySearch(
+  query: Knex.QueryBuilder,
+  { text, attempts, workflowNames, titles }: HistorySearch,
+): void {
+  if (!isStorable(text)) {
+    whereFalse(query);
+    return;
+  }
+  query.andWhere(any => {
+    whereContainsText(any, text);
+    for (const { name, attempt } of attempts)
+      any.orWhereRaw('(name = ? and attempt >= ?)', [name, attempt]);
+    // The search text of a run that started elsewhere ends with its Workflow's name.
+    for (const name of workflowNames)
+      any.orWhereRaw('(name like ? and search like ?)', [
+        toExternalNamePattern(name),
+        `%${name}`,
+      ]);
+    any.orWhere(titled => {
+      titled.whereRaw("search_title like ? escape '\\'", [
+        `%${escapeLike(toSearchText(text))}%`,
+      ]);
+      applyFilter(titled, titles);
+    });
+  });
+}
+
+function escapeLike(text: string): string {
+  return text.replace(/[\\%_]/g, '\\$&');
+}
+
 function whereOneOf(
   query: Knex.QueryBuilder,
   column: HistoryColumn,
@@ -95,7 +128,7 @@ function whereOneOf(
 }
 
 function whereContainsText(query: Knex.QueryBuilder, text: string): void {
-  const escaped = text.toLowerCase().replace(/[\\%_]/g, '\\$&');
+  const escaped = escapeLike(text.toLowerCase());
   // Older versions stored accents and line ends as people wrote them. `_` matches one character.
   const older = escaped.replace(/\s+/g, '_');
   const forms = new Set([

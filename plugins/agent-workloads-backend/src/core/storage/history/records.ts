@@ -11,6 +11,7 @@ import type { Phase } from '@agent-workloads/backstage-plugin-agent-workloads-co
 import type { RunOutputs } from '../../domain/run/readRunOutputs';
 import type { RunParameter } from '../../domain/run/runParameters';
 import type { RunTrace } from '../../domain/run/runTrace';
+import type { Search } from '../../domain/workload/parseSearch';
 
 export interface AttemptKey {
   clusterUid: string;
@@ -33,6 +34,8 @@ export interface AttemptRecord extends AttemptKey {
   repository?: string;
   /** The Workflow's label `backstage.io/kubernetes-id`. Absent in old rows. */
   kubernetesId?: string;
+  /** The Workflow's title in Argo, which can have values. Absent in old rows. */
+  searchTitle?: string;
   /** ID of the batch that launched the workload. */
   batch?: string;
   /** Name of the schedule that launched it. Absent in old rows. */
@@ -119,10 +122,16 @@ export type SortColumn = (typeof SORT_COLUMNS)[number];
 /** A dash in front reverses the order. */
 export type HistorySort = SortColumn | `-${SortColumn}`;
 
+export interface HistorySearch extends Search {
+  /** The runs whose title in Argo may be searched. */
+  titles: HistoryFilter;
+}
+
 export interface HistoryQuery {
   filter?: HistoryFilter;
   /** Not a column of `filter`, because permission rules must not depend on a label. */
   kubernetesId?: string;
+  search?: HistorySearch;
   sort?: HistorySort;
   /** Cursor from the previous page. An invalid one causes an InputError. */
   cursor?: string;

@@ -1,0 +1,80 @@
+import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { listSecretValues } from '../../domain/masking/listSecretValues';
+import { listStepValues } from '../../domain/masking/runSecrets';
+import {
+  listRunParameters,
+  type RunParameter,
+} from '../../domain/run/runParameters';
+import { toText } from '../../domain/run/valueSources';
+import type { AttemptRecord } from '../../storage/history/History';
+import type { CoreServices } from '../../wiring/createCoreServices';
+import { createRunMask } from '../masking/createRunMask';
+import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
+import type { WorkloadSnapshot } from './WorkloadSnapshot';
+
+const MAX_VALUES = 64;
+/** A longer one is a document, which no row can show. */
+const MAX_VALUE_LENGTH = 1000;
+
+type Services = Pick<CoreServices, 'getSecrets' | 'history'>;
+
+/**
+ * The masked parameters of each connected run on a page, in the same order. It reads no files, and the archive at most
+ * once: `history.get` batches its queries. `records` are those of the rows, if they come from the archive.
+ */
+export function listRowValues(
+  { getSecrets, history }: Services,
+  rows: readonly WorkloadSnapshot[],
+  permitted: AllowedWorkloads,
+  records: readonly AttemptRecord[] = [],
+): Promise<Array<WorkloadSummary['parameters']>> {
+  const secretsByPlace = new Map<string, Promise<string[] | undefined>>();
+  const readSecrets = ({ resource }: WorkloadSnapshot) => {
+    const place = `${resource.cluster}/${resource.namespace}`;
+    const secrets =
+      secretsByPlace.get(place) ?? getSecrets(resource).catch(() => undefined);
+    secretsByPlace.set(place, secrets);
+    return secrets;
+  };
+  return Promise.all(
+    rows.map(async (row, index) => {
+      const { kind, resource, clusterUid, uid, attempt } = row;
+      if (!kind.usesConnection || !permitted.includes(resource))
+        return undefined;
+      const record = row.workflow
+        ? undefined
+        : records[index] ??
+          (await history.get({ clusterUid, workloadUid: uid, attempt }));
+      const secrets = await readSecrets(row);
+      return secrets && showValues(row, record, secrets);
+    }),
+  );
+}
+
+function showValues(
+  { spec, workflow }: WorkloadSnapshot,
+  record: AttemptRecord | undefined,
+  secrets: readonly string[],
+): WorkloadSummary['parameters'] {
+  const chosen = Object.entries(spec.orchestration.parameters ?? {}).map(
+    ([name, value]) => ({ name, value }),
+  );
+  const recorded = workflow
+    ? listRunParameters(workflow)
+    : record?.parameters ?? record?.trace?.parameters?.items;
+  const parameters: readonly RunParameter[] = recorded ?? chosen;
+  const mask = createRunMask(
+    secrets,
+    chosen,
+    parameters,
+    workflow ? listSecretValues(workflow) : listStepValues(record?.nodes ?? []),
+    record?.outputs?.parameters ?? [],
+  );
+  return parameters
+    .flatMap(({ name, value, source }) => {
+      const text = source ? undefined : toText(value);
+      return text && text.length <= MAX_VALUE_LENGTH ? { name, text } : [];
+    })
+    .slice(0, MAX_VALUES)
+    .map(({ name, text }) => ({ name, value: mask(text, name) }));
+}

@@ -1,0 +1,21 @@
+import type { ReactNode } from 'react';
+import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { EntityLink } from '../shared/components/EntityLink';
+import type { useText } from '../shared/hooks/useText';
+
+/** Who or what launched a run. Undefined if that is unknown. */
+export function formatLauncher(
+  t: ReturnType<typeof useText>,
+  { external, schedule, requester, attempt }: WorkloadSummary,
+): ReactNode {
+  if (external)
+    return external.creator
+      ? t('list.externalBy', { creator: external.creator })
+      : t('workload.meta.external');
+  if (!requester) return undefined;
+  const person = <EntityLink entityRef={requester} />;
+  // A schedule starts only the first attempt.
+  return t(schedule && attempt === 1 ? 'list.scheduled' : 'list.by', {
+    person,
+  });
+}
