@@ -117,10 +117,14 @@ function withSortedPipelines(path: string, answer: ReturnType<typeof lasting>) {
   };
 }
 
-/** Newer versions also list files that a step's own list leaves out. */
+/** Newer versions also list files that a step's own list leaves out, and say more about each. */
 function withMoreFiles(path: string, answer: ReturnType<typeof lasting>) {
   return path.endsWith('/artifacts')
-    ? { items: expect.arrayContaining(answer.items) }
+    ? {
+        items: expect.arrayContaining(
+          answer.items.map((item: object) => expect.objectContaining(item)),
+        ),
+      }
     : answer;
 }
 

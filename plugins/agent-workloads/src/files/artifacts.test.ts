@@ -23,6 +23,12 @@ describe('findReport', () => {
   it('finds the report among all files', () => {
     expect(findReport(STORED)?.artifact).toBe('report');
   });
+  it('takes no Markdown file of a packed checkout for it', () => {
+    const packed = { ...REPORT, artifact: 'out', packedIn: 'out.tgz' };
+    const summary = { ...packed, file: 'summary.md' };
+    const readme = { ...packed, file: 'src/README.md' };
+    expect(findReport([summary, readme])).toBe(summary);
+  });
   it('finds none before it is written', () => {
     expect(findReport([])).toBeUndefined();
   });

@@ -122,6 +122,50 @@ describe('ArtifactsTab', () => {
     expect(screen.queryByRole('checkbox')).toBeNull();
   });
 
+  describe('with an archive that the list has skipped', () => {
+    const location = { nodeId: 'n', step: 'render', artifact: 'revenue' };
+    const archive = {
+      ...location,
+      fileName: 'revenue.tgz',
+      contentType: 'application/octet-stream',
+      view: 'download',
+    } as const;
+    const csv = {
+      ...location,
+      file: 'revenue.csv',
+      packedIn: 'revenue.tgz',
+      contentType: 'text/plain',
+      view: 'csv',
+    } as const;
+    beforeEach(() => {
+      jest
+        .spyOn(RecordedPortal.prototype, 'listArtifacts')
+        .mockImplementation(async (_workload, _attempt, query) =>
+          query?.artifact === 'revenue'
+            ? [{ ...archive, contents: 'listed' }, csv]
+            : [{ ...archive, contents: 'skipped' }],
+        );
+      jest
+        .spyOn(RecordedPortal.prototype, 'readArtifact')
+        .mockResolvedValue(new Blob(['region,revenue\nemea,804001\n']));
+    });
+
+    it('shows its files on request', async () => {
+      await renderPages(DONE);
+      await userEvent.click(
+        await screen.findByLabelText('Show files in revenue.tgz'),
+      );
+      await userEvent.click(await screen.findByLabelText('View revenue.csv'));
+      expect(await screen.findByText('804001')).toBeInTheDocument();
+      expect(screen.getByLabelText('Download revenue.tgz')).toBeInTheDocument();
+    });
+
+    it('opens a link to one of its files', async () => {
+      await renderPages(`${DONE}?artifact=n/revenue/revenue.csv`);
+      expect(await screen.findByText('804001')).toBeInTheDocument();
+    });
+  });
+
   it('never runs a page that was collected', async () => {
     await renderPages(DONE);
     await userEvent.click(

@@ -204,7 +204,8 @@ it('shows the masked values and files, live and from the archive', async () => {
     ],
     previousSteps: [{ nodeId: NODE_IDS.screenshot }, { nodeId: NODE_IDS.dom }],
   });
-  expect((await get('/attempts/1/artifacts')).body.items).toHaveLength(6);
+  const listed = await get('/attempts/1/artifacts?unpack=false');
+  expect(listed.body.items).toHaveLength(6);
   await archive({ state: 'Bypassed' });
   // Only a waiting gate predicts its exit handler.
   expect((await get(GATE)).body.context).toEqual({

@@ -18,7 +18,8 @@ import {
 import { CHANGED, NOT_IN_BUCKET } from './describeUnreadArtifact';
 import { MAX_FILES, type BrowsableFile } from './listBrowsableFiles';
 
-const NOT_TAR = "It isn't a tar archive. Download it to read it.";
+const NOT_TAR =
+  "It isn't a tar archive that Backstage can unpack. Download it to read it.";
 const SAME_NAMES =
   'Some of its files have the same name, and only the last of each is shown.';
 /** They could make a name look like another one. */

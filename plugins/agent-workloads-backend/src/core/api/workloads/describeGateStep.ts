@@ -1,4 +1,7 @@
-import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  NodeView,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listSuppliedOutputs } from '../../domain/connection/isGateStep';
 import type { Workflow } from '../../domain/run/argo';
 import { formatNodeTitle } from '../../domain/run/formatNodeTitle';
@@ -13,6 +16,11 @@ interface GateStep {
 
 /** Otherwise each list would unpack the nodes of each large run. Cached Workflows are immutable. */
 const stepsByWorkflow = new WeakMap<Workflow, Map<string, GateStep>>();
+/** A loop can have a gate for each item. */
+const stepsByArchive = new WeakMap<
+  readonly NodeView[],
+  Map<string, GateStep>
+>();
 
 /** What only the run knows about a gate. */
 export function describeGateStep(
@@ -21,13 +29,20 @@ export function describeGateStep(
 ): { title?: string; hasQuestions?: true } {
   const step: GateStep | undefined =
     (workflow && indexGateSteps(workflow).get(nodeId)) ??
-    archivedNodes?.find(({ id }) => id === nodeId);
+    (archivedNodes && indexArchivedSteps(archivedNodes).get(nodeId));
   const title =
     step && formatNodeTitle(status.argoWorkflow?.name ?? '', step.name);
   return {
     ...(title && title !== name && { title }),
     ...(step?.hasQuestions && { hasQuestions: true }),
   };
+}
+
+function indexArchivedSteps(nodes: readonly NodeView[]): Map<string, GateStep> {
+  const steps =
+    stepsByArchive.get(nodes) ?? new Map(nodes.map(node => [node.id, node]));
+  stepsByArchive.set(nodes, steps);
+  return steps;
 }
 
 function indexGateSteps(workflow: Workflow): Map<string, GateStep> {

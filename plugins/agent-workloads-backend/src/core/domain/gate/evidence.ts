@@ -19,6 +19,7 @@ import {
   type TracedStep,
 } from '../run/runTrace';
 import { truncate } from '../text';
+import { groupBy } from '../groupBy';
 
 /** The output artifact with an agent's proposal. */
 export const PROPOSAL_ARTIFACT = 'proposal';
@@ -301,11 +302,8 @@ export function listGateProposals(
   nodeId: string,
 ): RunArtifact[] {
   const before = listUpstreamNodes(run, nodeId);
-  const decided = new Set(
-    run.gates
-      .filter(({ id }) => before.has(id))
-      .flatMap(({ id }) => [...listUpstreamNodes(run, id)]),
-  );
+  const earlier = run.gates.map(({ id }) => id).filter(id => before.has(id));
+  const decided = walkUpstream(run.nodes, earlier);
   return run.artifacts.filter(
     artifact =>
       hasRole(artifact, PROPOSAL_ARTIFACT) &&
@@ -321,6 +319,7 @@ export function buildEvidence(
   files: readonly StoredFile[],
   proposal?: ProposalReading,
 ): Evidence {
+  const filesByStep = groupBy(files, stored => stored.nodeId);
   return {
     workflowUid: run.uid,
     nodeId,
@@ -331,10 +330,8 @@ export function buildEvidence(
     artifacts: listUpstreamArtifacts(run, nodeId).map(
       ({ key, nodeId: step, artifact }) => ({
         key,
-        files: files
-          .filter(
-            stored => stored.nodeId === step && stored.artifact === artifact,
-          )
+        files: (filesByStep.get(step) ?? [])
+          .filter(stored => stored.artifact === artifact)
           .map(({ file, bytes, sha256, version }) => ({
             file,
             bytes,

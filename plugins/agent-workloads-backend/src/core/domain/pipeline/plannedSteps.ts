@@ -164,7 +164,7 @@ class Planner {
   }
 
   #expandSteps(rows: readonly ArgoTask[][], inside: StepLocation): Expansion {
-    let whole: Expansion = EMPTY_EXPANSION;
+    const whole: Expansion = { steps: [], entries: [], exits: [] };
     for (const [index, row] of rows.entries()) {
       if (row.length === 0 && !this.#consumeTaskBudget()) break;
       const parts = row.map(task =>
@@ -174,12 +174,9 @@ class Planner {
         }),
       );
       for (const part of parts) connect(whole.exits, part);
-      whole = {
-        steps: [...whole.steps, ...parts.flatMap(part => part.steps)],
-        entries:
-          index === 0 ? parts.flatMap(part => part.entries) : whole.entries,
-        exits: parts.flatMap(part => part.exits),
-      };
+      whole.steps.push(...parts.flatMap(part => part.steps));
+      if (index === 0) whole.entries = parts.flatMap(part => part.entries);
+      whole.exits = parts.flatMap(part => part.exits);
     }
     return whole;
   }
@@ -197,8 +194,10 @@ export function planSteps(
   return planner.expand(task, { path: '', groups: [], callers: [] }).steps;
 }
 
-function connect(before: readonly string[], part: Expansion): void {
+function connect(before: string[], part: Expansion): void {
   const entries = new Set(part.entries);
+  // The steps of a wide row share one list, instead of copying the row before them.
   for (const step of part.steps)
-    if (entries.has(step.path)) step.after.push(...before);
+    if (entries.has(step.path))
+      step.after = step.after.length > 0 ? [...step.after, ...before] : before;
 }

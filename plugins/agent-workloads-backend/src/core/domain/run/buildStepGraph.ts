@@ -11,6 +11,7 @@ import {
   findPodStartProblem,
 } from '../pods/findPodStartProblem';
 import { truncate } from '../text';
+import { groupBy } from '../groupBy';
 
 export interface StepGraphOptions {
   /** Name of the Workflow. Undefined before it exists. */
@@ -38,6 +39,8 @@ class NodeIndex {
   readonly #byName = new Map<string, ArgoNode>();
   readonly #byId: Readonly<Record<string, ArgoNode>>;
   readonly #tries = new Set<string>();
+  /** The leaves within each loop or retried group, by its name. */
+  readonly #items: Map<string | undefined, ArgoNode[]>;
 
   constructor(nodes: Readonly<Record<string, ArgoNode>>) {
     this.#byId = nodes;
@@ -48,6 +51,10 @@ class NodeIndex {
           if (nodes[child]?.name.startsWith(`${node.name}(`))
             this.#tries.add(child);
     }
+    this.#items = groupBy(
+      this.listLeaves(),
+      ({ name }) => /^([^(]*)\(/.exec(name)?.[1],
+    );
   }
 
   findByName(name: string): ArgoNode | undefined {
@@ -73,9 +80,7 @@ class NodeIndex {
     const node = this.#byName.get(name);
     if (!node && !loop) return [];
     if (node && LEAF_NODE_TYPES.has(node.type)) return [node];
-    const items = this.listLeaves().filter(leaf =>
-      leaf.name.startsWith(`${name}(`),
-    );
+    const items = this.#items.get(name) ?? [];
     return items.length === 0 && node?.type === 'TaskGroup' ? [node] : items;
   }
 }
@@ -101,7 +106,7 @@ export function buildStepGraph(options: StepGraphOptions): NodeView[] {
   }
   let remainingEdges = MAX_EDGES;
   for (const step of plan)
-    for (const before of step.after)
+    for (const before of remainingEdges > 0 ? step.after : [])
       for (const view of viewsByPath.get(before) ?? []) {
         const next = (viewsByPath.get(step.path) ?? []).slice(
           0,

@@ -15,6 +15,7 @@ import {
   toScopeValue,
   type ScopeValue,
 } from './valueSources';
+import { findTaskByName } from './findByName';
 
 type Nodes = Readonly<Record<string, ArgoNode>>;
 
@@ -160,9 +161,7 @@ function findCall(
   const suffix = node.name.slice((parent ?? workflow.metadata).name.length);
   const [step = '', name] = (parent && TASK_NAME.exec(suffix)) ?? [];
   const group = parent && locateNode(workflow, nodes, parent).template;
-  const task = (group?.dag?.tasks ?? group?.steps?.flat())?.find(
-    each => each.name === name,
-  );
+  const task = findTaskByName(group, name);
   const caller = parent ? task : spec;
   const [isHook, hook = 'exit'] =
     HOOK_NAME.exec(suffix.slice(step.length)) ?? [];

@@ -1,5 +1,6 @@
 import { isSafeKey } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArgoNode, ArgoTemplate, Workflow } from './argo';
+import { findTemplateByName } from './findByName';
 
 export interface PodOutput {
   node: ArgoNode;
@@ -41,6 +42,6 @@ export function findTemplate(
   const { templates } = status?.storedWorkflowTemplateSpec ?? spec;
   return (
     stored[`${templateScope}/${templateName}`] ??
-    templates?.find(template => template.name === templateName)
+    findTemplateByName(templates, templateName)
   );
 }

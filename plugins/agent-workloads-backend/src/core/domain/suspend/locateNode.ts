@@ -1,5 +1,6 @@
 import type { ArgoNode, ArgoTask, ArgoTemplate, Workflow } from '../run/argo';
 import { getEffectiveSpec } from '../run/effectiveSpec';
+import { findTaskByName, findTemplateByName } from '../run/findByName';
 
 /** A step or task, and the `steps` or `dag` template that has it. */
 export interface Call {
@@ -42,8 +43,7 @@ export function locateNode(
     depth + 1,
   );
   const [, name] = CALL_SUFFIX.exec(node.name.slice(parent.name.length)) ?? [];
-  const tasks = group?.dag?.tasks ?? group?.steps?.flat() ?? [];
-  const task = tasks.find(candidate => candidate.name === name);
+  const task = findTaskByName(group, name);
   return {
     template: task?.inline ? { name: '', ...task.inline } : template,
     calls: task && group && calls && [{ task, group }, ...calls],
@@ -60,7 +60,7 @@ export function findNamedTemplate(
   if (stored) return stored;
   const own = workflow.spec.workflowTemplateRef;
   return scope.startsWith('local/') || (own && scope === toScope(own))
-    ? getEffectiveSpec(workflow).templates?.find(each => each.name === name)
+    ? findTemplateByName(getEffectiveSpec(workflow).templates, name)
     : undefined;
 }
 

@@ -10,6 +10,7 @@ import {
 import { listFiles } from './listFiles';
 import { mapLimited } from './mapLimited';
 import { readFile } from './readFile';
+import { groupBy } from '../../domain/groupBy';
 
 /** No step writes a larger file list. */
 const MAX_BYTES = 1024 * 1024;
@@ -75,9 +76,10 @@ export async function readStepFiles(
         ? signal
         : AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]),
   });
+  const byStep = groupBy(artifacts, ({ nodeId }) => nodeId);
   return [
     ...[...entries].flatMap(([nodeId, list]) =>
-      list.flatMap(entry => toStoredFiles(nodeId, entry, artifacts)),
+      list.flatMap(entry => toStoredFiles(entry, byStep.get(nodeId) ?? [])),
     ),
     ...listed,
   ];
@@ -85,13 +87,10 @@ export async function readStepFiles(
 
 /** Returns an empty list if the step has no such artifact. */
 function toStoredFiles(
-  nodeId: string,
   { artifact: name, ...entry }: ManifestEntry,
   artifacts: readonly RunArtifact[],
 ): StoredFile[] {
-  const stored = artifacts.find(
-    candidate => candidate.nodeId === nodeId && candidate.artifact === name,
-  );
+  const stored = artifacts.find(({ artifact }) => artifact === name);
   if (!stored) return [];
   const { key } = stored;
   return [
