@@ -5593,6 +5593,10 @@ export const spec = {
             "type": "boolean",
             "description": "True if the check found something that needs attention but isn't a failure. `healthy` is then true, and `what` states the finding."
           },
+          "note": {
+            "type": "boolean",
+            "description": "True if the line only informs, and needs no attention. `healthy` is then true."
+          },
           "reason": {
             "type": "string",
             "description": "An explanation of the result, such as why the check failed."
@@ -6753,6 +6757,10 @@ export const spec = {
               "type": "string"
             },
             "description": "The names of the steps at which the pipeline waits for approval."
+          },
+          "gateless": {
+            "type": "boolean",
+            "description": "True if no run of the pipeline can reach a gate. An empty `gates` doesn't prove that, because a step may choose its template at run time."
           },
           "owner": {
             "type": "string",

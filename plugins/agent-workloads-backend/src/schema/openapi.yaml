@@ -1548,6 +1548,7 @@ components:
         healthy: { type: boolean, description: True if the check passed. }
         unchecked: { type: boolean, description: True if the backend could not run the check. `healthy` is then false. }
         warning: { type: boolean, description: "True if the check found something that needs attention but isn't a failure. `healthy` is then true, and `what` states the finding." }
+        note: { type: boolean, description: "True if the line only informs, and needs no attention. `healthy` is then true." }
         reason: { type: string, description: 'An explanation of the result, such as why the check failed.' }
         cure: { type: array, description: Instructions or commands with which an administrator can fix the problem., items: { type: string } }
     Cluster:
@@ -1884,6 +1885,7 @@ components:
         parameters: { type: array, description: The inputs that can be set at launch., items: { $ref: '#/components/schemas/PipelineParameter' } }
         fixedParameters: { type: array, items: { type: string }, description: The names of parameters that can't be set at launch until the pipeline's owner lists them in the annotation `agent-workloads.io/user-parameters`. Absent if the pipeline has that annotation. }
         gates: { type: array, items: { type: string }, description: The names of the steps at which the pipeline waits for approval. }
+        gateless: { type: boolean, description: "True if no run of the pipeline can reach a gate. An empty `gates` doesn't prove that, because a step may choose its template at run time." }
         owner: { type: string, description: 'The entity ref of the user or group that owns the pipeline, such as `group:default/payments`.' }
         system: { type: string, description: The entity ref of the catalog system that the pipeline belongs to. }
         dependencyOf: { type: array, items: { type: string }, description: The entity refs of the catalog components that depend on the pipeline. }

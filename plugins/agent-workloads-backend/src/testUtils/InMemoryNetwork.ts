@@ -25,5 +25,6 @@ export class InMemoryNetwork implements NetworkReader {
   });
   listPolicies = async () => this.policies;
   readApiServerEndpoints = async () => this.apiServer;
+  isEmbedded = async () => false;
   listWorkflowPods = async () => this.pods;
 }

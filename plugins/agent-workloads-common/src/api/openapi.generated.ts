@@ -1805,6 +1805,8 @@ export interface components {
             unchecked?: boolean;
             /** @description True if the check found something that needs attention but isn't a failure. `healthy` is then true, and `what` states the finding. */
             warning?: boolean;
+            /** @description True if the line only informs, and needs no attention. `healthy` is then true. */
+            note?: boolean;
             /** @description An explanation of the result, such as why the check failed. */
             reason?: string;
             /** @description Instructions or commands with which an administrator can fix the problem. */
@@ -2240,6 +2242,8 @@ export interface components {
             fixedParameters?: string[];
             /** @description The names of the steps at which the pipeline waits for approval. */
             gates: string[];
+            /** @description True if no run of the pipeline can reach a gate. An empty `gates` doesn't prove that, because a step may choose its template at run time. */
+            gateless?: boolean;
             /** @description The entity ref of the user or group that owns the pipeline, such as `group:default/payments`. */
             owner?: string;
             /** @description The entity ref of the catalog system that the pipeline belongs to. */

@@ -10,8 +10,13 @@ const useStyles = makeStyles(theme => ({
   command: { marginTop: theme.spacing(1) },
 }));
 
-const getTone = ({ healthy, unchecked, warning }: Omit<SetupLine, 'what'>) => {
-  if (unchecked) return 'idle';
+const getTone = ({
+  healthy,
+  unchecked,
+  warning,
+  note,
+}: Omit<SetupLine, 'what'>) => {
+  if (unchecked || note) return 'idle';
   if (warning) return 'blocked';
   return healthy ? 'ok' : 'failed';
 };

@@ -84,6 +84,14 @@ export class KubeNetworkReader {
     };
   }
 
+  /** True for the cluster of `npm start`, which names itself in its version. */
+  async isEmbedded(): Promise<boolean> {
+    const { gitVersion } = await this.#http.request<{ gitVersion?: string }>({
+      path: '/version',
+    });
+    return gitVersion?.endsWith('-agent-workloads-embedded') === true;
+  }
+
   listWorkflowPods({ namespace, name }: ObjectRef): Promise<WorkflowPod[]> {
     return this.#list(KINDS.pods, namespace, `${WORKFLOW_LABEL}=${name}`);
   }

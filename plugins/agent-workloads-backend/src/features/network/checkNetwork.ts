@@ -1,4 +1,7 @@
-import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  CHANGE_PIPELINE,
+  type SetupLine,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   findIsolationProblem,
   listInternetGaps,
@@ -95,8 +98,24 @@ export function checkNetwork(
   return [...checkApiServer(rules), ...checkIsolation(rules, proof)];
 }
 
-/** For a cluster with `testIsolation: false`, such as the embedded one. */
-export const ISOLATION_UNTESTED = warning(
-  NOT_ISOLATED,
-  'Isolation isn\'t tested on this cluster, and the policy trusts "Allow internet access: No"',
-);
+const ISOLATION_UNTESTED =
+  'Isolation isn\'t tested on this cluster, and the policy trusts "Allow internet access: No"';
+
+/** For a cluster with `testIsolation: false`. That is expected of the embedded one, but matters where agents run commands. */
+export async function describeUntestedIsolation({
+  store,
+  namespace,
+}: EnvironmentNetwork): Promise<SetupLine> {
+  const isExpected =
+    !store.templates.get({ namespace, name: CHANGE_PIPELINE }) &&
+    (await store.network.isEmbedded().catch(() => false));
+  return isExpected
+    ? {
+        what: "The embedded cluster doesn't isolate steps",
+        healthy: true,
+        note: true,
+        reason:
+          'They run as processes on this machine. On a real cluster, the trial run tests their isolation',
+      }
+    : warning(NOT_ISOLATED, ISOLATION_UNTESTED);
+}

@@ -4,9 +4,11 @@ import { readWorkflow } from '../../core/domain/run/readWorkflow';
 import { checkIsolation } from '../../core/reconciler/checkIsolation';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { anEnvironment, aTemplate, aWorkflow, NODE_IDS } from '../../testUtils';
+import { describeUntestedIsolation } from './checkNetwork';
 import { checkNetworkSetup } from './checkNetworkSetup';
 import { createApiServerMonitor } from './createApiServerMonitor';
 import { pruneTrials } from './pruneTrials';
+import { readEnvironmentNetwork } from './readEnvironmentNetwork';
 import { RUN_KINDS } from '../../core/domain/run/runKind';
 
 const STEPS = ['storage', 'listener', 'blocked', 'allowed'];
@@ -305,3 +307,18 @@ it('reports an API server that has moved, and tells the owner once', async () =>
     ],
   ]);
 });
+
+it.each([
+  ['visual-analysis', true, { note: true }],
+  ['visual-analysis', false, { warning: true }],
+  ['change-component', true, { warning: true }],
+])(
+  'says that %s has untested isolation (embedded: %s) with %j',
+  async (name, isEmbedded, kind) => {
+    api.store.put(aTemplate({ metadata: { name } }));
+    api.store.network.isEmbedded = async () => isEmbedded;
+    const network = await readEnvironmentNetwork(api.store, 'demo');
+    const { note, warning } = await describeUntestedIsolation(network);
+    expect({ note, warning }).toEqual(kind);
+  },
+);

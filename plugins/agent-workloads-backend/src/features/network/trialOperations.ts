@@ -14,7 +14,11 @@ import {
   type NamespaceRef,
   type TrialRecord,
 } from '../../core';
-import { checkNetwork, ISOLATION_UNTESTED, warning } from './checkNetwork';
+import {
+  checkNetwork,
+  describeUntestedIsolation,
+  warning,
+} from './checkNetwork';
 import {
   getSharedValues,
   readEnvironmentNetwork,
@@ -49,17 +53,17 @@ function getState(record: TrialRecord | undefined): EnvironmentTrial['state'] {
   return record.checks.every(({ healthy }) => healthy) ? 'Succeeded' : 'Failed';
 }
 
-function toTrialView(
+async function toTrialView(
   context: CallContext,
   environment: EnvironmentNetwork,
   record: TrialRecord | undefined,
-): Omit<EnvironmentTrial, 'mayStart'> {
+): Promise<Omit<EnvironmentTrial, 'mayStart'>> {
   const { store, namespace } = environment;
   const state = getState(record);
   const network =
     getSharedValues(context, store.name).testIsolation === false &&
     !environment.settings.requiresTrial
-      ? [ISOLATION_UNTESTED]
+      ? [await describeUntestedIsolation(environment)]
       : checkNetwork(environment, record?.proof);
   // A trial has tried the store, so it knows better.
   const storeWarning =
@@ -85,7 +89,7 @@ export async function getEnvironmentTrial(
   const { environment, testable } = await openEnvironment(context, ref);
   const record = await refreshTrial(context, environment);
   return {
-    ...toTrialView(context, environment, record),
+    ...(await toTrialView(context, environment, record)),
     mayStart: testable.includes(ref),
   };
 }
@@ -105,5 +109,8 @@ export async function startEnvironmentTrial(
   const previous = await refreshTrial(context, environment);
   const record = await startTrial(context, environment, previous);
   if (record?.running) follower.follow(environment);
-  return { ...toTrialView(context, environment, record), mayStart: true };
+  return {
+    ...(await toTrialView(context, environment, record)),
+    mayStart: true,
+  };
 }
