@@ -12,6 +12,8 @@ export { completePlatformValues } from './environment/platformValues';
 export * from './crd.generated';
 export * from './failedTries';
 export * from './isRepositoryAllowed';
+/** @internal */
+export { isReadableName, isSecretName, isSecretValue } from './isSecretName';
 export * from './keys';
 export * from './launch';
 export * from './manifest';

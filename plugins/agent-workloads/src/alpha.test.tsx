@@ -62,6 +62,7 @@ describe('the plugin in the new frontend system', () => {
       'AgentWorkloadForm',
       'AgentWorkloadNamedList',
       'AgentWorkloadNamespaceName',
+      'AgentWorkloadParameter',
       'AgentWorkloadParameters',
       'AgentWorkloadPipelineName',
       'AgentWorkloadPipelinePicker',

@@ -14,6 +14,7 @@ import {
   form,
   namedList,
   namespaceName,
+  parameter,
   parameters,
   pipelineName,
   pipelinePicker,
@@ -63,6 +64,13 @@ export const AgentWorkloadPipelinePicker = provide(pipelinePicker);
  * @public
  */
 export const AgentWorkloadParameters = provide(parameters);
+/**
+ * A scaffolder field for one text parameter of a pipeline. It warns of hidden
+ * characters, and shows dots if the field's name is that of a secret.
+ *
+ * @public
+ */
+export const AgentWorkloadParameter = provide(parameter);
 /**
  * A scaffolder field for the namespace of a new environment. It checks that the
  * name is valid and available as the user types.

@@ -71,6 +71,12 @@ export const LAUNCH_TEXTS = {
   escalateTo: { title: 'Escalate to', description: '' },
 };
 
+/** What replaces the texts about agents and approvals if a pipeline has no gate. @internal */
+export const GATELESS_TEXTS = {
+  objective: 'What is this run for?',
+  runTitle: 'Defaults to the pipeline’s title.',
+};
+
 /**
  * The English labels of the dropdown options in the form that launches a pipeline, by value. For example, `Hold` is
  * shown as "Keep waiting".

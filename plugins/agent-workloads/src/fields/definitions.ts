@@ -9,6 +9,7 @@ import type { LinkedValues } from './fieldProps';
 import { FoldedForm } from './FoldedForm';
 import { NamedList } from './NamedList';
 import { NamespaceName } from './NamespaceName';
+import { ParameterField } from './ParameterField';
 import { ParametersField } from './ParametersField';
 import { PipelineName } from './PipelineName';
 import { PipelinePicker } from './PipelinePicker';
@@ -115,6 +116,11 @@ export const pipelinePicker = {
     output: z => z.string(),
     uiOptions: linkedFieldOptions('cluster', 'namespace'),
   }),
+};
+export const parameter = {
+  name: 'AgentWorkloadParameter',
+  component: ParameterField,
+  schema: makeFieldSchema({ output: z => z.string() }),
 };
 export const parameters = {
   name: 'AgentWorkloadParameters',

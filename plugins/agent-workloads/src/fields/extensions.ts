@@ -22,6 +22,7 @@ export const formFields = [
   extension('cluster', 'clusterPicker'),
   extension('environment', 'environmentPicker'),
   extension('pipeline', 'pipelinePicker'),
+  extension('parameter', 'parameter'),
   extension('parameters', 'parameters'),
   extension('namespace-name', 'namespaceName'),
   extension('entity', 'entityPicker'),

@@ -3,6 +3,7 @@ import {
   type LaunchField,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { FormField } from './FormField';
+import { ValueField } from './ValueField';
 import { useText } from '../shared/hooks/useText';
 
 const hasTranslation = (
@@ -28,9 +29,19 @@ export const SchemaField = (props: {
   problem?: string;
   /** True if an empty text replaces the default. */
   staysEmpty?: boolean;
+  isSecret?: boolean;
+  /** True if the value is the pipeline's own. */
+  isDefault?: boolean;
   onChange(value: string): void;
 }) => {
-  const { schema, staysEmpty, help = schema.description, ...field } = props;
+  const {
+    schema,
+    staysEmpty,
+    isSecret,
+    isDefault,
+    help = schema.description,
+    ...field
+  } = props;
   const {
     enum: choices,
     default: defaultValue,
@@ -52,15 +63,24 @@ export const SchemaField = (props: {
   // A copy can have a value that the pipeline does not take any more.
   if (value && options && !choices?.includes(value))
     options.push([value, t('launch.form.notAChoice', { value })]);
-  return (
+  const common = {
+    label: schema.title,
+    ...field,
+    placeholder: defaultValue ? empty : undefined,
+    help: [help, defaultValue && value && empty].filter(Boolean).join(' '),
+  };
+  return options ? (
     <FormField
-      label={schema.title}
-      {...field}
-      placeholder={defaultValue ? empty : undefined}
-      help={[help, defaultValue && value && empty].filter(Boolean).join(' ')}
-      options={
-        options && (props.required ? options : [['', empty], ...options])
-      }
+      {...common}
+      options={props.required ? options : [['', empty], ...options]}
+    />
+  ) : (
+    <ValueField
+      {...common}
+      isSecret={isSecret}
+      isDefault={isDefault}
+      // Only the text of a parameter has rows.
+      isProse={uiOptions?.rows === undefined}
       multiline={schema['ui:widget'] === 'textarea'}
       minRows={uiOptions?.rows}
       inputMode={INPUT_MODES[uiOptions?.problem ?? schema.type]}

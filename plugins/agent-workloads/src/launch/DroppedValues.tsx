@@ -1,3 +1,4 @@
+import { maskByName } from '../form/secretValues';
 import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
 import { toHeadline } from '../shared/format/headline';
@@ -21,7 +22,8 @@ export const DroppedValues = ({
         // A template or its link can have a number here.
         <RefText
           text={`${label}: ${
-            toHeadline(String(value)) || t('launch.dropped.empty')
+            toHeadline(maskByName(label, String(value))) ||
+            t('launch.dropped.empty')
           }`}
         />
       ))}

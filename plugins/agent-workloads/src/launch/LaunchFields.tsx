@@ -24,7 +24,10 @@ import { TARGET_OPTIONS } from './targets';
 import { UrlListField } from './UrlListField';
 
 type Props = {
-  pipeline: Pick<PipelineView, 'parameters' | 'targetParameter' | 'connected'>;
+  pipeline: Pick<
+    PipelineView,
+    'parameters' | 'targetParameter' | 'connected' | 'gateless'
+  >;
   form: LaunchForm;
   /** Who can own the run. The first one is the default. */
   owners?: readonly string[];
@@ -76,7 +79,7 @@ export const LaunchFields = (
   const { gates, terms = {}, gateSeconds = 1800 } = pipeline;
   const { fixedParameters: fixed = [] } = pipeline;
   const { task, storage, approval } = launchForm(pipeline);
-  const { targetParameter, connected } = pipeline;
+  const { targetParameter, connected, gateless } = pipeline;
   const editable = ownParameters(pipeline).filter(
     each => each.name !== targetParameter,
   );
@@ -99,21 +102,26 @@ export const LaunchFields = (
     runMinutes: Math.ceil((pipeline.runSeconds ?? 1800) / 60),
   };
   // The terms come from a dry run, so they are defaults only for fields that are empty.
-  const rules = listVisibleFields(approval, form).map(field =>
-    form[field.name]
-      ? field
-      : {
-          ...field,
-          schema: {
-            ...field.schema,
-            default: defaults[field.name]?.toString(),
+  const rules = listVisibleFields(approval, form)
+    // Without a gate, a rule from a link or a copy has no effect, unless it is invalid.
+    .filter(
+      ({ name }) => !gateless || name === 'runMinutes' || getProblem(name),
+    )
+    .map(field =>
+      form[field.name]
+        ? field
+        : {
+            ...field,
+            schema: {
+              ...field.schema,
+              default: defaults[field.name]?.toString(),
+            },
           },
-        },
-  );
+    );
   const advanced = [
     ...listVisibleFields(task, form).filter(isAdvanced),
     ...listVisibleFields(storage, form),
-    ...(targetParameter ? rules : []),
+    ...(targetParameter || gateless ? rules : []),
   ].filter(({ name }) =>
     targetParameter
       ? TARGET_OPTIONS.includes(name)
@@ -156,7 +164,7 @@ export const LaunchFields = (
             />
           </Fold>
         )}
-        {!targetParameter && !connected && (
+        {!targetParameter && !connected && !gateless && (
           <Fold
             title={t('launch.field.approval.title')}
             help={
@@ -222,12 +230,19 @@ function Field(props: Props & { field: VisibleField }) {
   const value = form[name];
   const texts =
     name === 'objective' && props.pipeline.connected ? 'runTitle' : name;
+  const getHelp = () => {
+    if (
+      props.pipeline.gateless &&
+      (texts === 'objective' || texts === 'runTitle')
+    )
+      return t(`launch.gateless.${texts}`);
+    return name === 'objective' && props.pipeline.targetParameter
+      ? t('launch.targets.objective')
+      : t(`launch.field.${texts}.description`);
+  };
   const common = {
     label: t(`launch.field.${texts}.title`),
-    help:
-      name === 'objective' && props.pipeline.targetParameter
-        ? t('launch.targets.objective')
-        : t(`launch.field.${texts}.description`),
+    help: getHelp(),
     problem: getProblem(name),
     required,
     onChange: (next: string | string[]) =>

@@ -114,6 +114,7 @@ export const LaunchPanel = (props: {
   const draft = useLaunchDraft(
     schedule ? `${me} ${schedule.generation}` : me,
     initial,
+    pipeline,
   );
   const { typed, cleared = {}, usesPipelineRules } = draft;
   const hasTarget = Boolean(pipeline?.targetParameter);
@@ -361,7 +362,7 @@ export const LaunchPanel = (props: {
       {launch.error && (
         <ErrorAlert title={formatAction('failed')} error={launch.error} />
       )}
-      {pipeline && (
+      {pipeline && !pipeline.gateless && (
         <div>
           <RefText
             text={

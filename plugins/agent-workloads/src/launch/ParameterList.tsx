@@ -6,6 +6,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { SchemaField } from '../form/SchemaField';
 import { getParameterValue } from '../form/getParameterValue';
+import { isSecretParameter, maskByName } from '../form/secretValues';
 
 const useStyles = makeStyles(theme => ({
   fields: {
@@ -52,6 +53,8 @@ export const ParameterList = (props: {
             isPreselected || (unset !== '' && value === unset);
           const isEmptied = emptied.includes(name) && value === preselected;
           const shownDefault = hidesDefault ? undefined : field.default;
+          const fallback = isEmptied ? preselected : shownDefault;
+          const isSecret = isSecretParameter(parameter);
           return (
             <div
               key={name}
@@ -62,10 +65,15 @@ export const ParameterList = (props: {
               <SchemaField
                 schema={{
                   ...field,
-                  default: isEmptied ? preselected : shownDefault,
+                  default:
+                    fallback && isSecret
+                      ? maskByName(name, fallback)
+                      : fallback,
                 }}
                 required={parameter.required}
                 value={isEmptied ? '' : value}
+                isSecret={isSecret}
+                isDefault={value === field.default}
                 staysEmpty={values[name] === ''}
                 problem={getProblem(name)}
                 onChange={typed => {

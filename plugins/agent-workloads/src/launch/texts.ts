@@ -1,4 +1,5 @@
 import {
+  GATELESS_TEXTS,
   LAUNCH_CHOICES,
   LAUNCH_PROBLEMS,
   LAUNCH_TEXTS,
@@ -63,6 +64,7 @@ export const launchMessages = {
     launchAll: 'Launch all {{total}}',
   },
   field: LAUNCH_TEXTS,
+  gateless: GATELESS_TEXTS,
   choice: LAUNCH_CHOICES,
   setting: {
     approvers: 'Approvers',
@@ -79,7 +81,7 @@ export const launchMessages = {
   form: {
     url: 'URL {{n}}',
     addUrl: 'Add URL',
-    visits: 'The agent visits {{address}}',
+    visits: 'The run visits {{address}}',
     leftOut: 'Skipped, not a URL: {{words}}',
     removeUrl: 'Remove URL {{n}}',
     parameterDefault: 'Default: {{value}}',
@@ -92,6 +94,24 @@ export const launchMessages = {
     manifest: 'YAML',
     pipelineRules: 'Use the pipeline’s rules',
     reset: 'Reset form',
+    show: 'Show {{label}}',
+    hide: 'Hide {{label}}',
+  },
+  hidden: {
+    start: {
+      lineEnd: 'Starts with a line break.',
+      tab: 'Starts with a tab.',
+      space: 'Starts with a space.',
+    },
+    end: {
+      lineEnd: 'Ends with a line break.',
+      tab: 'Ends with a tab.',
+      space: 'Ends with a space.',
+    },
+    invisible_one: 'Contains the invisible character {{names}}.',
+    invisible_other: 'Contains invisible characters, such as {{names}}.',
+    remove: 'Remove',
+    removeFrom: 'Remove hidden characters from {{label}}',
   },
   problem: {
     ...LAUNCH_PROBLEMS,

@@ -4,8 +4,15 @@ import {
   useNavigationType,
   useSearchParams,
 } from 'react-router-dom';
+import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getDefaultTiming, type TimingForm } from '../schedules/timingForm';
 import { newIdempotencyKey } from '../shared/idempotencyKey';
+import {
+  omitSecrets,
+  omitSecretsFromKey,
+  restoreSecrets,
+  type WithoutSecrets,
+} from './draftSecrets';
 import { EMPTY_FORM, type LaunchForm } from './launchForm';
 import { getFormParams } from './initialForm';
 
@@ -13,40 +20,46 @@ type Input = {
   typed: LaunchForm;
   /** Undefined if the workload is launched once. */
   repeat?: TimingForm;
-  /** The parameters that were emptied because the user chose another pipeline. */
+  /** The parameters that were emptied because the user chose another pipeline, or reloaded the page with a secret. */
   cleared?: LaunchForm['parameters'];
   /** The user has given up the approvers of the copied run or the schedule, which have no field. */
   usesPipelineRules?: boolean;
 };
 type StoredDraft = Input & { idempotencyKey: string };
 
+const KEY_PREFIX = 'agent-workloads.launch ';
 /** Part of the key in the browser's store, because another version of the page may have other fields. */
 const FIELDS = Object.keys({ ...EMPTY_FORM, ...getDefaultTiming() }).join();
 
-/** The user's input in the launch form. It survives a reload. A link with values starts a new form. */
+/** The user's input in the launch form. It survives a reload, except for typed secrets. A link with values starts a new form. */
 export function useLaunchDraft(
   user: string,
   start: Input,
+  pipeline: PipelineView | undefined,
 ): StoredDraft & { change(input: Partial<Input>): void; clear(): void } {
   const query = getFormParams(useSearchParams()[0]).toString();
   const isNewForm = useNavigationType() === NavigationType.Push && query !== '';
-  const storageKey = `agent-workloads.launch ${user}?${query}#${FIELDS}`;
-  const [draft, setDraft] = useState<StoredDraft>(
-    () =>
-      (isNewForm ? undefined : read(storageKey)) ?? {
-        ...start,
-        idempotencyKey: newIdempotencyKey(),
-      },
+  const storageKey = omitSecretsFromKey(
+    `${KEY_PREFIX}${user}?${query}#${FIELDS}`,
   );
-  useEffect(() => write(storageKey, draft), [storageKey, draft]);
+  const { parameters } = start.typed;
+  const [draft, setDraft] = useState<StoredDraft>(() => {
+    const stored = isNewForm ? undefined : read(storageKey);
+    return stored
+      ? restoreSecrets(stored, parameters)
+      : { ...start, idempotencyKey: newIdempotencyKey() };
+  });
+  const text = JSON.stringify(omitSecrets(draft, parameters, pipeline));
+  useEffect(() => write(storageKey, text), [storageKey, text]);
+  useEffect(cleanOldDrafts, []);
   // Changed input is a different launch, so it needs a new idempotency key.
   const change = (input: Partial<Input>) =>
     setDraft({ ...draft, ...input, idempotencyKey: newIdempotencyKey() });
-  return { ...draft, change, clear: () => write(storageKey, undefined) };
+  return { ...draft, change, clear: () => write(storageKey, 'null') };
 }
 
 /** Browsers may refuse to store, e.g. in private windows. Then a reload loses the input. */
-function read(storageKey: string): StoredDraft | undefined {
+function read(storageKey: string): WithoutSecrets<StoredDraft> | undefined {
   try {
     return JSON.parse(sessionStorage.getItem(storageKey) ?? '') ?? undefined;
   } catch {
@@ -54,10 +67,27 @@ function read(storageKey: string): StoredDraft | undefined {
   }
 }
 
-function write(storageKey: string, draft: StoredDraft | undefined): void {
+function write(storageKey: string, text: string): void {
   try {
-    sessionStorage.setItem(storageKey, JSON.stringify(draft ?? null));
+    sessionStorage.setItem(storageKey, text);
   } catch {
     // Everything else works without it.
+  }
+}
+
+/** Version 0.5.0 stored secrets too. */
+function cleanOldDrafts(): void {
+  try {
+    for (const key of Object.keys(sessionStorage)) {
+      if (!key.startsWith(KEY_PREFIX)) continue;
+      const draft = read(key);
+      if (draft?.untouched) continue;
+      sessionStorage.removeItem(key);
+      // A link's secret is in the key, so such a draft starts again from its link.
+      if (draft && key === omitSecretsFromKey(key))
+        write(key, JSON.stringify(omitSecrets(draft)));
+    }
+  } catch {
+    // Without storage, there are no drafts.
   }
 }

@@ -46,7 +46,7 @@ export const PipelinePage = () => {
   const isUsable: Record<Tab, boolean> = {
     runs: true,
     schedules: showsSchedules,
-    policy: pipeline !== null && !pipeline?.connected,
+    policy: pipeline !== null && !pipeline?.connected && !pipeline?.gateless,
   };
   const tabs = TABS.filter(each => each === value || isUsable[each]);
   return (

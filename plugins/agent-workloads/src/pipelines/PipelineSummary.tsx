@@ -52,7 +52,9 @@ export function PipelineSummary({ pipeline }: { pipeline: PipelineView }) {
           [t('pipelines.managedBy'), pipeline.managedBy],
           [
             t('pipelines.approval'),
-            pipeline.terms && <Approval {...pipeline} />,
+            pipeline.gateless
+              ? undefined
+              : pipeline.terms && <Approval {...pipeline} />,
           ],
         ]}
       />

@@ -12,9 +12,15 @@ import { Notice } from '../shared/components/Notice';
 import { asError } from '../shared/format/errors';
 import { getShownState } from '../shared/theme/tone';
 import { useControl } from './useControl';
-import { type ControlAction, getEffectText, isSpecChanged } from './controls';
+import {
+  type ControlAction,
+  getEffectText,
+  getShownSpecChanges,
+  isSpecChanged,
+} from './controls';
 import { CompletedActions } from './CompletedActions';
 import { type ChangedInputs, RunInputs } from './RunInputs';
+import { useIsGateless } from '../shared/hooks/useIsGateless';
 import { useText } from '../shared/hooks/useText';
 import { useSubmitAttempts } from '../form/useSubmitAttempts';
 import { YamlSnippet } from '../shared/components/YamlSnippet';
@@ -47,6 +53,7 @@ export const ControlDialog = (props: {
   const t = useText();
   const classes = useStyles();
   const control = useControl();
+  const isGateless = useIsGateless();
   const [outcomes, setOutcomes] = useState<readonly Outcome[]>([]);
   const [inputs, setInputs] = useState<ChangedInputs>({});
   const attempts = useSubmitAttempts<HTMLDivElement>();
@@ -94,7 +101,9 @@ export const ControlDialog = (props: {
   };
   const name = t(`control.${action}`);
   const [only] = runs;
-  const effects = new Set(runs.map(run => getEffectText(run, action)));
+  const effects = new Set(
+    runs.map(run => getEffectText(run, action, isGateless(run))),
+  );
   return (
     <ConfirmDialog
       title={
@@ -126,7 +135,7 @@ export const ControlDialog = (props: {
           {isSpecChanged(displayed) && (
             <div>
               <Notice severity="warning">{t('control.specChanged')}</Notice>
-              <YamlSnippet text={writeYaml(displayed.controls?.specChanges)} />
+              <YamlSnippet text={writeYaml(getShownSpecChanges(displayed))} />
             </div>
           )}
           <CompletedActions workload={displayed} />

@@ -7,6 +7,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import MoreVertIcon from '@material-ui/icons/MoreVert';
 import { Link } from 'react-router-dom';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { useIsGateless } from '../shared/hooks/useIsGateless';
 import { useText } from '../shared/hooks/useText';
 import {
   CONTROL_ACTIONS,
@@ -37,6 +38,7 @@ export const ControlMenu = (props: {
   const [anchor, setAnchor] = useState<HTMLElement>();
   const canStop = useStops().data?.canStop;
   const [isStopping, setStopping] = useState(false);
+  const isGateless = useIsGateless()(workload);
   const close = () => setAnchor(undefined);
   const renderItem = (action: ControlAction) => {
     const refusal = getDisabledReason(workload, action);
@@ -54,7 +56,7 @@ export const ControlMenu = (props: {
       >
         <ListItemText
           primary={t(`control.${action}`)}
-          secondary={refusal ?? t(getEffectText(workload, action))}
+          secondary={refusal ?? t(getEffectText(workload, action, isGateless))}
         />
       </MenuItem>
     );

@@ -26,6 +26,7 @@ import {
   type ParameterChange,
 } from '../gate/context/ParameterChanges';
 import { listDroppedParameters } from '../launch/listDroppedValues';
+import { hasHiddenCharacters } from '../shared/format/hiddenCharacters';
 import { isEqual } from '../shared/isEqual';
 import {
   askForNewParameters,
@@ -112,6 +113,7 @@ export const RunInputs = (props: {
         open={
           (open ??
             (mustChange(pipeline, start) ||
+              Object.values(start.chosen).some(hasHiddenCharacters) ||
               start.changes.some(({ effect }) => effect === 'added'))) ||
           hasProblems(problems)
         }

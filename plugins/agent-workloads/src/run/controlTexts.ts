@@ -29,6 +29,13 @@ export const controlMessages = {
     delete:
       'Ends the run immediately and removes the workload from its cluster. The archive keeps its attempts and files.',
   },
+  gateless: {
+    runAgain:
+      'Starts a new attempt with you as the requester. It reuses what failed attempts stored.',
+    runAnew:
+      'Starts a new attempt from the beginning, with you as the requester.',
+    stop: 'Ends the run. Exit handlers still run.',
+  },
   noArgoRetry:
     'Backstage launched this run, so the cluster refuses argo retry and argo resubmit.',
   endsFirst:

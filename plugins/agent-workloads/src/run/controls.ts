@@ -1,7 +1,9 @@
 import {
+  type AgentWorkloadSpec,
   CHANGE_PIPELINE,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { maskByName } from '../form/secretValues';
 
 /** What people can do with a run, in the order of the menu. */
 export const CONTROL_ACTIONS = [
@@ -27,6 +29,20 @@ export function isSpecChanged({ controls }: Controlled): boolean {
   return Object.keys(controls?.specChanges ?? {}).length > 0;
 }
 
+/** What was edited since the last attempt, without the secrets that the form hides. */
+export function getShownSpecChanges({ controls }: Controlled): object {
+  const changes: Partial<AgentWorkloadSpec> = controls?.specChanges ?? {};
+  const { orchestration } = changes;
+  if (!orchestration?.parameters) return changes;
+  const parameters = Object.fromEntries(
+    Object.entries(orchestration.parameters).map(([name, value]) => [
+      name,
+      maskByName(name, value),
+    ]),
+  );
+  return { ...changes, orchestration: { ...orchestration, parameters } };
+}
+
 /** The spec that the next attempt runs. */
 export function getNextSpec({
   spec,
@@ -39,11 +55,19 @@ export function getNextSpec({
 
 /** The key of the text that says what an action does to a run. */
 export function getEffectText(
-  run: Pick<WorkloadDetail, 'connection' | 'external' | 'pipeline'>,
+  run: Pick<WorkloadDetail, 'connection' | 'external' | 'pipeline' | 'gates'>,
   action: ControlAction,
+  isGateless: boolean,
 ) {
   if (action === 'delete' && run.external) return 'control.effect.deleteRecord';
   if (action === 'runAgain' && run.external) return 'control.effect.runInArgo';
+  // The run may wait at a gate that its pipeline no longer has.
+  if (action === 'stop' && isGateless && run.gates.length === 0)
+    return 'control.gateless.stop';
+  if (action === 'runAgain' && isGateless)
+    return `control.gateless.${
+      run.connection ? 'runAnew' : 'runAgain'
+    }` as const;
   if (action === 'runAgain' && run.connection) return 'control.effect.runAnew';
   if (action === 'runAgain' && run.pipeline.name === CHANGE_PIPELINE)
     return 'control.effect.changeAgain';

@@ -4,6 +4,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
+import { useIsGateless } from '../shared/hooks/useIsGateless';
 import { useText } from '../shared/hooks/useText';
 import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 
@@ -26,7 +27,12 @@ const isChoice = (value: string): value is keyof typeof LAUNCH_CHOICES =>
 
 /** The approval settings and time limits in which a schedule differs from its pipeline. */
 export const ScheduleDifferences = (props: { schedule: ScheduleView }) => {
-  const { differences = [], followsPipeline } = props.schedule;
+  const { differences: all = [], followsPipeline } = props.schedule;
+  const isGateless = useIsGateless()(props.schedule);
+  const differences = all.filter(
+    ({ field }) => !isGateless || field === 'runSeconds',
+  );
+  const kept = isGateless ? 'keptTimeout' : 'kept';
   const t = useText();
   const timeFormat = useTimeFormat();
   if (differences.length === 0) return null;
@@ -52,7 +58,7 @@ export const ScheduleDifferences = (props: { schedule: ScheduleView }) => {
         />
       ))}
     >
-      {t(`schedule.differences.${followsPipeline ? 'chosen' : 'kept'}`)}
+      {t(`schedule.differences.${followsPipeline ? 'chosen' : kept}`)}
     </Notice>
   );
 };

@@ -96,6 +96,8 @@ export const scheduleMessages = {
     title: 'This schedule differs from its pipeline',
     chosen: 'It follows the pipeline only in what it doesn’t set itself.',
     kept: 'It keeps its approval settings when the pipeline changes. Change them with Edit workload, or in Git if it comes from there.',
+    keptTimeout:
+      'It keeps its timeout when the pipeline changes. Change it with Edit workload, or in Git if it comes from there.',
     item: '{{label}}: {{own}} (pipeline: {{pipeline}})',
     none: 'none',
   },

@@ -204,6 +204,23 @@ describe('a launchable pipeline', () => {
     });
   });
 
+  it('hides a secret, and asks nothing about approvals without a gate', async () => {
+    const parameters = [{ name: 'db-password', required: true }];
+    const entity = templateEntity(aPipeline({ gateless: true, parameters }));
+    await expectValid(entity);
+    const [, own] = entity.spec.parameters;
+    expect(own).toHaveProperty(
+      'properties.parameters.properties.db-password',
+      expect.objectContaining({
+        'ui:field': 'AgentWorkloadParameter',
+        'ui:backstage': { review: { mask: '***' } },
+      }),
+    );
+    expect(JSON.stringify(entity.spec.parameters)).not.toMatch(
+      /approv|the agent/i,
+    );
+  });
+
   it('does the same whatever texts the pipeline has', async () => {
     const plain = aPipeline();
     const hostile = aPipeline({

@@ -1,6 +1,9 @@
 import type { Entity } from '@backstage/catalog-model';
 import type { JsonObject } from '@backstage/types';
 import {
+  GATELESS_TEXTS,
+  isSecretName,
+  type LaunchField,
   launchForm,
   type PipelineView,
   pipelineEntityName,
@@ -53,8 +56,20 @@ const STORAGE = {
 /** A pipeline as a software template. Only the form depends on the cluster's content. The step is fixed here. */
 export function templateEntity(pipeline: PipelineView): LaunchTemplate {
   const { cluster, namespace, name, kind } = pipeline;
-  const { task, parameters, storage, approval } = launchForm(pipeline);
-  const { title, ...own } = parameters ?? {};
+  const form = launchForm(pipeline);
+  const { task, parameters, storage, approval } = pipeline.gateless
+    ? withoutApproval(form)
+    : form;
+  const { title, properties = {}, ...rest } = parameters ?? {};
+  const own = {
+    ...rest,
+    properties: Object.fromEntries(
+      Object.entries(properties).map(([key, field]) => [
+        key,
+        toParameterField(key, field),
+      ]),
+    ),
+  };
   return {
     apiVersion: 'scaffolder.backstage.io/v1beta3',
     kind: 'Template',
@@ -103,6 +118,39 @@ export function templateEntity(pipeline: PipelineView): LaunchTemplate {
           },
         ],
       },
+    },
+  };
+}
+
+/** Gives a text the plugin's field, which warns of hidden characters and hides a secret. */
+function toParameterField(name: string, field: LaunchField): JsonObject {
+  if (!field['ui:widget']) return field;
+  return {
+    ...field,
+    'ui:field': 'AgentWorkloadParameter',
+    ...(isSecretName(name) && { 'ui:backstage': { review: { mask: '***' } } }),
+  };
+}
+
+function withoutApproval(
+  form: ReturnType<typeof launchForm>,
+): ReturnType<typeof launchForm> {
+  const { task, approval } = form;
+  const { objective } = task.properties;
+  const { runMinutes } = approval.properties;
+  const description = GATELESS_TEXTS.objective;
+  return {
+    ...form,
+    task: {
+      ...task,
+      properties: {
+        ...task.properties,
+        ...(objective && { objective: { ...objective, description } }),
+      },
+    },
+    approval: {
+      title: 'Timeout',
+      properties: runMinutes ? { runMinutes } : {},
     },
   };
 }

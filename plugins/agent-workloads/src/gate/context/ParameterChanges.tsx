@@ -1,4 +1,5 @@
 import type { RunControls } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { maskByName } from '../../form/secretValues';
 import { Notice } from '../../shared/components/Notice';
 import { toHeadline } from '../../shared/format/headline';
 import { spellOutHidden } from '../../shared/format/hiddenCharacters';
@@ -18,13 +19,15 @@ export const ParameterChanges = (props: {
   const { title, changes = [] } = props;
   const t = useText();
   if (changes.length === 0) return null;
-  const show = (label: string, value: string | undefined) =>
+  const show = (label: string, name: string, value: string | undefined) =>
     value !== undefined && (
       <>
         {' '}
         {label}{' '}
         <code>
-          {toHeadline(spellOutHidden(value).replaceAll('\n', ' ')) || '""'}
+          {toHeadline(
+            spellOutHidden(maskByName(name, value)).replaceAll('\n', ' '),
+          ) || '""'}
         </code>
         .
       </>
@@ -46,8 +49,8 @@ export const ParameterChanges = (props: {
         ({ name, effect, lastValue, default: current }) => (
           <>
             {t(`gate.parameterChange.${effect}`, { name })}
-            {show(t('gate.parameterChange.last'), lastValue)}
-            {show(t('gate.parameterChange.current'), current)}
+            {show(t('gate.parameterChange.last'), name, lastValue)}
+            {show(t('gate.parameterChange.current'), name, current)}
           </>
         ),
       )}

@@ -12,7 +12,7 @@ import FormHelperText from '@material-ui/core/FormHelperText';
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import validator from '@rjsf/validator-ajv8';
-import { FormField } from '../../form/FormField';
+import { ValueField } from '../../form/ValueField';
 import { keepLineEndings } from '../../form/keepLineEndings';
 import { Muted } from '../../shared/components/Muted';
 import { NumberField } from './NumberField';
@@ -73,7 +73,7 @@ const WIDGETS: ComponentProps<typeof Form>['widgets'] = {
     const before: string = value ?? '';
     const [ending] = useState(before.includes('\r\n') ? '\r\n' : '\n');
     return (
-      <FormField
+      <ValueField
         label={label}
         value={before.replace(/\r\n?/g, '\n')}
         required={required}

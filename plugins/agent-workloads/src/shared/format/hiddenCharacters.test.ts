@@ -1,8 +1,8 @@
 import { removeHidden, spellOutHidden } from './hiddenCharacters';
 
 it.each([
-  ['2026-12-31\n', '2026-12-31<line end>', '2026-12-31'],
-  ['2026-12-31\r\n', '2026-12-31<CR><line end>', '2026-12-31'],
+  ['2026-12-31\n', '2026-12-31<line break>', '2026-12-31'],
+  ['2026-12-31\r\n', '2026-12-31<CR><line break>', '2026-12-31'],
   ['\tmain   ', '<tab>main<space>×3', 'main'],
   [' ', '<space>', ''],
   ['v1\u200b.2', 'v1<U+200B>.2', 'v1.2'],

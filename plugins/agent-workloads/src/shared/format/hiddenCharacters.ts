@@ -29,7 +29,7 @@ const SCANNER = new RegExp(
 );
 
 const NAMES: Partial<Record<string, string>> = {
-  '\n': '<line end>',
+  '\n': '<line break>',
   '\t': '<tab>',
   ' ': '<space>',
 };
@@ -66,7 +66,11 @@ export function splitHiddenCharacters(
   return parts;
 }
 
-/** E.g. `<line end>`, `<U+200B>` or `<space>×3`. */
+export function hasHiddenCharacters(value: string): boolean {
+  return splitHiddenCharacters(value).some(({ isHidden }) => isHidden);
+}
+
+/** E.g. `<line break>`, `<U+200B>` or `<space>×3`. */
 export function formatHidden(characters: string): string {
   return characters.replace(/(.)\1*/gsu, (run, character: string) => {
     const name = NAMES[character] ?? formatInvisible(character);

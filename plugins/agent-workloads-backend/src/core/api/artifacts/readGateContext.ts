@@ -1,10 +1,12 @@
-import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  isSecretValue,
+  type WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   listGateProposals,
   listUnreadArtifacts,
   listUpstreamArtifacts,
 } from '../../domain/gate/evidence';
-import { isSecretValue } from '../../domain/isSecretName';
 import { formatNodeTitle } from '../../domain/run/formatNodeTitle';
 import type { RunArtifact } from '../../domain/run/RunArtifact';
 import { walkUpstream } from '../../domain/run/upstreamNodes';

@@ -19,10 +19,8 @@ import {
   listUserParameters,
 } from '../../domain/pipeline/preflightParameters';
 import { readBudget } from '../../domain/pipeline/budget';
-import {
-  checkPipeline,
-  listPipelineGates,
-} from '../../domain/pipeline/preflightPipeline';
+import { checkPipeline } from '../../domain/pipeline/preflightPipeline';
+import { walkPipeline } from '../../domain/pipeline/walkPipeline';
 import {
   applySpecDefaults,
   withPipelineDefaults,
@@ -177,6 +175,9 @@ function toPipelineView(
   const targetParameter = getTargetParameter(template);
   const fixed = listFixedParameters(template);
   const { budget, problem } = readBudget(template);
+  const { gates, problems, lateHooks } = walkPipeline(template, lookup);
+  // The walk doesn't see what is behind a broken reference or a late hook.
+  const isGateless = gates.length + problems.length + lateHooks.length === 0;
   const launchable = template.metadata.labels?.[LABELS.launchable] === 'true';
   return {
     cluster: store.name,
@@ -193,7 +194,8 @@ function toPipelineView(
     }),
     parameters: listParameterViews(template),
     ...(fixed.length > 0 && { fixedParameters: fixed }),
-    gates: listPipelineGates(template, lookup),
+    gates,
+    ...(isGateless && { gateless: true }),
     terms: computeDefaultTerms(template, settings),
     ...(!problem && { budget }),
     runSeconds: readRunSeconds(template),

@@ -39,6 +39,11 @@ export function toConnectedPipelineView(
     settings,
     '',
   );
+  const { gates, isGateless } = inspectConnectedTemplate(
+    connection,
+    template,
+    lookup,
+  );
   return {
     cluster,
     namespace,
@@ -51,7 +56,8 @@ export function toConnectedPipelineView(
     parameters: withoutSecretDefaults(
       listSettableParameters(connection, template).map(toParameterView),
     ),
-    gates: inspectConnectedTemplate(connection, template, lookup).gates,
+    gates,
+    ...(isGateless && { gateless: true }),
     terms,
     ...previewApprovalRules(connection, template, lookup),
     budget: {},

@@ -1,5 +1,7 @@
-import { withoutTerminalCodes } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isSecretValue } from '../../domain/isSecretName';
+import {
+  isSecretValue,
+  withoutTerminalCodes,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   listRunSecrets,
   listStepValues,

@@ -362,3 +362,33 @@ it.each<[Method, string, object | undefined]>([
   expect(body.error.message).toContain('is a connected namespace');
   expect(status).toBe(409);
 });
+
+it.each([
+  ['a pause', { inline: { suspend: { duration: '5' } } }, true],
+  ['a gate', { inline: { suspend: {} } }, undefined],
+  [
+    'a pause whose duration may be empty',
+    { inline: { suspend: { duration: '{{workflow.parameters.wait}}' } } },
+    undefined,
+  ],
+  [
+    'a template chosen at run time',
+    { template: '{{workflow.parameters.step}}' },
+    undefined,
+  ],
+  [
+    'a template that it can’t read',
+    { templateRef: { name: 'library', template: 'work' } },
+    undefined,
+  ],
+])(
+  'tells whether a template with %s is gateless',
+  async (_, step, gateless) => {
+    const templates = [{ name: 'main', steps: [[{ name: 'only', ...step }]] }];
+    api.store.put({ ...template, spec: { entrypoint: 'main', templates } });
+    const { items } = (await call('get', '/pipelines')).body;
+    api.store.put(template);
+    expect(items).toHaveLength(1);
+    expect(items[0].gateless).toBe(gateless);
+  },
+);

@@ -1,4 +1,4 @@
-import { isSecretValue } from '../isSecretName';
+import { isSecretValue } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Workflow } from '../run/argo';
 import { readNodes } from '../run/nodes';
 import { listRunParameters, type RunParameter } from '../run/runParameters';

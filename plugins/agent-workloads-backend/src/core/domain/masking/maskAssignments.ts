@@ -1,4 +1,8 @@
-import { isReadableName, isSecretName, isSecretValue } from '../isSecretName';
+import {
+  isReadableName,
+  isSecretName,
+  isSecretValue,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /**
  * A name as in YAML, JSON, HCL, a shell, a flag or a URL. A colon alone is part of an image or an ARN, and

@@ -1,5 +1,8 @@
-import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isReadableName, isSecretValue } from '../isSecretName';
+import {
+  isReadableName,
+  isSecretValue,
+  type NodeView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Run } from '../run/readWorkflow';
 import type { RunParameter } from '../run/runParameters';
 import { createSecretMask } from './createSecretMask';

@@ -29,6 +29,8 @@ export interface PipelineWalkResult {
   reached: Set<string>;
   /** All templates that a run may reach, also those of other WorkflowTemplates. */
   templates: Set<ArgoTemplate>;
+  /** Hooks whose templates Argo reads only when they run. */
+  lateHooks: PipelineProblem[];
 }
 
 /** A template and its field path in its WorkflowTemplate. */
@@ -46,8 +48,6 @@ interface WalkState extends PipelineWalkResult {
   count: number;
   calls: Map<ArgoTemplate, Call[]>;
   byName: Map<WorkflowTemplate, Map<string, FoundTemplate>>;
-  /** Hooks whose templates Argo reads only when they run. */
-  lateHooks: PipelineProblem[];
 }
 
 /** A task or a hook, which runs a template. */

@@ -16,7 +16,7 @@ export function inspectConnectedTemplate(
   connection: Connection,
   template: WorkflowTemplate,
   lookup: TemplateLookup,
-): { gates: string[]; warnings: LintFinding[] } {
+): { gates: string[]; isGateless: boolean; warnings: LintFinding[] } {
   let calls: ReachableCall[];
   try {
     calls = listTemplateCalls(connection, template, lookup);
@@ -24,7 +24,11 @@ export function inspectConnectedTemplate(
     // Argo's minimal CRDs accept fields of any type.
     const message =
       "The template wasn't checked, because a field is missing or has the wrong type. Check it with argo lint";
-    return { gates: [], warnings: [warning('shape', 'spec', message)] };
+    return {
+      gates: [],
+      isGateless: false,
+      warnings: [warning('shape', 'spec', message)],
+    };
   }
   const conditional = listCallsWithGate(calls)
     .filter(({ task }) => task.when)
@@ -37,11 +41,17 @@ export function inspectConnectedTemplate(
     );
   return {
     gates: calls.filter(({ isGate }) => isGate).map(({ task }) => task.name),
+    isGateless: calls.length > 0 && !calls.some(mayBeGate),
     warnings: [...calls.flatMap(checkCall), ...conditional].slice(
       0,
       MAX_WARNINGS,
     ),
   };
+}
+
+/** A pause is a gate if its duration turns out to be empty. */
+function mayBeGate({ callee, isGate }: ReachableCall): boolean {
+  return isGate || !callee || String(callee.suspend?.duration).includes('{{');
 }
 
 function checkCall({ task, callee, isGate }: ReachableCall): LintFinding[] {

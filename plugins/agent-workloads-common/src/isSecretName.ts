@@ -50,13 +50,13 @@ const WORD =
   /^(?:\w{0,3}|\d{4,5}|[a-z]{1,20}\d?|[A-Z]{1,15}|[a-z]{0,20}(?:[A-Z][a-z]{2,20}){1,5})$/;
 const MAX_READABLE_LENGTH = 253;
 
-/** Whether a parameter or field of this name may hold a credential. */
+/** Whether a parameter or field of this name may hold a credential. @internal */
 export function isSecretName(name: string): boolean {
   const words = toKebabCase(name);
   return endsLikeSecret(words) || QUALIFIED_PASSWORD.test(words);
 }
 
-/** Whether a value must be masked because of its name. What tells an approver what will happen is not. */
+/** Whether a value must be masked because of its name. What tells an approver what will happen is not. @internal */
 export function isSecretValue(name: string, value: string): boolean {
   if (!isSecretName(name) || SWITCH.test(value.trim())) return false;
   const words = toKebabCase(name);
@@ -66,7 +66,7 @@ export function isSecretValue(name: string, value: string): boolean {
   return isCertain || !isReadableName(value.trim());
 }
 
-/** True for words and small numbers, such as `prod-eu-1`, `v1.2.3` or a path. False for what looks generated. */
+/** True for words and small numbers, such as `prod-eu-1`, `v1.2.3` or a path. False for what looks generated. @internal */
 export function isReadableName(value: string): boolean {
   return (
     value.length <= MAX_READABLE_LENGTH &&
