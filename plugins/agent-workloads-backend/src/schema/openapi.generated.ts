@@ -12896,6 +12896,53 @@ export const spec = {
             "items": {
               "$ref": "#/components/schemas/Node"
             }
+          },
+          "failures": {
+            "type": "array",
+            "description": "The steps that failed in an attempt that has ended. Those that ended the run come first, starting with the last to fail. Absent if there are none.",
+            "items": {
+              "type": "object",
+              "required": [
+                "effect",
+                "nodeIds"
+              ],
+              "properties": {
+                "effect": {
+                  "type": "string",
+                  "enum": [
+                    "EndedRun",
+                    "Tolerated",
+                    "Recovered"
+                  ],
+                  "description": "What the failure meant for the run. `EndedRun` is also set if Argo's record doesn't rule that out. `Tolerated` means that it didn't decide the run's result, and `Recovered` that a later try succeeded."
+                },
+                "nodeIds": {
+                  "type": "array",
+                  "items": {
+                    "type": "string"
+                  },
+                  "description": "The ID of the step, or of each failed item if it ran in a loop."
+                },
+                "loop": {
+                  "type": "object",
+                  "description": "Set if the step ran in a loop.",
+                  "required": [
+                    "name",
+                    "total"
+                  ],
+                  "properties": {
+                    "name": {
+                      "type": "string",
+                      "description": "The step's name without its item."
+                    },
+                    "total": {
+                      "type": "integer",
+                      "description": "How many items the loop started, including the failed ones."
+                    }
+                  }
+                }
+              }
+            }
           }
         }
       },

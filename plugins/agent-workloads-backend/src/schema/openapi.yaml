@@ -3636,6 +3636,22 @@ components:
         outputsProblem: { type: string, description: Why `outputs` is absent although the Workflow has some. }
         pipelineChanged: { type: boolean, description: "True if the attempt hasn't ended, and its pipeline's steps or fixed parameters have changed since it started. The attempt keeps the earlier version." }
         nodes: { type: array, description: "The attempt's steps and gates, linked by their `children`. Argo's grouping nodes, such as DAGs, are omitted.", items: { $ref: '#/components/schemas/Node' } }
+        failures:
+          type: array
+          description: The steps that failed in an attempt that has ended. Those that ended the run come first, starting with the last to fail. Absent if there are none.
+          items:
+            type: object
+            required: [effect, nodeIds]
+            properties:
+              effect: { type: string, enum: [EndedRun, Tolerated, Recovered], description: "What the failure meant for the run. `EndedRun` is also set if Argo's record doesn't rule that out. `Tolerated` means that it didn't decide the run's result, and `Recovered` that a later try succeeded." }
+              nodeIds: { type: array, items: { type: string }, description: 'The ID of the step, or of each failed item if it ran in a loop.' }
+              loop:
+                type: object
+                description: Set if the step ran in a loop.
+                required: [name, total]
+                properties:
+                  name: { type: string, description: The step's name without its item. }
+                  total: { type: integer, description: 'How many items the loop started, including the failed ones.' }
     Artifact:
       type: object
       description: A file that a step stored as an output.

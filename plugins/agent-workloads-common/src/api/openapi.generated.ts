@@ -4639,6 +4639,23 @@ export interface components {
             pipelineChanged?: boolean;
             /** @description The attempt's steps and gates, linked by their `children`. Argo's grouping nodes, such as DAGs, are omitted. */
             nodes: components["schemas"]["Node"][];
+            /** @description The steps that failed in an attempt that has ended. Those that ended the run come first, starting with the last to fail. Absent if there are none. */
+            failures?: {
+                /**
+                 * @description What the failure meant for the run. `EndedRun` is also set if Argo's record doesn't rule that out. `Tolerated` means that it didn't decide the run's result, and `Recovered` that a later try succeeded.
+                 * @enum {string}
+                 */
+                effect: "EndedRun" | "Tolerated" | "Recovered";
+                /** @description The ID of the step, or of each failed item if it ran in a loop. */
+                nodeIds: string[];
+                /** @description Set if the step ran in a loop. */
+                loop?: {
+                    /** @description The step's name without its item. */
+                    name: string;
+                    /** @description How many items the loop started, including the failed ones. */
+                    total: number;
+                };
+            }[];
         };
         /** @description A file that a step stored as an output. */
         Artifact: {

@@ -72,6 +72,7 @@ export function buildAttemptRecord(
           }
         : status,
     nodes: readableRun?.graph ?? previous?.nodes ?? [],
+    endedBy: (readableRun ?? previous)?.endedBy,
     artifacts: evidence?.artifacts ?? [],
     // The next attempt repeats them, so a later edit of the Workflow must not replace them.
     parameters:

@@ -65,7 +65,7 @@ export function buildStepNotification(
     ),
     content: 'sent',
     payload: () => ({
-      link: buildWorkloadLink(run, '', { attempt: `${run.attempt}` }),
+      link: buildWorkloadLink(run),
       topic: TOPICS.runMessage,
       title: `${objective}${/[?!.:]$/.test(objective) ? '' : ':'} ${title}`,
       // Backstage's page and e-mails drop line breaks, so a list needs a visible separator.

@@ -241,20 +241,21 @@ export function buildGateLink(
   run: RunLinkRef,
   { nodeId }: WorkloadGate,
 ): string {
-  return buildWorkloadLink(run, '/gate', {
-    attempt: `${run.attempt}`,
-    gate: nodeId,
-  });
+  return buildWorkloadLink(run, '/gate', { gate: nodeId });
 }
 
-/** People can open a notification long after another run got the same name. */
+/** People can open a notification after the next attempt has started, or another run got the same name. */
 export function buildWorkloadLink(
-  { cluster, namespace, name, workloadUid: uid }: RunLinkRef,
+  { cluster, namespace, name, workloadUid: uid, attempt }: RunLinkRef,
   tab = '',
   query: Record<string, string> = {},
 ): string {
   const page = `/agent-workloads/${cluster}/${namespace}/${name}${tab}`;
-  return `${page}?${new URLSearchParams({ ...query, uid })}`;
+  return `${page}?${new URLSearchParams({
+    attempt: `${attempt}`,
+    ...query,
+    uid,
+  })}`;
 }
 
 /** If a run has several gates, or one in a group, the title of a notification about one ends with the gate's title. */

@@ -1,4 +1,5 @@
 import {
+  isFinalPhase,
   runPrefix,
   type AttemptSummary,
   type AttemptView,
@@ -18,6 +19,10 @@ import type { RunArtifact } from '../../domain/run/RunArtifact';
 import { REQUEST_BUCKET } from '../../storage/runFiles/RequestFiles';
 import { computeStanding } from '../../domain/workload/standing';
 import { buildStepGraph } from '../../domain/run/buildStepGraph';
+import {
+  listFailedSteps,
+  listStepFailures,
+} from '../../domain/run/listStepFailures';
 import { createWorkloadSeals } from '../../domain/seals/WorkloadSeals';
 import type {
   AttemptKey,
@@ -212,6 +217,8 @@ function buildLiveAttempt(
     attempt,
   });
   const environment = findEnvironment(store, namespace)?.data;
+  // Argo's own message names a failed step only by its node ID.
+  const message = status?.phase === 'Failed' ? status.message : run.message;
   return {
     resource: live.resource,
     workloadUid: uid,
@@ -225,9 +232,11 @@ function buildLiveAttempt(
       }),
       workflowName: run.name,
       workflowUid: run.uid,
-      ...toMessageField(run.nodesProblem ?? run.message ?? status?.message),
+      ...toMessageField(run.nodesProblem ?? message ?? status?.message),
       archived: false,
       nodes: withBlockedStep(run.graph, status ?? {}),
+      ...(isFinalPhase(status?.phase ?? 'Pending') &&
+        toFailuresField(run.graph, run.endedBy)),
     },
     podNameFormat: workflow.metadata.annotations?.[POD_NAME_FORMAT_ANNOTATION],
     files: {
@@ -278,6 +287,7 @@ function buildArchivedAttempt(
       ...toMessageField(record.status.message),
       archived: true,
       nodes: record.nodes.map(node => withFinishTime(node, record)),
+      ...(record.ended && toFailuresField(record.nodes, getEndedBy(record))),
     },
     files: workflow && {
       bucket: request ? REQUEST_BUCKET : record.bucket,
@@ -326,4 +336,18 @@ function buildPlannedAttempt(
 
 function toMessageField(message: string | undefined): { message?: string } {
   return message ? { message } : {};
+}
+
+/** An old row lacks Argo's groups, so any of its failed steps may have ended it. */
+function getEndedBy({ endedBy, phase, nodes }: AttemptRecord): string[] {
+  if (endedBy) return endedBy;
+  return phase === 'Failed' ? listFailedSteps(nodes).map(({ id }) => id) : [];
+}
+
+function toFailuresField(
+  steps: readonly NodeView[],
+  endedBy: readonly string[],
+): Pick<AttemptView, 'failures'> {
+  const failures = listStepFailures(steps, endedBy);
+  return failures.length > 0 ? { failures } : {};
 }

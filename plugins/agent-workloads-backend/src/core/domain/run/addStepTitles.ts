@@ -21,6 +21,9 @@ export function addStepTitles(
   const nameCounts = count(views.map(({ displayName }) => displayName));
   return views.map((view, index) => {
     const title = titles[index];
+    // Argo names an entrypoint that is a single step after the Workflow.
+    if (!title && view.name === workflow.metadata.name)
+      return { ...view, title: view.templateName };
     if (!title)
       return nameCounts.get(view.displayName) === 1
         ? view

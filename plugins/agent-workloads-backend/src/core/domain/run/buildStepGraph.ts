@@ -12,6 +12,7 @@ import {
 } from '../pods/findPodStartProblem';
 import { truncate } from '../text';
 import { groupBy } from '../groupBy';
+import { hasFailed } from './hasFailed';
 
 export interface StepGraphOptions {
   /** Name of the Workflow. Undefined before it exists. */
@@ -202,9 +203,6 @@ function toNodeView(node: ArgoNode, index: NodeIndex): NodeView {
     }),
   };
 }
-
-const hasFailed = ({ phase }: Pick<ArgoNode, 'phase'>) =>
-  phase === 'Failed' || phase === 'Error';
 
 function toTryView(node: ArgoNode) {
   const { id, phase = 'Pending', startedAt, finishedAt, message } = node;

@@ -1,5 +1,4 @@
 import type {
-  NodeView,
   Phase,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -8,6 +7,7 @@ import { describeGateEnd } from '../gate/resolution';
 import type { ObservedWorkload } from '../workload/observed';
 import type { Problem } from '../pipeline/problem';
 import { REQUEST_LOST_MESSAGE } from '../restore/lostActions';
+import { describeEndingSteps } from './describeStepFailures';
 import { findRetryProblem } from './findRetryProblem';
 import { hasExceededTimeout } from './runTime';
 import { describeEmergencyStop } from '../workload/stop';
@@ -100,37 +100,31 @@ export function findFailureReason(
   return problem('RunFailed', describeRunFailure(observed));
 }
 
-function describeRunFailure(observed: ObservedWorkload): string {
-  const step = observed.run?.graph.find(
-    view => view.phase === 'Failed' || view.phase === 'Error',
-  );
-  if (
-    step &&
-    !observed.kind.isLaunched &&
-    observed.attempt > 1 &&
-    step.suspend?.isGate
-  )
+function describeRunFailure({ run, kind, attempt }: ObservedWorkload): string {
+  if (!run) return 'The run failed';
+  const step = run.graph.find(({ id }) => id === run.endedBy[0]);
+  if (!kind.isLaunched && attempt > 1 && step?.suspend?.isGate)
     return `The gate ${step.displayName} has failed, and a plain retry doesn't open it again. Run argo retry with --restart-successful --node-field-selector id=${step.id}`;
-  const run =
-    observed.run?.message ??
-    (observed.run?.shutdown ? 'The run was stopped in Argo' : 'The run failed');
-  return step ? describeStep(step) : run;
+  return (
+    describeEndingSteps(run) ??
+    run.message ??
+    (run.shutdown ? 'The run was stopped in Argo' : 'The run failed')
+  );
 }
 
-/** The failures that a rejection, a successful rollback or another waiting gate would hide from `message`. */
+/** The failures that a rejection, a successful rollback or another waiting gate would hide from the run's message. */
 export function describeLaterFailures(
   { run, kind }: ObservedWorkload,
   gates: readonly WorkloadGate[],
-  message: string,
+  failure: Problem | undefined,
 ): string | undefined {
   if (!run || !kind.allowsRollback) return undefined;
   const steps = listFailuresAfterDecision(run.graph, gates);
-  const hidden = steps.find(step => describeStep(step) !== message);
+  const named = new Set(failure?.code === 'RunFailed' ? run.endedBy : []);
+  const hidden = steps.find(({ id }) => !named.has(id));
   if (!hidden) return undefined;
   const names = formatStepNames(steps.map(({ displayName }) => displayName));
-  return `After the decision, ${names} failed. ${describeStep(hidden)}`;
-}
-
-function describeStep({ displayName, message, phase }: NodeView): string {
-  return `Step ${displayName}: ${message ?? phase}`;
+  return `After the decision, ${names} failed. Step ${hidden.displayName}: ${
+    hidden.message ?? hidden.phase
+  }`;
 }

@@ -10,6 +10,7 @@ const MAX_ITEM_LENGTH = 40;
 export function formatNodeTitle(
   workflowName: string,
   nodeName: string,
+  maxItemLength = MAX_ITEM_LENGTH,
 ): string | undefined {
   if (!nodeName.startsWith(workflowName)) return undefined;
   // Argo removes parentheses from the items of a loop, but not dots or brackets.
@@ -21,7 +22,10 @@ export function formatNodeTitle(
     if (token.startsWith('.')) parts.push(token.slice(1));
     else if (token !== '(0)')
       parts.push(
-        `${parts.pop() ?? ''}${formatSuffix(token.slice(1, -1))}`.trim(),
+        `${parts.pop() ?? ''}${formatSuffix(
+          token.slice(1, -1),
+          maxItemLength,
+        )}`.trim(),
       );
   }
   const runs: Array<{ part: string; count: number }> = [];
@@ -38,8 +42,8 @@ export function formatNodeTitle(
   return names.join(' / ') || undefined;
 }
 
-function formatSuffix(text: string): string {
+function formatSuffix(text: string, maxItemLength: number): string {
   return /^\d+$/.test(text)
     ? ` (try ${Number(text) + 1})`
-    : `(${truncate(text, MAX_ITEM_LENGTH)})`;
+    : `(${truncate(text, maxItemLength)})`;
 }

@@ -2,9 +2,8 @@ import type {
   NodeView,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-
-/** What Argo says of a step that a stop interrupted, or kept from starting. */
-const STOPPED = /(workflow shutdown|Stopped) with strategy/;
+import { hasFailed } from './hasFailed';
+import { wasInterrupted } from './listStepFailures';
 
 function isDecided({ state }: WorkloadGate): boolean {
   return state === 'Approved' || state === 'Answered' || state === 'Rejected';
@@ -21,10 +20,10 @@ export function listFailuresAfterDecision(
       .flatMap(({ resolvedAt }) => (resolvedAt ? Date.parse(resolvedAt) : [])),
   );
   return steps.filter(
-    ({ type, phase, message = '', finishedAt = '' }) =>
-      (phase === 'Failed' || phase === 'Error') &&
-      type !== 'Suspend' &&
-      !STOPPED.test(message) &&
-      Date.parse(finishedAt) >= decidedAt,
+    step =>
+      hasFailed(step) &&
+      step.type !== 'Suspend' &&
+      !wasInterrupted(step) &&
+      Date.parse(step.finishedAt ?? '') >= decidedAt,
   );
 }

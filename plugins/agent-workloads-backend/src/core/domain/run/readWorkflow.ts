@@ -32,6 +32,8 @@ import { listTimedWaits } from '../suspend/listTimedWaits';
 import { getRunDeadline } from './effectiveSpec';
 import { correctRetryNodes } from './correctRetryNodes';
 import { correctStepGraph } from './correctStepGraph';
+import { findEndingNodes } from './findEndingNodes';
+import { listFailedSteps } from './listStepFailures';
 import { createScopeReader, type GateScope } from './listGateScopes';
 import { listRunArtifacts } from './listRunArtifacts';
 import { planWorkflowSteps } from './planWorkflowSteps';
@@ -84,6 +86,8 @@ export interface Run {
   networkAccess: NetworkAccess;
   plan: PlannedStep[];
   graph: NodeView[];
+  /** The IDs of the steps in `graph` whose failure ended the run, the last to fail first. */
+  endedBy: string[];
   progress: { done: number; total: number };
   /** Number of Argo's nodes by phase. */
   counts: Record<string, number>;
@@ -207,6 +211,9 @@ export function readWorkflow(
     networkAccess: readNetworkAccess(workflow),
     plan,
     graph,
+    endedBy: listFailedSteps(graph, findEndingNodes(workflow, stored)).map(
+      ({ id }) => id,
+    ),
     progress: computeProgress(graph, plan),
     counts: countPhases(nodes),
     outputs: collectOutputs(

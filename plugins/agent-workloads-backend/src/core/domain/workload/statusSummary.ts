@@ -10,6 +10,7 @@ import {
 import type { NewCondition } from './conditions';
 import { describeBlockedStep, STEP_BLOCKED } from '../run/blockedStep';
 import { createStatusMask } from '../masking/runSecrets';
+import { describeToleratedSteps } from '../run/describeStepFailures';
 import {
   describeLaterFailures,
   findFailureReason,
@@ -64,7 +65,12 @@ export function buildStatusSummary(
 ): StatusSummary {
   const failure = findFailureReason(observed, snapshot);
   const message = buildStatusMessage(observed, snapshot, failure);
-  const later = describeLaterFailures(observed, snapshot.gates, message);
+  const later = describeLaterFailures(observed, snapshot.gates, failure);
+  const addition =
+    later ??
+    (snapshot.phase === 'Completed' &&
+      observed.run &&
+      describeToleratedSteps(observed.run));
   const conditions = [
     buildAcceptedCondition(observed),
     buildWorkflowCreatedCondition(observed),
@@ -82,7 +88,9 @@ export function buildStatusSummary(
   ];
   const mask = createStatusMask(observed.run);
   return {
-    message: mask(later ? `${message.replace(/\.$/, '')}. ${later}` : message),
+    message: mask(
+      addition ? `${message.replace(/\.$/, '')}. ${addition}` : message,
+    ),
     conditions: conditions.map(condition => ({
       ...condition,
       message: mask(condition.message),

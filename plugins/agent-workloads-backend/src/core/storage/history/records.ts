@@ -61,6 +61,8 @@ export interface AttemptRecord extends AttemptKey {
   /** Snapshot with the gates and their decisions. */
   status: AgentWorkloadStatus;
   nodes: NodeView[];
+  /** The IDs of the steps whose failure ended the run. Absent in old rows. */
+  endedBy?: string[];
   /** The environment knows their bucket. */
   artifacts: RunArtifact[];
   /** Absent in old rows. */
