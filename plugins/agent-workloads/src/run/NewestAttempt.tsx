@@ -4,7 +4,7 @@ import { Notice } from '../shared/components/Notice';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 
-/** Links from an earlier attempt's gates to the latest attempt. */
+/** Links from an earlier attempt to the latest one. */
 export const NewestAttempt = ({ workload }: { workload: WorkloadDetail }) => {
   const t = useText();
   const links = useLinks();

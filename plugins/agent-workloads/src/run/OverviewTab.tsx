@@ -7,12 +7,14 @@ import { AnswerSection } from './AnswerSection';
 import { EmptyState } from '../shared/components/EmptyState';
 import type { AttemptProps } from './AttemptProps';
 import { OutputsSection } from './OutputsSection';
+import { FailureSection } from './failures/FailureSection';
+import { OtherFailures } from './failures/OtherFailures';
 import { StepsSection } from './steps/StepsSection';
 import { getShownState } from '../shared/theme/tone';
 import { useText } from '../shared/hooks/useText';
 import { useAttempt, useWorkloadAtAttempt } from '../shared/hooks/useWorkload';
 
-/** The result of an attempt, and its steps with details of the chosen one. */
+/** Why an attempt failed or what it produced, and its steps with details of the chosen one. */
 export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
   const t = useText();
   const query = useAttempt(workload, attempt);
@@ -27,6 +29,10 @@ export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
   );
   return (
     <>
+      {query.data && getShownState(query.data) === 'Failed' && (
+        <FailureSection workload={workload} view={query.data} />
+      )}
+      {query.data && <OtherFailures workload={workload} view={query.data} />}
       {record?.phase === 'Completed' &&
         getShownState(record) !== 'NothingFound' && (
           <AnswerSection workload={workload} attempt={attempt} />

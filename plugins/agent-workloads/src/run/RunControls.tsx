@@ -11,7 +11,7 @@ import { ControlDialog } from './ControlDialog';
 import { ControlMenu } from './ControlMenu';
 import { RevokeButton } from './RevokeButton';
 import { useControl } from './useControl';
-import { useSearchParam } from '../shared/hooks/useSearchParam';
+import { useSwitchAttempt } from './useAttemptParams';
 
 const useStyles = makeStyles(theme => ({
   // Phones need the room for the title. The menu has the same action.
@@ -33,10 +33,10 @@ export const RunControls = (props: {
   const { invalidate } = useControl();
   const links = useLinks();
   const [openAction, setOpenAction] = useState<ControlAction>();
-  const [attemptInUrl, setAttemptInUrl] = useSearchParam('attempt');
+  const switchAttempt = useSwitchAttempt();
   const open = (action: ControlAction) => {
-    // A link to a log line names its attempt, which would keep the page from showing the next one.
-    if (action === 'runAgain' && attemptInUrl) setAttemptInUrl(undefined);
+    // A link to a step names its attempt, which would keep the page from showing the next one.
+    if (action === 'runAgain') switchAttempt();
     // No signal tells an ended run's page that its pipeline has changed.
     if (action === 'runAgain') invalidate();
     setOpenAction(action);

@@ -135,7 +135,8 @@ describe('WorkloadPage', () => {
         }),
       ],
     });
-    expect(await screen.findByRole('alert')).toHaveTextContent(message);
+    expect(await screen.findByText(message)).toBeVisible();
+    expect(screen.getByRole('link', { name: /^Attempt 2 is/ })).toBeVisible();
   });
 
   it('says that a run found nothing, and why', async () => {
@@ -151,7 +152,8 @@ describe('WorkloadPage', () => {
         }),
       ],
     });
-    expect(await screen.findByRole('alert')).toHaveTextContent(message);
+    expect(await screen.findByText(message)).toBeVisible();
+    expect(screen.getByRole('link', { name: /^Attempt 2 is/ })).toBeVisible();
     expect(
       screen.getByText('Nothing found').closest('header'),
     ).not.toHaveTextContent('Completed');
@@ -250,7 +252,8 @@ describe('WorkloadPage', () => {
         ],
       }),
     });
-    expect(await screen.findByRole('alert')).toHaveTextContent(message);
+    expect(await screen.findByText(message)).toBeVisible();
+    expect(screen.getByRole('link', { name: /^Attempt 2 is/ })).toBeVisible();
     await userEvent.click(screen.getByRole('tab', { name: 'Details' }));
     expect(
       await screen.findByRole('region', { name: 'Conditions' }),

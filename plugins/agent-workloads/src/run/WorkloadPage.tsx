@@ -12,6 +12,7 @@ import { useText } from '../shared/hooks/useText';
 import type { AttemptProps } from './AttemptProps';
 import { NewestAttempt } from './NewestAttempt';
 import { RunNotices } from './RunNotices';
+import { useSwitchAttempt } from './useAttemptParams';
 import { useTabs } from './useTabs';
 import { WorkloadHeader } from './WorkloadHeader';
 import {
@@ -80,11 +81,19 @@ function WorkloadContent(props: {
   const segment = params.tab ?? params['*'];
   const defaultTab = useDefaultTab(workload);
   const tab = parseTab(segment) ?? defaultTab;
-  const [attemptInUrl, setAttempt] = useSearchParam('attempt');
+  const [attemptInUrl] = useSearchParam('attempt');
+  const [node] = useSearchParam('node');
+  const switchAttempt = useSwitchAttempt();
   const attempt = findAttempt(workload, attemptInUrl);
   const record = useWorkloadAtAttempt(workload, attempt.attempt).data;
   const { cluster, namespace, name } = workload;
-  const query = { uid, attempt: getAttemptParam(workload, attempt.attempt) };
+  const query = {
+    uid,
+    node,
+    attempt: node
+      ? attempt.attempt
+      : getAttemptParam(workload, attempt.attempt),
+  };
   const tabs = useTabs(record ?? workload, tab);
   return (
     <>
@@ -93,9 +102,7 @@ function WorkloadContent(props: {
         record={record}
         attempt={attempt}
         back={list}
-        onAttempt={next =>
-          setAttempt(next === workload.attempt ? undefined : String(next))
-        }
+        onAttempt={next => switchAttempt(getAttemptParam(workload, next))}
       />
       <LinkTabs
         label={t('workload.tab.label')}
@@ -107,6 +114,9 @@ function WorkloadContent(props: {
           <>
             <StopBanner target={workload} />
             <ReplacedNotice workload={workload} />
+            {attempt.attempt !== workload.attempt && (
+              <NewestAttempt workload={workload} />
+            )}
             {record && (
               <RunNotices workload={record} showsGate={tab === 'gate'} />
             )}
@@ -169,16 +179,13 @@ function EarlierGates(props: AttemptProps) {
   const t = useText();
   const query = useWorkloadAtAttempt(props.workload, props.attempt);
   return (
-    <>
-      <NewestAttempt workload={props.workload} />
-      <Await
-        query={query}
-        errorTitle={t('workload.failed')}
-        skeleton={<RunSkeleton />}
-      >
-        {earlier => <GateTab workload={earlier} />}
-      </Await>
-    </>
+    <Await
+      query={query}
+      errorTitle={t('workload.failed')}
+      skeleton={<RunSkeleton />}
+    >
+      {earlier => <GateTab workload={earlier} />}
+    </Await>
   );
 }
 

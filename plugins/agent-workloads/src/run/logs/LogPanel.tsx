@@ -15,9 +15,14 @@ import { useNumberedLog } from './useNumberedLog';
 import { useDownload } from '../../files/useDownload';
 import { countLines, type LogBlock } from './logText';
 import { ControlBar } from '../../shared/components/ControlBar';
+import { LogRange } from './LogRange';
+import { useFreeHeight } from './useFreeHeight';
 import { LogView } from './LogView';
 import { SearchField } from '../../shared/components/SearchField';
 import { useText } from '../../shared/hooks/useText';
+
+/** If less is free, as on a phone, the page scrolls instead. */
+const MIN_HEIGHT = '45vh';
 
 const useStyles = makeStyles(theme => ({
   found: { display: 'flex', alignItems: 'center' },
@@ -44,8 +49,9 @@ export const LogPanel = (props: {
   const classes = useStyles();
   // Selecting another line must neither load the log again nor scroll it.
   const [openAt, setOpenAt] = useState(linked);
-  const { log, state, error, retry, isNumbered, readAll, unpin } =
-    useNumberedLog(logRef, { follow, openAt });
+  const load = useNumberedLog(logRef, { follow, openAt });
+  const { log, state, error, retry, isNumbered } = load;
+  const [frame, freeHeight] = useFreeHeight();
   const { isBusy, download } = useDownload(`${name}.log`, api =>
     api.downloadLog(logRef),
   );
@@ -67,9 +73,16 @@ export const LogPanel = (props: {
   const skipped = log.blocks[0]?.first ?? 0;
   const format = (value: number) => value.toLocaleString(t('common.locale'));
   const showEnd = () => {
-    unpin();
+    load.unpin();
     setOpenAt(undefined);
+    setChosen(0);
     setAtEnd(true);
+  };
+  const showFrom = (first: number) => {
+    load.readFrom(first);
+    setOpenAt(first);
+    setChosen(0);
+    setAtEnd(false);
   };
   return (
     <>
@@ -88,10 +101,12 @@ export const LogPanel = (props: {
         {search && (
           <div className={classes.found}>
             <Typography variant="body2" role="status">
-              {t('workload.logs.found', {
-                line: String(matches.length && chosen + 1),
-                lines: String(matches.length),
-              })}
+              {matches.length === 0
+                ? t('workload.logs.notFound')
+                : t('workload.logs.found', {
+                    line: String(Math.min(chosen + 1, matches.length)),
+                    lines: String(matches.length),
+                  })}
             </Typography>
             <IconButton
               size="small"
@@ -142,27 +157,12 @@ export const LogPanel = (props: {
           {error.message}
         </Notice>
       )}
-      {log.isFull && (
-        <Muted as="div" className={classes.note}>
-          {t('workload.logs.range', {
-            first: format(skipped + 1),
-            last: format(skipped + count),
-          })}{' '}
-          <Button size="small" color="primary" onClick={showEnd}>
-            {t('workload.logs.showEnd')}
-          </Button>
-        </Muted>
-      )}
-      {!log.isFull && count > 0 && (log.cut || !isNumbered) && (
-        <Muted as="div" className={classes.note}>
-          {t('workload.logs.newest', { lines: format(count) })}{' '}
-          {!isNumbered && (
-            <Button size="small" color="primary" onClick={readAll}>
-              {t('workload.logs.showNumbers')}
-            </Button>
-          )}
-        </Muted>
-      )}
+      <LogRange
+        load={load}
+        isSearching={search !== ''}
+        onReadFrom={showFrom}
+        onReadEnd={showEnd}
+      />
       {state === 'ended' &&
         isNumbered &&
         linked !== undefined &&
@@ -180,18 +180,20 @@ export const LogPanel = (props: {
           )}
         </Typography>
       )}
-      <LogView
-        log={log}
-        label={props.label}
-        maxHeight="calc(100vh - 260px)"
-        wrap={wrap}
-        search={search}
-        line={search ? line : openAt}
-        linked={isNumbered ? linked : undefined}
-        lineUrl={isNumbered ? props.lineUrl : undefined}
-        follow={atEnd && !search}
-        onLeave={() => setAtEnd(false)}
-      />
+      <div ref={frame}>
+        <LogView
+          log={log}
+          label={props.label}
+          maxHeight={`max(${MIN_HEIGHT}, ${freeHeight})`}
+          wrap={wrap}
+          search={search}
+          line={search ? line : openAt}
+          linked={isNumbered ? linked : undefined}
+          lineUrl={isNumbered ? props.lineUrl : undefined}
+          follow={atEnd && !search}
+          onLeave={() => setAtEnd(false)}
+        />
+      </div>
     </>
   );
 };

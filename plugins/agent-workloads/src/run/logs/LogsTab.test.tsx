@@ -2,6 +2,7 @@ import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import {
   ApiError,
+  type AttemptView,
   type NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { anAttempt } from '../../../dev/examples';
@@ -27,10 +28,14 @@ const aStep = (id: string, change: Partial<NodeView> = {}): NodeView => ({
 });
 
 /** The steps of the run, and what each of them wrote. */
-function mockLogs(nodes: NodeView[], logs: Record<string, string>) {
+function mockLogs(
+  nodes: NodeView[],
+  logs: Record<string, string>,
+  failures?: AttemptView['failures'],
+) {
   jest
     .spyOn(RecordedPortal.prototype, 'getAttempt')
-    .mockResolvedValue(anAttempt(Date.now(), { nodes }));
+    .mockResolvedValue(anAttempt(Date.now(), { nodes, failures }));
   return jest
     .spyOn(RecordedPortal.prototype, 'readLog')
     .mockImplementation(async function* read({ nodeId }) {
@@ -44,12 +49,16 @@ const log = () => screen.findByRole('log');
 
 afterEach(() => jest.restoreAllMocks());
 
-it('shows the log of the step that failed, with readable JSON', async () => {
+it('shows the log of the step that ended the run, with readable JSON', async () => {
   const failed = aStep('broken', { phase: 'Failed' });
-  mockLogs([aStep('good'), failed], {
-    broken:
-      'start\n{"time":"12:00","level":"error","msg":"no answer","code":7}\n',
-  });
+  mockLogs(
+    [aStep('lint', { phase: 'Failed' }), failed, aStep('notify')],
+    {
+      broken:
+        'start\n{"time":"12:00","level":"error","msg":"no answer","code":7}\n',
+    },
+    [{ effect: 'EndedRun', nodeIds: ['broken'] }],
+  );
   await renderPages(`${RUN}/logs`);
   expect(await screen.findByText('no answer')).toBeInTheDocument();
   expect(await log()).toHaveTextContent(/start.*12:00 ERROR no answer/);
@@ -180,6 +189,34 @@ it('shows the end of a huge log without numbers, because they would be wrong', a
   expect(link.parentElement).toHaveTextContent('the end');
 });
 
+it('says which lines a search covered, and leads through the rest', async () => {
+  // Renders no block but the one with the match.
+  window.IntersectionObserver = class {
+    observe() {}
+    disconnect() {}
+  } as unknown as typeof IntersectionObserver;
+  try {
+    mockLogs([aStep('talks')], {
+      talks: `${'.\n'.repeat(1243)}corrupt\n${'.\n'.repeat(148_756)}`,
+    });
+    await renderPages(`${RUN}/logs`);
+    await screen.findByText(/^Showing lines 49,901 to 150,000/);
+    await userEvent.click(screen.getByLabelText('Search the log'));
+    await userEvent.paste('corrupt');
+    await screen.findByText('No matches');
+    screen.getByText(/^Searched lines 49,901 to 150,000/);
+    await userEvent.click(screen.getByText('Search from the start'));
+    await screen.findByText(/^Searched lines 1 to 100,100/);
+    expect(screen.getByLabelText('Line 1244').parentElement).toHaveTextContent(
+      'corrupt',
+    );
+    await userEvent.click(screen.getByText('Search the next lines'));
+    await screen.findByText(/^Searched lines 49,901 to 150,000/);
+  } finally {
+    Reflect.deleteProperty(window, 'IntersectionObserver');
+  }
+});
+
 it('says why there is no log', async () => {
   mockLogs([aStep('lost')], {});
   await renderPages(`${RUN}/logs`);
@@ -207,6 +244,6 @@ ValueError: the shop does not answer
   ]);
   expect(screen.getByRole('link', { name: 'Open the log' })).toHaveAttribute(
     'href',
-    expect.stringMatching(/\/logs\?node=broken$/),
+    expect.stringMatching(/\/logs\?node=broken&attempt=1$/),
   );
 });

@@ -11,14 +11,19 @@ import type { AttemptProps } from '../AttemptProps';
 import { LogPanel } from './LogPanel';
 import { EmptyState } from '../../shared/components/EmptyState';
 import { Section } from '../../shared/components/Section';
-import { useText } from '../../shared/hooks/useText';
+import { type Text, useText } from '../../shared/hooks/useText';
 import { useSearchParam } from '../../shared/hooks/useSearchParam';
 import { useAttempt } from '../../shared/hooks/useWorkload';
-import { isStepActive, findDefaultStep, listStepsWithLogs } from './logSteps';
+import {
+  isStepActive,
+  findDefaultStep,
+  listContainers,
+  listStepsWithLogs,
+} from './logSteps';
 import { getStepTitle } from '../../shared/format/stepTitle';
 
 /** Argo runs these beside each step: `init` prepares its files, and `wait` stores its results. */
-const CONTAINERS = ['main', 'init', 'wait'] as const;
+const ARGO_CONTAINERS = ['init', 'wait'] as const;
 
 type QueryChanges = Record<string, string | undefined>;
 
@@ -50,7 +55,7 @@ function Logs(props: {
   const steps = listStepsWithLogs(view.nodes);
   const [first, setFirst] = useState<string>();
   // Other steps start and fail, but the reader stays with this one. A cached view may lack the newest steps.
-  const main = steps.find(step => step.id === first) ?? findDefaultStep(steps);
+  const main = steps.find(step => step.id === first) ?? findDefaultStep(view);
   if (isFresh && main && main.id !== first) setFirst(main.id);
   const step = steps.find(each => each.id === id) ?? main;
   return step ? (
@@ -60,6 +65,7 @@ function Logs(props: {
       attempt={view.attempt}
       step={step}
       steps={steps}
+      containers={[...listContainers(step, view.nodes), ...ARGO_CONTAINERS]}
     />
   ) : (
     <EmptyState
@@ -74,25 +80,31 @@ function StepLog(props: {
   attempt: number;
   step: NodeView;
   steps: readonly NodeView[];
+  /** The first is the default. */
+  containers: readonly string[];
 }) {
-  const { workload, attempt, step, steps } = props;
+  const { workload, attempt, step, steps, containers } = props;
   const t = useText();
   const [params, setParams] = useSearchParams();
   // After a switch to another attempt, the URL still describes the earlier log.
   const own = params.get('node') === step.id ? params : undefined;
   const container =
-    CONTAINERS.find(name => name === own?.get('container')) ?? 'main';
+    containers.find(name => name === own?.get('container')) ??
+    containers[0] ??
+    'main';
   const chosenTry = own?.get('try') ?? undefined;
   const line = own?.get('line') ?? '';
   const { tries = [] } = step;
   const last = tries.at(-1);
   const shown = tries.find(each => each.id === chosenTry) ?? last ?? step;
+  const toParam = (name: string) => (name === containers[0] ? undefined : name);
   const choose = (changes: QueryChanges) =>
     setParams(
       changeQuery(params, {
+        attempt: String(attempt),
         node: step.id,
         try: chosenTry,
-        container,
+        container: toParam(container),
         ...changes,
       }),
       { replace: true },
@@ -102,7 +114,7 @@ function StepLog(props: {
     attempt: String(attempt),
     node: step.id,
     try: last && shown.id,
-    container,
+    container: toParam(container),
   });
   const title = t('workload.logs.title', { step: getStepTitle(step) });
   const choices = (
@@ -132,11 +144,11 @@ function StepLog(props: {
       <CompactSelect
         label={t('workload.logs.container')}
         value={container}
-        options={CONTAINERS.map(name => ({
+        options={containers.map(name => ({
           value: name,
-          label: t(`workload.logs.containers.${name}`),
+          label: formatContainer(t, name),
         }))}
-        onChange={name => choose({ container: name })}
+        onChange={name => choose({ container: toParam(name) })}
       />
     </>
   );
@@ -156,6 +168,13 @@ function StepLog(props: {
   );
 }
 
+function formatContainer(t: Text, name: string): string {
+  const known = (['main', ...ARGO_CONTAINERS] as const).find(
+    each => each === name,
+  );
+  return known ? t(`workload.logs.containers.${known}`) : name;
+}
+
 /** The query of a log, without a line. */
 function changeQuery(
   params: URLSearchParams,
@@ -167,6 +186,5 @@ function changeQuery(
     if (value === undefined) next.delete(name);
     else next.set(name, value);
   }
-  if (changes.container === 'main') next.delete('container');
   return next;
 }

@@ -2,6 +2,7 @@ import type {
   AttemptView,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { listEndingSteps } from '../failures/endingSteps';
 
 const NEVER_RAN = ['NotStarted', 'Skipped', 'Omitted'];
 
@@ -17,15 +18,31 @@ export function isStepActive({ phase }: Pick<NodeView, 'phase'>): boolean {
   return phase === 'Pending' || phase === 'Running';
 }
 
-/** The step whose log opens by default: a failed one, else an active one, else the last. */
+/** The step whose log opens by default: the one that ended the run, else an active one, else the last. */
 export function findDefaultStep(
-  steps: readonly NodeView[],
+  view: Pick<AttemptView, 'nodes' | 'failures'>,
 ): NodeView | undefined {
+  const steps = listStepsWithLogs(view.nodes);
   return (
-    steps.find(({ phase }) => phase === 'Failed' || phase === 'Error') ??
+    listStepsWithLogs(listEndingSteps(view))[0] ??
     steps.find(isStepActive) ??
     steps.at(-1)
   );
+}
+
+/** The step's own containers. A container set has several, of which the failed ones come first. */
+export function listContainers(
+  step: NodeView,
+  nodes: readonly NodeView[],
+): string[] {
+  const containers = nodes.filter(
+    ({ type, name }) =>
+      type === 'Container' &&
+      [`${step.name}.`, `${step.name}(`].some(start => name.startsWith(start)),
+  );
+  const failed = containers.filter(({ phase }) => phase === 'Failed');
+  const names = [...failed, ...containers].map(each => each.displayName);
+  return names.length > 0 ? [...new Set(names)] : ['main'];
 }
 
 /** The selected step if it is active, or else the first active one. */

@@ -9,10 +9,12 @@ const MAX_COUNTED_CHARS = 20_000_000;
 
 type Reading = { part: 'start' | 'end' | 'all'; pinned?: number };
 
-type NumberedLog = LogResult & {
+export type NumberedLog = LogResult & {
   /** False if only the end was read, so that nobody knows how many lines came before. */
   isNumbered: boolean;
   readAll(): void;
+  /** Keeps the lines from this one on, as many as fit. */
+  readFrom(line: number): void;
   /** Reads on past the line that the page was opened at. */
   unpin(): void;
 };
@@ -35,6 +37,7 @@ export function useNumberedLog(
     ...load,
     isNumbered: part !== 'end',
     readAll: () => setReading({ part: 'all' }),
+    readFrom: line => setReading({ part: 'all', pinned: line }),
     unpin: () => setReading({ part: 'start' }),
   };
 }

@@ -1,14 +1,19 @@
 import { useEffect, useRef } from 'react';
 import IconButton from '@material-ui/core/IconButton';
+import Typography from '@material-ui/core/Typography';
 import CloseIcon from '@material-ui/icons/Close';
 import type {
+  AttemptView,
   NodeView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { getAttemptParam, useLinks } from '../../shared/hooks/useLinks';
+import { ButtonLink } from '../../shared/components/ButtonLink';
+import { ButtonRow } from '../../shared/components/ButtonRow';
+import { useLinks } from '../../shared/hooks/useLinks';
 import type { StepBox } from './stepBoxes';
 import { isGate } from './stepGraph';
 import { sortByUrgency, type GateStates } from './stepStates';
+import { listContainers } from '../logs/logSteps';
 import { LogTail } from '../logs/LogTail';
 import { Section } from '../../shared/components/Section';
 import { StepList } from './StepList';
@@ -18,9 +23,11 @@ import { useGateAnswers } from './useGateAnswers';
 
 type Props = {
   workload: WorkloadDetail;
-  attempt: number;
+  view: AttemptView;
   chosen: { box: StepBox; step?: NodeView };
   gates: GateStates;
+  /** Whether to scroll here when the choice changes. */
+  scrolls: boolean;
   onChoose(id: string | undefined): void;
 };
 
@@ -29,8 +36,8 @@ export const StepDetails = (props: Props) => {
   const { box, step } = props.chosen;
   const top = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    top.current?.scrollIntoView({ block: 'nearest' });
-  }, [box.id, step?.name]);
+    if (props.scrolls) top.current?.scrollIntoView({ block: 'nearest' });
+  }, [box.id, step?.name, props.scrolls]);
   const many = box.steps.length > 1;
   return (
     <div ref={top}>
@@ -74,9 +81,9 @@ function Members({ chosen, gates, onChoose }: Props) {
 }
 
 function OneStep(props: Props & { step: NodeView }) {
-  const { workload, attempt, step, chosen, gates, onChoose } = props;
+  const { workload, step, chosen, gates, onChoose } = props;
+  const { attempt } = props.view;
   const links = useLinks();
-  const inUrl = getAttemptParam(workload, attempt);
   const gate = isGate(step) ? gates.get(step.id) : undefined;
   const answers = useGateAnswers(workload, attempt).get(step.id);
   const failed = step.phase === 'Failed' || step.phase === 'Error';
@@ -86,25 +93,39 @@ function OneStep(props: Props & { step: NodeView }) {
       gate={gate}
       answers={answers}
       gateLink={
-        gate &&
-        links.workload(workload, 'gate', { gate: step.id, attempt: inUrl })
+        gate && links.workload(workload, 'gate', { gate: step.id, attempt })
       }
-      log={
-        failed &&
-        step.type === 'Pod' && (
-          <LogTail
-            logRef={{ workload, attempt, nodeId: step.id }}
-            to={links.workload(workload, 'logs', {
-              node: step.id,
-              attempt: inUrl,
-            })}
-            message={step.message}
-          />
-        )
-      }
+      log={failed && step.type === 'Pod' && <StepLog {...props} />}
       onClose={() =>
         onChoose(chosen.box.steps.length > 1 ? chosen.box.id : undefined)
       }
     />
+  );
+}
+
+function StepLog({ workload, view, step }: Props & { step: NodeView }) {
+  const t = useText();
+  const links = useLinks();
+  const { attempt } = view;
+  const [container] = listContainers(step, view.nodes);
+  return (
+    <>
+      <ButtonRow style={{ marginTop: 16 }}>
+        <Typography variant="subtitle2" component="h3">
+          {t('workload.logs.last')}
+        </Typography>
+        <ButtonLink
+          to={links.workload(workload, 'logs', { node: step.id, attempt })}
+          size="small"
+          color="primary"
+        >
+          {t('workload.logs.open')}
+        </ButtonLink>
+      </ButtonRow>
+      <LogTail
+        logRef={{ workload, attempt, nodeId: step.id, container }}
+        message={step.message}
+      />
+    </>
   );
 }

@@ -1,10 +1,4 @@
-import {
-  useCallback,
-  useEffect,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-} from 'react';
+import { useCallback, useLayoutEffect, useMemo, useRef } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import { useStableValue } from '../../shared/hooks/useStableValue';
 import { isEqual } from '../../shared/isEqual';
@@ -21,7 +15,7 @@ import {
   isGate,
   intersects,
 } from './stepGraph';
-import { countStates, type GateStates, URGENT } from './stepStates';
+import { countStates, type GateStates } from './stepStates';
 import { getStepState } from '../../shared/theme/tone';
 import { formatRetry } from './formatRetry';
 import { StepLines } from './StepLines';
@@ -53,6 +47,8 @@ type Props = {
   direction: Direction;
   /** Id of the chosen box. */
   chosen?: string;
+  /** Id of the step at which the run is. */
+  current?: string;
   maxHeight: string;
   onChoose(id: string): void;
 };
@@ -134,28 +130,21 @@ function useDrawing(steps: StepBoxes, direction: Direction): Drawing {
   return useMemo(() => draw(layout, direction), [layout, direction]);
 }
 
-/** Scrolls to the most urgent step at first, and later to the chosen one. */
+/** Shows the chosen box. Without one, follows the run until the user moves the drawing. */
 function useReveal(props: Props, drawing: Drawing, viewport: Viewport): void {
-  const { steps, gates, direction, chosen } = props;
-  const show = (id: string | undefined) => {
-    const corner = drawing.corners[steps.boxes.findIndex(b => b.id === id)];
-    if (corner) {
-      viewport.reveal(getBoxArea(corner));
-    }
-  };
-  const latest = useRef({ show, steps, gates });
-  latest.current = { show, steps, gates };
+  const { steps, chosen, current } = props;
+  const index = steps.boxes.findIndex(box =>
+    chosen ? box.id === chosen : box.steps.some(({ id }) => id === current),
+  );
+  const corner = drawing.corners[index];
+  const shownChoice = useRef<string>();
+  // After each render, because the frame's size and the zoom settle only after the first.
   useLayoutEffect(() => {
-    const now = latest.current;
-    now.show(findMostUrgentBox(now.steps.boxes, now.gates)?.id);
-  }, [direction]);
-  useEffect(() => latest.current.show(chosen), [chosen, direction]);
-}
-
-function findMostUrgentBox(boxes: readonly StepBox[], gates: GateStates) {
-  const tones = boxes.map(box => countStates(box.steps, gates)[0]?.tone);
-  const tone = URGENT.find(each => tones.includes(each));
-  return boxes[tone ? tones.indexOf(tone) : 0];
+    const isNewChoice = chosen !== undefined && chosen !== shownChoice.current;
+    shownChoice.current = chosen;
+    if (corner && (isNewChoice || !viewport.wasMoved()))
+      viewport.reveal(getBoxArea(corner));
+  });
 }
 
 function formatBox(t: Text, box: StepBox, gates: GateStates) {

@@ -12,9 +12,11 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Section } from '../../shared/components/Section';
-import { useSearchParam } from '../../shared/hooks/useSearchParam';
 import { useText } from '../../shared/hooks/useText';
 import { getLastTryId, findActiveStep } from '../logs/logSteps';
+import { listEndingSteps } from '../failures/endingSteps';
+import { useSelection } from '../useAttemptParams';
+import { findCurrentStep } from './findCurrentStep';
 import { findChosen, toStepBoxes } from './stepBoxes';
 import { StepDetails } from './StepDetails';
 import { StepFinder } from './StepFinder';
@@ -41,7 +43,19 @@ export const StepsSection = (props: {
   const [viewMode, setViewMode] = useStepsView();
   const steps = useMemo(() => toStepBoxes(nodes), [nodes]);
   const gates = useGateStates(workload, attempt);
-  const [id, setId] = useSearchParam('node');
+  const [id, select] = useSelection('node', attempt);
+  const [clickedId, setClickedId] = useState<string>();
+  const setId = (next: string | undefined) => {
+    setClickedId(next);
+    select(next);
+  };
+  // The top of the page shows a step that ended the run, so only a click here scrolls away from it.
+  const scrolls =
+    id === clickedId || listEndingSteps(view).every(step => step.id !== id);
+  const currentId = useMemo(
+    () => findCurrentStep(view, gates)?.id,
+    [view, gates],
+  );
   const chosen = findChosen(steps, view, id);
   const chosenId = chosen?.step?.id ?? chosen?.box.id;
   // Keep this callback stable. Otherwise up to a thousand boxes would render again.
@@ -57,9 +71,10 @@ export const StepsSection = (props: {
   const details = chosen && (
     <StepDetails
       workload={workload}
-      attempt={attempt}
+      view={view}
       chosen={chosen}
       gates={gates}
+      scrolls={scrolls}
       onChoose={setId}
     />
   );
@@ -90,10 +105,12 @@ export const StepsSection = (props: {
             </div>
           )}
           <StepGraphView
+            key={`${attempt} ${viewMode}`}
             steps={steps}
             gates={gates}
             direction={viewMode}
             chosen={chosen?.box.id}
+            current={currentId}
             maxHeight={maxHeight}
             onChoose={toggle}
           />

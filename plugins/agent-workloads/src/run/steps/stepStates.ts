@@ -7,8 +7,8 @@ import { getStepState, type StepTone } from '../../shared/theme/tone';
 /** States of gates, by node id. */
 export type GateStates = ReadonlyMap<string, GateState>;
 
-/** States that people look for first. */
-export const URGENT: readonly StepTone[] = [
+/** The most urgent first. */
+const URGENCY: readonly StepTone[] = [
   'failed',
   'rejected',
   'expired',
@@ -16,10 +16,6 @@ export const URGENT: readonly StepTone[] = [
   'retrying',
   'waiting',
   'running',
-];
-/** The most urgent first. */
-const URGENCY: readonly StepTone[] = [
-  ...URGENT,
   'idle',
   'stopped',
   'skipped',

@@ -27,6 +27,8 @@ export type Viewport = {
   fit(): void;
   /** Scrolls to a place if it is not visible. */
   reveal(target: Area): void;
+  /** Whether the user has scrolled, dragged or zoomed. */
+  wasMoved(): boolean;
 };
 
 const clamp = (value: number, min: number, max: number) =>
@@ -67,6 +69,16 @@ export function useViewport(
     return () => observer.disconnect();
   }, [element]);
 
+  // Scroll events don't say who scrolled, so any position but the one set here is the user's.
+  const placed = useRef({ left: 0, top: 0 });
+  const isMoved = useRef(false);
+  const wasMoved = () => {
+    const box = element.current;
+    isMoved.current ||=
+      userZoom !== undefined || (box !== null && !isAt(box, placed.current));
+    return isMoved.current;
+  };
+
   // Keep the centre in place while zooming.
   const before = useRef(zoom);
   useLayoutEffect(() => {
@@ -76,6 +88,7 @@ export function useViewport(
       before.current = zoom;
       box.scrollLeft += (box.scrollLeft + box.clientWidth / 2) * (factor - 1);
       box.scrollTop += (box.scrollTop + box.clientHeight / 2) * (factor - 1);
+      placed.current = { left: box.scrollLeft, top: box.scrollTop };
     }
     updateArea();
   }, [element, zoom, updateArea, containerSize]);
@@ -101,13 +114,21 @@ export function useViewport(
         ((target.left + target.right) * zoom - box.clientWidth) / 2;
       box.scrollTop =
         ((target.top + target.bottom) * zoom - box.clientHeight) / 2;
+      placed.current = { left: box.scrollLeft, top: box.scrollTop };
     }
   };
   const scrolls =
     userZoom !== undefined ||
     size.width > containerSize.width ||
     size.height * zoom > containerSize.height;
-  return { zoom, scrolls, area, zoomBy, fit, reveal };
+  return { zoom, scrolls, area, zoomBy, fit, reveal, wasMoved };
+}
+
+/** The browser scrolls back by itself if the drawing shrinks, or its frame grows. */
+function isAt(box: HTMLElement, place: { left: number; top: number }): boolean {
+  const left = Math.min(place.left, box.scrollWidth - box.clientWidth);
+  const top = Math.min(place.top, box.scrollHeight - box.clientHeight);
+  return Math.hypot(box.scrollLeft - left, box.scrollTop - top) < 2;
 }
 
 function getRenderArea(box: HTMLElement | null, zoom: number): Area {

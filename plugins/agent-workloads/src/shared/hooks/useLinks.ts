@@ -39,11 +39,7 @@ export type Links = {
   tab(ref: RunRef, tab: WorkloadTab, query?: Query): string;
   gate(ref: RunRef, gate: { nodeId: string }): string;
   /** The details of a step. */
-  step(
-    workload: RunRef & { attempt: number },
-    attempt: number,
-    nodeId: string,
-  ): string;
+  step(workload: RunRef, attempt: number, nodeId: string): string;
   batches(): string;
   batch(id: string): string;
   schedules(): string;
@@ -85,7 +81,7 @@ export function toPipelineKey(
 export const getUidParam = ({ uid, archived }: RunRef): string | undefined =>
   archived === false ? undefined : uid;
 
-/** The attempt in the URL of a workload. The newest one needs none. */
+/** The attempt in a URL that should follow the latest one. A link to a step or a result always names its attempt. */
 export const getAttemptParam = (
   workload: { attempt: number },
   attempt: number,
@@ -135,10 +131,7 @@ export function createLinks(root: string, isInApprovals = false): Links {
       }),
     gate: (ref, { nodeId }) => links.workload(ref, 'gate', { gate: nodeId }),
     step: (workload, attempt, nodeId) =>
-      links.workload(workload, 'overview', {
-        node: nodeId,
-        attempt: getAttemptParam(workload, attempt),
-      }),
+      links.workload(workload, 'overview', { node: nodeId, attempt }),
     batches: () => `${base}/batches`,
     batch: id => `${base}/batches/${encodeURIComponent(id)}`,
     schedules: () => `${base}/schedules`,

@@ -1,0 +1,75 @@
+import Typography from '@material-ui/core/Typography';
+import type {
+  AttemptView,
+  WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ButtonLink } from '../../shared/components/ButtonLink';
+import { CompactSelect } from '../../shared/components/CompactSelect';
+import { Section } from '../../shared/components/Section';
+import { getStepTitle } from '../../shared/format/stepTitle';
+import { useLinks } from '../../shared/hooks/useLinks';
+import { useText } from '../../shared/hooks/useText';
+import { listContainers } from '../logs/logSteps';
+import { LogTail } from '../logs/LogTail';
+import { useSelection } from '../useAttemptParams';
+import { listEndingSteps } from './endingSteps';
+
+/** The step that ended a run, with the end of its log. The run's message, above it, names all such steps. */
+export const FailureSection = (props: {
+  workload: WorkloadDetail;
+  view: AttemptView;
+}) => {
+  const { workload, view } = props;
+  const { attempt } = view;
+  const t = useText();
+  const links = useLinks();
+  const [selected, select] = useSelection('node', attempt);
+  const steps = listEndingSteps(view).filter(({ type }) => type !== 'Suspend');
+  const step = steps.find(({ id }) => id === selected) ?? steps[0];
+  const hasLog = step?.type === 'Pod';
+  if (!step || (!hasLog && steps.length === 1)) return null;
+  const [container] = listContainers(step, view.nodes);
+  return (
+    <Section
+      title={t('workload.failure.title', { step: getStepTitle(step) })}
+      aside={
+        hasLog && (
+          <ButtonLink
+            to={links.workload(workload, 'logs', { node: step.id, attempt })}
+            size="small"
+            color="primary"
+          >
+            {t('workload.logs.open')}
+          </ButtonLink>
+        )
+      }
+    >
+      {steps.length > 1 && (
+        <CompactSelect
+          label={t('workload.failure.select', { count: steps.length })}
+          value={step.id}
+          options={steps.map(each => ({
+            value: each.id,
+            label: getStepTitle(each),
+          }))}
+          onChange={select}
+        />
+      )}
+      {step.message && !view.message?.includes(step.message) && (
+        <Typography
+          variant="body2"
+          style={{ marginTop: 8, overflowWrap: 'anywhere' }}
+        >
+          {step.message}
+        </Typography>
+      )}
+      {hasLog && (
+        <LogTail
+          logRef={{ workload, attempt, nodeId: step.id, container }}
+          message={step.message}
+          fitsScreen
+        />
+      )}
+    </Section>
+  );
+};
