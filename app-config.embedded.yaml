@@ -16,6 +16,7 @@ agentWorkloads:
       templates:
         - { name: plan-and-apply, parameters: [stack] }
         - { name: release, parameters: [version] }
+        - { name: sales-report, parameters: [env, month, fail-first-try] }
       approvalRules:
         - name: production
           match: { template: release, step: production }

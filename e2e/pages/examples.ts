@@ -22,6 +22,13 @@ export const RUNS = {
   longNames: 'quarterly-comparison-of-outdoor-equipment-in-norway',
 };
 
+/** The sample job without a gate. Its first attempt failed, and its second completed. */
+export const JOB = {
+  cluster: 'embedded',
+  namespace: 'team-platform',
+  name: 'sales-of-december',
+};
+
 /** Names of the example schedules. */
 export const SCHEDULES = {
   active: 'prices-on-working-days',
@@ -154,6 +161,12 @@ export async function launchAll(portal: string): Promise<void> {
     pipeline: { name: 'refunds' },
     parameters: { complaints: 'routine' },
   });
+  await launch({
+    ...JOB,
+    objective: 'Publish the sales report',
+    pipeline: { name: 'sales-report' },
+    parameters: { 'fail-first-try': 'true' },
+  });
   for (let i = 1; i <= 20; i += 1) {
     await launch({
       ...priceWatch(`Check the prices of aisle ${i}.`, {
@@ -168,12 +181,14 @@ export async function launchAll(portal: string): Promise<void> {
     decision: 'reject',
     comment: 'The tents are missing.',
   });
-  const { controls } = await rita.until(RUNS.failed, hasEnded);
-  await rita.client.runAgain(refOf(RUNS.failed), {
-    attempt: 1,
-    specDigest: controls?.specDigest ?? '',
-  });
-  await rita.until(RUNS.failed, run => run.attempt === 2 && hasEnded(run));
+  for (const ref of [refOf(RUNS.failed), JOB]) {
+    const { controls } = await rita.until(ref, hasEnded);
+    await rita.client.runAgain(ref, {
+      attempt: 1,
+      specDigest: controls?.specDigest ?? '',
+    });
+    await rita.until(ref, run => run.attempt === 2 && hasEnded(run));
+  }
   await adam.decide(RUNS.completed, {
     decision: 'approve',
     comment: 'Looks complete.',

@@ -3,7 +3,7 @@ import { USERS } from '../browser/portal';
 import { pick } from '../browser/templates';
 import { BATCH } from './batch';
 import { INSIGHTS } from './insights';
-import { pathOf, RUNS, SCHEDULES } from './examples';
+import { JOB, pathOf, RUNS, SCHEDULES } from './examples';
 import { OUTSIDE_RUN_PAGES } from './outsideRuns';
 
 type Answer = { path: string; json: object };
@@ -288,6 +288,18 @@ export const PAGES: Shown[] = [
     says: /read-prices/,
     inDocs: 'failed-run.png',
     warns: true,
+  },
+  {
+    name: 'job-failed',
+    ...asRita,
+    path: own(`/${JOB.cluster}/${JOB.namespace}/${JOB.name}?attempt=1`),
+    says: /503 Service Unavailable/,
+  },
+  {
+    name: 'job-completed',
+    ...asRita,
+    path: own(`/${JOB.cluster}/${JOB.namespace}/${JOB.name}`),
+    says: '2171750 EUR',
   },
   {
     name: 'run-blocked',

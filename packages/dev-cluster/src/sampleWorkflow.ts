@@ -10,6 +10,7 @@ import type { KubeObject } from './store';
 const SAMPLES = [
   'examples/connected/plan-and-apply.yaml',
   'examples/connected/release.yaml',
+  'examples/connected/sales-report.yaml',
 ];
 
 /** Creates a team's ordinary Argo namespace with its templates. app-config.embedded.yaml connects it. */
