@@ -5,7 +5,7 @@ import { ReportView } from '../files/ReportView';
 import { useArtifacts } from '../files/useStoredFile';
 import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { Section } from '../shared/components/Section';
-import { getAttemptParam, useLinks } from '../shared/hooks/useLinks';
+import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
 import type { AttemptProps } from './AttemptProps';
@@ -42,7 +42,7 @@ export const AnswerSection = ({ workload, attempt }: AttemptProps) => {
   if (!report) return null;
   const reportLink = links.workload(workload, 'artifacts', {
     ...(uid && { uid }),
-    attempt: getAttemptParam(workload, attempt),
+    attempt,
   });
   return (
     <Section

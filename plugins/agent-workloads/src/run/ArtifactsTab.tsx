@@ -7,7 +7,6 @@ import { EmptyState } from '../shared/components/EmptyState';
 import { ReportSection } from '../files/ReportSection';
 import { Section } from '../shared/components/Section';
 import { useText } from '../shared/hooks/useText';
-import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useWorkloadAtAttempt } from '../shared/hooks/useWorkload';
 import { useShownArchives } from '../files/useShownArchives';
 import { useArtifacts } from '../files/useStoredFile';
@@ -20,6 +19,7 @@ import {
   disambiguateTitles,
 } from '../files/artifacts';
 import type { AttemptProps } from './AttemptProps';
+import { useSelection } from './useAttemptParams';
 import { useStepTitles } from './useStepTitles';
 
 /** The report, the images and all files of an attempt. */
@@ -56,7 +56,7 @@ function ArtifactSections(props: AttemptProps & { items: Artifact[] }) {
   const { workload, attempt } = props;
   const t = useText();
   const record = useWorkloadAtAttempt(workload, attempt).data;
-  const [viewed, setViewed] = useSearchParam('artifact');
+  const [viewed, setViewed] = useSelection('artifact', attempt);
   const { items, showFiles } = useShownArchives(props.items, viewed);
   const stepTitles = useStepTitles(props);
   const report = findReport(props.items);
