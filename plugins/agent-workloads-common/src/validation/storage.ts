@@ -64,6 +64,8 @@ const INVISIBLE = /(?![\u200c\u200d])[\p{C}\p{Zl}\p{Zp}]/u;
 const LIKE_SLASH = /[\u2044\u2215]/g;
 /** The limit of S3. */
 const MAX_KEY_BYTES = 1024;
+/** Nearly every key is like this, and needs no further checks. A large run has thousands. */
+const ORDINARY_KEY = /^[\w-][\w.-]*(\/[\w-][\w.-]*)*$/;
 
 /**
  * Returns whether an S3 key is inside the folder `prefix`, and stays there after URL decoding or Unicode
@@ -73,10 +75,9 @@ const MAX_KEY_BYTES = 1024;
  */
 export function isSafeKey(key: string, prefix: string): boolean {
   const folder = prefix.endsWith('/') ? prefix : `${prefix}/`;
+  if (folder === '/' || !key.startsWith(folder) || key === folder) return false;
+  if (key.length <= MAX_KEY_BYTES && ORDINARY_KEY.test(key)) return true;
   return (
-    folder !== '/' &&
-    key.startsWith(folder) &&
-    key.length > folder.length &&
     new TextEncoder().encode(key).length <= MAX_KEY_BYTES &&
     !INVISIBLE.test(key) &&
     !ENCODED.test(key) &&

@@ -20,6 +20,9 @@ import { MAX_FILES, type BrowsableFile } from './listBrowsableFiles';
 
 const NOT_TAR =
   "It isn't a tar archive that Backstage can unpack. Download it to read it.";
+const GROWS = `Unpacked, it is larger than ${
+  MAX_UNPACKED_BYTES / 2 ** 20
+} MiB. Download it to read it.`;
 const SAME_NAMES =
   'Some of its files have the same name, and only the last of each is shown.';
 /** They could make a name look like another one. */
@@ -62,8 +65,11 @@ export async function readArchive(
   if (!Buffer.isBuffer(stored))
     return { files: [], ...stored, processedBytes: archive.bytes };
   const bytes = await decompress(stored);
-  if (!Buffer.isBuffer(bytes))
-    return { files: [], ...bytes, processedBytes: MAX_UNPACKED_BYTES };
+  if (!Buffer.isBuffer(bytes)) {
+    // The list shows the packed size beside it.
+    const problem = bytes.problem === TOO_LARGE ? GROWS : bytes.problem;
+    return { files: [], problem, processedBytes: MAX_UNPACKED_BYTES };
+  }
   const processedBytes = Math.max(stored.length, bytes.length);
   if (!isTar(bytes)) return { files: [], problem: NOT_TAR, processedBytes };
   const { entries, problem } = readTar(bytes, MAX_FILES);
