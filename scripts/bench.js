@@ -17,6 +17,7 @@ const ALL = [
   'waiting',
   'memory',
   'connected',
+  'steps',
   'launch',
   'replay',
   'insights',

@@ -51,3 +51,17 @@ export {
 export { RegoPolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/RegoPolicyEvaluator';
 export { SimulatedPortal } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/cleanup/__testUtils__/SimulatedPortal';
 export * from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/reconciler/__testUtils__/measureRestart';
+export type {
+  ArgoNode,
+  ArgoTask,
+  ArgoTemplate,
+  ArgoWorkflowSpec,
+  Workflow,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/argo';
+export { aTarball } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/storage/runFiles/__testUtils__/aTarball';
+export { ArtifactReadCache } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/artifacts/ArtifactReadCache';
+export {
+  generatePrivateKey,
+  Signer,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/attestation/Signer';
+export { getRunScope } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/scope';
