@@ -18,5 +18,5 @@ it('shows who launched a run, and the value that tells it from the others', asyn
   await renderPages('/', { workloads });
   const row = await screen.findByRole('row', { name: /database: billing/ });
   expect(within(row).getByRole('link', { name: /grace/ })).toBeVisible();
-  expect(row).not.toHaveTextContent('d: same');
+  expect(row).not.toHaveTextContent('same');
 });

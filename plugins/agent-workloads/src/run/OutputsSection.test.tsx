@@ -11,6 +11,7 @@ import { splitWebAddresses } from './splitWebAddresses';
 async function openOverview(
   change: Partial<WorkloadDetail>,
   view: Partial<AttemptView>,
+  file = 'revenue.csv',
 ) {
   const ended = { phase: 'Completed', state: 'Completed' } as const;
   const run = aWorkload(Date.now(), {
@@ -33,11 +34,12 @@ async function openOverview(
       nodeId: 'n1',
       step: 'render',
       artifact: 'csv',
-      file: 'revenue.csv',
+      file,
       contentType: 'text/csv',
-      view: 'csv',
+      view: file.endsWith('.md') ? 'markdown' : 'csv',
     },
   ]);
+  jest.spyOn(api, 'listResults').mockResolvedValue([]);
   await userEvent.click(await screen.findByText(run.objective));
   return within(await screen.findByRole('region', { name: 'Result' }));
 }
@@ -65,6 +67,18 @@ it('shows the outputs as the result, with links to addresses and files', async (
     expect.stringMatching(/attempt=1&artifact=n1%2Fcsv%2Frevenue.csv$/),
   );
 });
+
+it.each([
+  ['revenue.csv', 1],
+  ['report.md', 0],
+])(
+  'shows the outputs in an environment unless there is a report: %s',
+  async (file, count) => {
+    const parameters = [{ name: 'total', value: '12 EUR' }];
+    await openOverview({}, { outputs: { parameters, artifacts: [] } }, file);
+    expect(screen.queryAllByText('12 EUR')).toHaveLength(count);
+  },
+);
 
 it('says why the outputs are hidden', async () => {
   const outputsProblem = 'You need a permission.';

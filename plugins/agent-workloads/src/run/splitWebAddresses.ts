@@ -1,4 +1,4 @@
-const ADDRESS = /(?<![\w+.-])(https?:\/\/[^\s<>"`\\]+)/i;
+const ADDRESS = /(?<![\w+.-])(https?:\/\/[^\s<>"`\\]+)/;
 /** What ends the sentence, quote or list that an address is in. */
 const CLOSERS = ".,;:!?')]}";
 const OPENERS: Readonly<Record<string, string>> = { ')': '(', ']': '[' };

@@ -28,11 +28,10 @@ export function listRowValues(
   permitted: AllowedWorkloads,
   records: readonly AttemptRecord[] = [],
 ): Promise<Array<WorkloadSummary['parameters']>> {
-  const secretsByPlace = new Map<string, Promise<string[] | undefined>>();
+  const secretsByPlace = new Map<string, Promise<string[]>>();
   const readSecrets = ({ resource }: WorkloadSnapshot) => {
     const place = `${resource.cluster}/${resource.namespace}`;
-    const secrets =
-      secretsByPlace.get(place) ?? getSecrets(resource).catch(() => undefined);
+    const secrets = secretsByPlace.get(place) ?? getSecrets(resource);
     secretsByPlace.set(place, secrets);
     return secrets;
   };
@@ -41,12 +40,16 @@ export function listRowValues(
       const { kind, resource, clusterUid, uid, attempt } = row;
       if (!kind.usesConnection || !permitted.includes(resource))
         return undefined;
-      const record = row.workflow
-        ? undefined
-        : records[index] ??
-          (await history.get({ clusterUid, workloadUid: uid, attempt }));
-      const secrets = await readSecrets(row);
-      return secrets && showValues(row, record, secrets);
+      try {
+        const record = row.workflow
+          ? undefined
+          : records[index] ??
+            (await history.get({ clusterUid, workloadUid: uid, attempt }));
+        return showValues(row, record, await readSecrets(row));
+      } catch {
+        // The list works without values, and the run's page says why they are missing.
+        return undefined;
+      }
     }),
   );
 }
