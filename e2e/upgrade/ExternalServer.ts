@@ -21,6 +21,7 @@ export const WEBHOOK_URL = `${origin}/webhook`;
 export const DOWNLOAD_URL = `${origin}/download`;
 export const MISSING_URL = `${origin}/missing`;
 export const PRICING_URL = `${origin}/pricing`;
+const REGISTRY_URL = `${origin}/registry`;
 export const SITE_URL = `${origin}/routely/`;
 
 const head = { sha: 'abc123' };
@@ -43,11 +44,12 @@ interface WebhookEvent {
 
 /**
  * Receives the backend's webhooks and serves a download. Both stay unfinished until the caller allows them. It also
- * serves a pricing page, a small site and two pull requests.
+ * serves a pricing page, a small site, two pull requests, and a registry that is down at first.
  */
 export class ExternalServer {
   acceptsWebhooks = false;
   finishesDownloads = false;
+  isRegistryUp = false;
   teamPlanPrice = 24;
   supportDays = 'weekdays';
   /** The accepted webhooks. All of them had a valid signature. */
@@ -94,6 +96,8 @@ export class ExternalServer {
         : renderSite(this.supportDays)[path];
     if (origin + path === DOWNLOAD_URL) {
       await this.serveDownload(response);
+    } else if (origin + path === REGISTRY_URL) {
+      response.writeHead(this.isRegistryUp ? 200 : 503).end();
     } else if (page) {
       response.setHeader('content-type', 'text/html; charset=utf-8');
       response.end(page);

@@ -7,13 +7,14 @@ import {
 } from './policies/expectedChanges';
 import { BEFORE_0_4, UP_TO_0_4 } from './releases';
 
-/** Words that the portal finds anew for each answer, and what it writes when it asks the policy again. */
+/** Words that the portal finds anew for each answer, and what it writes when it asks the policy or a Git server again. */
 const MADE_ANEW = new Set([
   'message',
   'missing',
   'problems',
   'refusals',
   'evaluatedAt',
+  'ciCheckedAt',
   'inputDigest',
   'revision',
   'actionReasons',

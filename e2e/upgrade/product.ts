@@ -10,6 +10,7 @@ export { claimPlace, startProduct } from '../../scripts/lib/product';
 export { prepare } from '../../scripts/lib/toolchain';
 
 export const CONFIG_FILE = join(__dirname, 'app-config.yaml');
+export const CONFIG_FROM_0_5 = join(__dirname, 'app-config.from-0.5.yaml');
 
 export const settingsFor = (dataDir: string, portBase: number) =>
   readSettings({

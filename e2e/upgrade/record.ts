@@ -13,16 +13,18 @@ import { ExternalServer } from './ExternalServer';
 import {
   claimPlace,
   CONFIG_FILE,
+  CONFIG_FROM_0_5,
   prepare,
   settingsFor,
   startProduct,
 } from './product';
 import { pack } from './recording';
-import { tellStories } from './stories';
+import { tellFirstStories, tellStories } from './stories';
 import { NEUTRAL_DATA_DIR, tidyCluster } from './tidyCluster';
 import { tidyDatabase } from './tidyDatabase';
 
 const PORT_BASE = 25_200;
+const FIRST_START_CONFIG = join(__dirname, 'app-config.first-start.yaml');
 
 /** Reads until nothing changes any more. */
 async function settledAnswers(people: People): Promise<Answers> {
@@ -41,22 +43,35 @@ async function main(version: string | undefined): Promise<void> {
   rmSync(dataDir, { recursive: true, force: true });
   const { signal } = new AbortController();
   const tools = await prepare(settings, signal);
-  await claimPlace(settings);
   const server = new ExternalServer();
   await server.start();
-  const product = await startProduct({
-    tools,
-    settings,
-    signal,
-    example: false,
-    configs: [CONFIG_FILE],
-    onDeath: (failure: Error) => console.error(failure.message),
-  });
-  try {
-    const portal = `http://127.0.0.1:${portalPort}`;
-    const people = await signInAll(portal);
-    const cluster = new EmbeddedApi(settings.kubeconfig);
-    const { shop } = product.cluster.endpoints;
+
+  async function withProduct(
+    configs: string[],
+    use: (people: People, cluster: EmbeddedApi, shop: string) => Promise<void>,
+  ): Promise<void> {
+    await claimPlace(settings);
+    const product = await startProduct({
+      tools,
+      settings,
+      signal,
+      example: false,
+      configs: [CONFIG_FILE, CONFIG_FROM_0_5, ...configs],
+      onDeath: (failure: Error) => console.error(failure.message),
+    });
+    try {
+      await use(
+        await signInAll(`http://127.0.0.1:${portalPort}`),
+        new EmbeddedApi(settings.kubeconfig),
+        product.cluster.endpoints.shop,
+      );
+    } finally {
+      await product.stop();
+    }
+  }
+
+  await withProduct([FIRST_START_CONFIG], tellFirstStories);
+  await withProduct([], async (people, cluster, shop) => {
     const appUrl = `http://localhost:${portalPort}`;
     const sent = await tellStories(people, cluster, { appUrl, shop, version });
     const answers = await settledAnswers(people);
@@ -70,10 +85,8 @@ async function main(version: string | undefined): Promise<void> {
       join(dataDir, 'answers.json'),
       JSON.stringify(recorded).replaceAll(dataDir, NEUTRAL_DATA_DIR),
     );
-  } finally {
-    await product.stop();
-    await server.stop();
-  }
+  });
+  await server.stop();
   tidyCluster(dataDir);
   await tidyDatabase(dataDir, base + 3);
   pack(dataDir, join(__dirname, 'recordings', `${version}.tar.br`));

@@ -9,12 +9,13 @@ import { unpackReleasedTemplate } from './generatedPipeline/releasedTemplate';
 import {
   claimPlace,
   CONFIG_FILE,
+  CONFIG_FROM_0_5,
   settingsFor,
   startProduct,
   whyMissing,
 } from './product';
 import { unpack } from './recording';
-import { toRelease } from './releases';
+import { toRelease, UP_TO_0_4 } from './releases';
 
 const RECORDINGS = join(__dirname, 'recordings');
 /** Of the recordings that don't name theirs. */
@@ -45,12 +46,15 @@ export async function startOnRecording(file: string) {
     NODE_OPTIONS: `--require ${JSON.stringify(join(__dirname, 'clock.cjs'))}`,
   };
   const release = toRelease(file);
-  const configs = whyMissing(release)
-    ? [CONFIG_FILE]
-    : [CONFIG_FILE, unpackReleasedTemplate(release, dataDir)];
+  const configs = [
+    CONFIG_FILE,
+    ...(UP_TO_0_4.includes(file) ? [] : [CONFIG_FROM_0_5]),
+    ...(whyMissing(release) ? [] : [unpackReleasedTemplate(release, dataDir)]),
+  ];
   await claimPlace(settings);
   const server = new ExternalServer();
   server.acceptsWebhooks = true;
+  server.isRegistryUp = true;
   await server.start();
   const product = await startProduct({
     tools: { node: process.execPath, env },

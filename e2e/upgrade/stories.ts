@@ -3,9 +3,11 @@ import { runRefunds } from '../browser/refunds';
 import { isWaiting, refOf, type People } from '../Person';
 import { startBatches } from './batches/story';
 import { useUpBudget } from './budget/story';
+import { completeUntilRemoved } from './cleanedUp/story';
 import { startConnectedRuns } from './connectedRuns/story';
 import { stopPipeline } from './emergencyStop/story';
 import { SITE_URL } from './ExternalServer';
+import { failAfterApproval } from './failedRuns/story';
 import type { SentSchedule } from './formSchedule/story';
 import { holdApproval } from './heldApproval/story';
 import {
@@ -28,8 +30,10 @@ import {
 } from './pipelines';
 import { LAST_BEFORE_OPA, usePolicies } from './policies/story';
 import { watchPlans } from './priceBaseline/story';
+import { approveProductionOnce } from './productionGate/story';
 import { trackPullRequests } from './pullRequests/story';
 import { createRequests, failWebhook } from './requests';
+import { sealWithOldKey } from './retiredKey/story';
 import { drawSpotChecks } from './spotChecks/story';
 import { submitForms } from './submitForms';
 import { watchTexts } from './textBaseline/story';
@@ -125,11 +129,6 @@ const STORIES: Record<string, (people: People, name: string) => unknown> = {
       },
       timeouts: { suspendGate: ESCALATION_SECONDS },
     });
-    await people.adam.until(
-      name,
-      ({ gateHistory }) => gateHistory[0]?.escalatedAt !== undefined,
-      2 * ESCALATION_SECONDS,
-    );
   },
   async 'half-paid'(people, name) {
     const { adam, rita } = people;
@@ -194,6 +193,14 @@ const STORIES: Record<string, (people: People, name: string) => unknown> = {
   },
 };
 
+/** A rejection in another story can flag the same refunds after Adam has approved them. The gate then asks him again. */
+async function renewApproval({ adam }: People, name: string): Promise<void> {
+  const [gate] = (await adam.until(name, isWaiting)).gateHistory;
+  if (!gate?.outdated?.length) return;
+  const selection = gate.decisions[0]?.selection;
+  await adam.decide(name, { decision: 'approve', selection });
+}
+
 /** Has a report. Its Workflow has a short life, so it comes last. */
 async function makeReport(people: People, shop: string): Promise<void> {
   await launch(people, 'report', {
@@ -241,7 +248,18 @@ async function askInTemplate(
   await petra.untilAsked('approvals');
 }
 
-/** Makes everything that people can store. Returns the requests that the tests can't rebuild. */
+/** Makes what needs the config of the first start: the cleanup, and the key that is retired afterwards. */
+export async function tellFirstStories(
+  people: People,
+  cluster: EmbeddedApi,
+): Promise<void> {
+  await Promise.all([
+    completeUntilRemoved(people, cluster),
+    sealWithOldKey(people, cluster),
+  ]);
+}
+
+/** Makes everything else that people can store. Returns the requests that the tests can't rebuild. */
 export async function tellStories(
   people: People,
   cluster: EmbeddedApi,
@@ -265,11 +283,19 @@ export async function tellStories(
       pauseTemplates,
       shareStepName,
       startConnectedRuns,
+      approveProductionOnce,
+      failAfterApproval,
       ...(version === LAST_BEFORE_OPA ? [usePolicies] : []),
     ].map(tell => tell(people, cluster)),
     ...Object.entries(STORIES).map(([name, tell]) => tell(people, name)),
   ]);
   const sentSchedule = await submitForms(people, appUrl);
+  await renewApproval(people, 'approved-once');
+  await people.adam.until(
+    'escalated',
+    ({ gateHistory }) => gateHistory[0]?.escalatedAt !== undefined,
+    2 * ESCALATION_SECONDS,
+  );
   await patchConfigMap(cluster, 'agent-workloads-environment', {
     allowed_hosts: [shop, SITE_URL].map(url => new URL(url).host).join(','),
   });

@@ -7,9 +7,11 @@ import { isWaiting, refOf, type People, type Person } from '../Person';
 import { readAnswers } from './answers';
 import { describeBatches } from './batches/describeBatches';
 import { describeBudget } from './budget/describeBudget';
+import { describeCleanedUp } from './cleanedUp/describeCleanedUp';
 import { describeConnectedRuns } from './connectedRuns/describeConnectedRuns';
 import { describeEmergencyStop } from './emergencyStop/describeEmergencyStop';
 import { expectSameAnswers } from './expectSameAnswers';
+import { describeFailedRuns } from './failedRuns/describeFailedRuns';
 import { describeFormSchedule } from './formSchedule/describeFormSchedule';
 import { describeGeneratedPipeline } from './generatedPipeline/describeGeneratedPipeline';
 import { describeReleasedForm } from './generatedPipeline/describeReleasedForm';
@@ -21,12 +23,14 @@ import { describePolicies } from './policies/describePolicies';
 import { LAST_BEFORE_OPA } from './policies/story';
 import { describePriceBaseline } from './priceBaseline/describePriceBaseline';
 import { UPGRADED_RELEASES } from './product';
+import { describeProductionGate } from './productionGate/describeProductionGate';
 import { describePullRequests } from './pullRequests/describePullRequests';
 import { readLog } from './readLog';
 import {
   BEFORE_0_3,
   BEFORE_0_4,
   FIRST,
+  UP_TO_0_4,
   WITHOUT_REQUESTS,
   WITHOUT_STOPS,
   WITHOUT_STORED_DEFAULTS,
@@ -37,6 +41,7 @@ import {
   submitRequest,
   waitForApproval,
 } from './requests';
+import { describeRetiredKey } from './retiredKey/describeRetiredKey';
 import { describeSpotChecks } from './spotChecks/describeSpotChecks';
 import { startOnRecording, type Product } from './startOnRecording';
 import { describeTextBaseline } from './textBaseline/describeTextBaseline';
@@ -341,6 +346,12 @@ describe.each(RECORDINGS)('the data of %s', file => {
     describeFormSchedule(() => product);
     describeGeneratedPipeline(getPeople);
   }
+  if (!UP_TO_0_4.includes(file)) {
+    describeProductionGate(getPeople);
+    describeFailedRuns(() => product);
+    describeCleanedUp(() => product);
+    describeRetiredKey(getPeople);
+  }
   if (file.startsWith(LAST_BEFORE_OPA)) describePolicies(getPeople);
   if (file === FIRST)
     it.concurrent("the example policy needs its owner's review", async () => {
@@ -365,7 +376,7 @@ describe.each(RECORDINGS)('the data of %s', file => {
   );
 
   // Runs late, because it changes the pipeline of the other tests.
-  it('a schedule keeps its approval settings when its pipeline gets other defaults', async () => {
+  it("a schedule follows its pipeline's new defaults only if it did in its release", async () => {
     const { rita } = product.people;
     const defaults = { mode: 'Manual', onTimeout: 'Hold', threshold: '0.50' };
     const annotations = {
@@ -385,8 +396,9 @@ describe.each(RECORDINGS)('the data of %s', file => {
     const run = await runNow(rita, 'yearly');
     const { gateHistory } = await rita.until(run, isWaiting);
     expect(gateHistory[0]?.terms).toMatchObject({
-      mode: 'PolicyThenManual',
-      onTimeout: 'Reject',
+      ...(UP_TO_0_4.includes(file)
+        ? { mode: 'PolicyThenManual', onTimeout: 'Reject' }
+        : { mode: 'Manual', onTimeout: 'Hold' }),
       threshold: '0.95',
       requester: 'user:default/rita',
     });

@@ -4,6 +4,7 @@ import type { EmbeddedApi } from '../../browser/EmbeddedApi';
 import { isWaiting, type People, type Person } from '../../Person';
 
 export const CONNECTED = { cluster: 'embedded', namespace: 'team-platform' };
+export const CONNECTED_ARGO = `/apis/argoproj.io/v1alpha1/namespaces/${CONNECTED.namespace}`;
 const TEMPLATE = 'plan-and-apply';
 
 export const LAUNCHED = { ...CONNECTED, name: 'launched-plan' };
@@ -25,26 +26,29 @@ export async function findOutsideRun(
 }
 
 /** Does what `argo submit --from` does. */
-const submitWorkflow = (
+export const submitWorkflow = (
   cluster: EmbeddedApi,
   name: string,
-  stack: string,
+  template: string,
+  values: Record<string, string>,
 ): Promise<void> =>
-  cluster.create(
-    `/apis/argoproj.io/v1alpha1/namespaces/${CONNECTED.namespace}/workflows`,
-    {
-      apiVersion: 'argoproj.io/v1alpha1',
-      kind: 'Workflow',
-      metadata: {
-        name,
-        labels: { 'workflows.argoproj.io/workflow-template': TEMPLATE },
-      },
-      spec: {
-        workflowTemplateRef: { name: TEMPLATE },
-        arguments: { parameters: [{ name: 'stack', value: stack }] },
+  cluster.create(`${CONNECTED_ARGO}/workflows`, {
+    apiVersion: 'argoproj.io/v1alpha1',
+    kind: 'Workflow',
+    metadata: {
+      name,
+      labels: { 'workflows.argoproj.io/workflow-template': template },
+    },
+    spec: {
+      workflowTemplateRef: { name: template },
+      arguments: {
+        parameters: Object.entries(values).map(([key, value]) => ({
+          name: key,
+          value,
+        })),
       },
     },
-  );
+  });
 
 /** Leaves three waiting runs. Rita launched one. The others started outside Backstage, and one has one of two approvals. */
 export async function startConnectedRuns(
@@ -61,8 +65,10 @@ export async function startConnectedRuns(
     },
     { idempotencyKey: LAUNCHED.name },
   );
-  await submitWorkflow(cluster, OUTSIDE, 'staging');
-  await submitWorkflow(cluster, HALF_APPROVED, 'production');
+  await submitWorkflow(cluster, OUTSIDE, TEMPLATE, { stack: 'staging' });
+  await submitWorkflow(cluster, HALF_APPROVED, TEMPLATE, {
+    stack: 'production',
+  });
   await adam.until(LAUNCHED, isWaiting);
   await adam.until(await findOutsideRun(adam, OUTSIDE), isWaiting);
   await adam.decide(await findOutsideRun(adam, HALF_APPROVED), {

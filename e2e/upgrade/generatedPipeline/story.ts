@@ -41,7 +41,7 @@ export async function generatePipeline(
   await author.untilPipeline(pipeline);
 }
 
-/** Leaves a pipeline that Rita generated, and a run that waits. Its gate expires after 30 minutes, so call it late. */
+/** Leaves a pipeline that Rita generated, and a run that waits. Its gate expires after 30 minutes, which must last for the rest of the recording and for its tests. */
 export async function runGeneratedPipeline(
   { rita }: People,
   page: Page,
