@@ -12991,7 +12991,7 @@ export const spec = {
           },
           "note": {
             "type": "string",
-            "description": "Why files of this archive are missing from the list. The archive itself can still be downloaded."
+            "description": "A caveat that doesn't prevent the download, such as why files of this archive are missing from the list."
           },
           "contentType": {
             "type": "string",

@@ -3664,7 +3664,7 @@ components:
         fileName: { type: string, description: 'The name to save the file under, such as `revenue.tgz`. Only set if there is no `file`.' }
         packedIn: { type: string, description: The `fileName` of the archive that contains this file. }
         contents: { type: string, enum: [listed, skipped], description: "Only set for an archive. `skipped` means that this request didn't unpack it. List it alone, with `nodeId` and `artifact`, to get its files." }
-        note: { type: string, description: Why files of this archive are missing from the list. The archive itself can still be downloaded. }
+        note: { type: string, description: "A caveat that doesn't prevent the download, such as why files of this archive are missing from the list." }
         contentType: { type: string, description: "The file's media type, such as `image/png`." }
         view: { type: string, enum: [image, markdown, json, csv, diff, html, text, download], description: Which viewer the UI uses for the file. `download` means that it has no preview. }
         bytes: { type: integer, description: 'The size of the file in bytes, if known.' }

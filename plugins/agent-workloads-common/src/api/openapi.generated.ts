@@ -4676,7 +4676,7 @@ export interface components {
              * @enum {string}
              */
             contents?: "listed" | "skipped";
-            /** @description Why files of this archive are missing from the list. The archive itself can still be downloaded. */
+            /** @description A caveat that doesn't prevent the download, such as why files of this archive are missing from the list. */
             note?: string;
             /** @description The file's media type, such as `image/png`. */
             contentType: string;

@@ -92,7 +92,12 @@ it.each([
     ['https://a.example/x', 'http://b.example'],
   ],
   ['{"url":"https://a.example/x?y=1"}', ['https://a.example/x?y=1']],
-  ['https://a.example/Go_(game)', ['https://a.example/Go_(game)']],
+  ['(https://a.example/Go_(game))', ['https://a.example/Go_(game)']],
+  [
+    'http://a.example,http://b.example',
+    ['http://a.example', 'http://b.example'],
+  ],
+  ['{"url":"https://a.example/?a=1\\u0026b=2"}', []],
   ['s3://backups/db.dump data:text/html,x git+https://a.example', []],
   ['https://bank.example@evil.example https://a.example/?token=***', []],
   ['https://a.example/\u202Efdp.exe https://...', []],

@@ -17,7 +17,7 @@ type Outputs = NonNullable<AttemptView['outputs']>;
 
 const INITIAL_COUNT = 8;
 const PAGE_SIZE = 100;
-/** Leaves room for a signed address. Longer values are folded. */
+/** Longer values are folded, unless they have links. */
 const MAX_UNFOLDED_LENGTH = 2400;
 const MAX_UNFOLDED_LINES = 24;
 
@@ -98,22 +98,32 @@ function OutputList(props: AttemptProps & { outputs: Outputs }) {
 }
 
 function OutputValue({ text }: { text: string }) {
+  const lines = text.trimEnd().split('\n');
+  const { shown, moreButton } = useShowMore(
+    lines,
+    PAGE_SIZE,
+    MAX_UNFOLDED_LINES,
+  );
+  const parts = splitWebAddresses(shown.join('\n'));
   const isLong =
-    text.length > MAX_UNFOLDED_LENGTH ||
-    text.split('\n').length > MAX_UNFOLDED_LINES;
-  if (isLong || text === '') return <FoldedText text={text} />;
+    text.length > MAX_UNFOLDED_LENGTH || lines.length > MAX_UNFOLDED_LINES;
+  if (text === '' || (isLong && !parts.some(({ isAddress }) => isAddress)))
+    return <FoldedText text={text} />;
   return (
-    <bdi>
-      {splitWebAddresses(text.trimEnd()).map((part, index) =>
-        part.isAddress ? (
-          <Link key={index} to={part.text} noTrack>
-            {part.text}
-          </Link>
-        ) : (
-          part.text
-        ),
-      )}
-    </bdi>
+    <>
+      <bdi style={{ display: 'block' }}>
+        {parts.map((part, index) =>
+          part.isAddress ? (
+            <Link key={index} to={part.text} noTrack>
+              {part.text}
+            </Link>
+          ) : (
+            part.text
+          ),
+        )}
+      </bdi>
+      {moreButton}
+    </>
   );
 }
 

@@ -1,4 +1,5 @@
-const ADDRESS = /(?<![\w+.-])(https?:\/\/[^\s<>"`\\]+)/;
+/** An address ends where a list goes on with the next one. */
+const ADDRESS = /(?<![\w+.-])(https?:\/\/(?:(?![,;|]https?:)[^\s<>"`])+)/;
 /** What ends the sentence, quote or list that an address is in. */
 const CLOSERS = ".,;:!?')]}";
 const OPENERS: Readonly<Record<string, string>> = { ')': '(', ']': '[' };
@@ -22,17 +23,27 @@ export function splitWebAddresses(
 }
 
 function trimPunctuation(match: string): string {
+  const count = (character: string) => match.split(character).length;
+  const unopened = new Map(
+    Object.entries(OPENERS).map(([closer, opener]) => [
+      closer,
+      count(closer) - count(opener),
+    ]),
+  );
   let end = match.length;
   for (; CLOSERS.includes(match.charAt(end - 1)); end--) {
-    const opener = OPENERS[match.charAt(end - 1)];
-    if (opener && match.includes(opener)) break;
+    const closer = match.charAt(end - 1);
+    const surplus = unopened.get(closer);
+    if (surplus === undefined) continue;
+    if (surplus <= 0) break;
+    unopened.set(closer, surplus - 1);
   }
   return match.slice(0, end);
 }
 
-/** A masked address leads nowhere. A user name or an invisible character can disguise where one leads. */
+/** A masked or escaped address leads nowhere. A user name or an invisible character can disguise where one leads. */
 function isLinkable(address: string): boolean {
-  if (/\*\*\*|\p{C}/u.test(address)) return false;
+  if (/\*\*\*|\\|\p{C}/u.test(address)) return false;
   try {
     const { username, password } = new URL(address);
     return !username && !password;

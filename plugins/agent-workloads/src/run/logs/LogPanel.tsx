@@ -7,6 +7,7 @@ import DownIcon from '@material-ui/icons/KeyboardArrowDown';
 import UpIcon from '@material-ui/icons/KeyboardArrowUp';
 import {
   toSearchText,
+  withoutTerminalCodes,
   type LogRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Muted } from '../../shared/components/Muted';
@@ -210,7 +211,9 @@ function createLineFinder(search: string): (block: LogBlock) => number[] {
     const before = cache.get(block);
     if (before) return before;
     const matches = block.lines.flatMap((text, index) =>
-      toSearchText(text).includes(term) ? [block.first + index] : [],
+      toSearchText(withoutTerminalCodes(text)).includes(term)
+        ? [block.first + index]
+        : [],
     );
     cache.set(block, matches);
     return matches;

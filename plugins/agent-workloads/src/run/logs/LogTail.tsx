@@ -1,3 +1,4 @@
+import { useMemo } from 'react';
 import {
   errorCause,
   type LogRef,
@@ -6,7 +7,7 @@ import { Muted } from '../../shared/components/Muted';
 import { Notice } from '../../shared/components/Notice';
 import { useFreeHeight } from './useFreeHeight';
 import { useLog } from './useLog';
-import { countLines } from './logText';
+import { addText, countLines, flushLastLine, NO_LOG } from './logText';
 import { LogView } from './LogView';
 import { useText } from '../../shared/hooks/useText';
 
@@ -29,8 +30,13 @@ export const LogTail = (props: {
     follow: false,
   });
   const [frame, freeHeight] = useFreeHeight();
-  const lines = log.blocks.flatMap(block => block.lines);
-  const cause = errorCause(lines.join('\n'));
+  // Empty lines at the end would push the error out of view.
+  const text = log.blocks
+    .flatMap(block => block.lines)
+    .join('\n')
+    .trimEnd();
+  const tail = useMemo(() => flushLastLine(addText(NO_LOG, text)), [text]);
+  const cause = errorCause(text);
   const empty = state === 'ended' && countLines(log) === 0;
   return (
     <>
@@ -42,7 +48,7 @@ export const LogTail = (props: {
       )}
       <div ref={frame}>
         <LogView
-          log={log}
+          log={tail}
           label={t('workload.logs.last')}
           maxHeight={
             props.fitsScreen

@@ -81,7 +81,9 @@ it('opens a step that ran after another tab loaded the steps', async () => {
 });
 
 it('finds text, and counts the lines with it', async () => {
-  mockLogs([aStep('talks')], { talks: 'a page\nnothing\nanother PAGE\n' });
+  mockLogs([aStep('talks')], {
+    talks: 'a page\nnothing\nanother PAGE\n\x1b[31mfatal\x1b[0m: full\n',
+  });
   await renderPages(`${RUN}/logs`);
   await screen.findByText('a page');
   await userEvent.type(
@@ -92,6 +94,10 @@ it('finds text, and counts the lines with it', async () => {
   await userEvent.click(screen.getByRole('button', { name: 'Next line' }));
   expect(screen.getByText('2 of 2 lines')).toBeInTheDocument();
   expect(within(await log()).getAllByText(/^page$/i)).toHaveLength(2);
+
+  await userEvent.clear(screen.getByLabelText('Search the log'));
+  await userEvent.paste('fatal: full');
+  expect(await screen.findByText('1 of 1 lines')).toBeInTheDocument();
 });
 
 it('lets people choose the step and the try', async () => {

@@ -47,6 +47,7 @@ import {
 import { isLogArtifact } from '../../domain/run/stepLog';
 import { groupBy } from '../../domain/groupBy';
 import { addPackedFiles } from './addPackedFiles';
+import { noteSharedKeys } from './noteSharedKeys';
 import { isArchive, readArchive, type ArchiveContents } from './readArchive';
 import { toArtifactView } from './toArtifactView';
 
@@ -169,7 +170,7 @@ export async function listArtifacts(
           ),
       })
     : files.map(toArtifactView);
-  return [...views, ...missing, ...unread];
+  return [...noteSharedKeys(views, attempt), ...missing, ...unread];
 }
 
 /** Rejects with NotFoundError if the step has no such file. */

@@ -6,6 +6,9 @@ import { isTruncatedValue } from '../../domain/run/buildStepGraph';
 import { trimBeforeCut } from './cutEdges';
 import { LogMask } from './LogMask';
 
+/** Argo names the steps of a loop after their items. */
+const ITEM = /\((\d+):([^()]*)\)/g;
+
 type SuspendDetails = NonNullable<NodeView['suspend']>;
 /** `name` is that of the parameter whose value the text is. */
 export type TextMask = (text: string, name?: string) => string;
@@ -40,8 +43,13 @@ export function maskNodeValues(node: NodeView, mask: TextMask): NodeView {
       name,
       value: value && maskValue(value, byName ? name : '', mask),
     }));
+  const maskItems = (name: string) =>
+    name.replace(ITEM, (_, index, item) => `(${index}:${mask(item)})`);
   return {
     ...maskMessage(node, mask),
+    name: maskItems(node.name),
+    displayName: maskItems(node.displayName),
+    title: node.title && maskItems(node.title),
     inputs: maskAll(node.inputs),
     // A gate's outputs are the approvers' answers.
     outputs: maskAll(node.outputs, !node.suspend?.isGate),

@@ -23,7 +23,9 @@ export function listRunSecrets(values: readonly RunParameter[]): string[] {
     // Argo keeps an unquoted number as it is written.
     .map(({ name, value }) => ({ name, text: String(value ?? '') }))
     .filter(({ name, text }) => isSecretValue(name, text))
-    .flatMap(({ text }) => text.split('\n').map(line => line.trim()));
+    .flatMap(({ text }) => text.split('\n').map(line => line.trim()))
+    // Argo takes the parentheses out of an item before it names a step after it.
+    .flatMap(line => [line, line.replace(/[()]/g, '')]);
   let remaining = MAX_TOTAL_LENGTH;
   return [...new Set(lines)]
     .filter(line => SEARCHABLE.test(line))

@@ -26,7 +26,7 @@ function read(
       type,
       phase,
       templateName: path ? undefined : 'main',
-      boundaryID: path ? 'job' : undefined,
+      boundaryID: ['', '.onExit'].includes(path) ? undefined : 'job',
       message: message ?? (state === 'Pod Failed' ? EXIT : undefined),
       finishedAt: new Date(second * 1000).toISOString(),
       children: ids(children),
@@ -161,6 +161,31 @@ it.each<[string, Row[], string[], ...ArgoTemplate[]]>([
       ['.onExit[0].notify', 'Pod Failed'],
     ],
     ['.onExit[0].notify'],
+  ],
+  [
+    'a task whose name is like that of a hook',
+    [
+      ['', 'DAG Failed'],
+      ['.hooks', 'DAG Failed'],
+      ['.hooks.migrate', 'Pod Failed'],
+    ],
+    ['.hooks.migrate'],
+  ],
+  [
+    'also a step that may fail, if it used up the time of the run',
+    [
+      ['', 'Steps Failed'],
+      ['[0]', 'StepGroup Succeeded'],
+      [
+        '[0].slow',
+        'Pod Failed',
+        [],
+        'Pod was active on the node longer than the specified deadline',
+      ],
+      ['[1]', 'StepGroup Failed'],
+      ['[1].end', 'Pod Failed', [], 'Step exceeded its deadline'],
+    ],
+    ['[1].end', '[0].slow'],
   ],
   [
     'the pod of a container set',

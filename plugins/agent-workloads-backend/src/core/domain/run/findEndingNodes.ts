@@ -10,7 +10,9 @@ type Nodes = Readonly<Record<string, ArgoNode>>;
 const GROUP_TYPES = ['Steps', 'StepGroup', 'DAG', 'TaskGroup', 'Retry'];
 /** What Argo appends to a name for a task, a group of steps, and an item or a try. */
 const LAST_PART = /(\.[^.()[\]]+|\[\d+\]|\([^()]*\))$/;
-const HOOK = /\.(onExit|hooks\.[^.]+)$/;
+const HOOK_SUFFIX = /^\.(onExit|hooks\..+)$/;
+/** What Argo says of the steps that the run's deadline kept from starting. */
+const PAST_DEADLINE = 'Step exceeded its deadline';
 
 const wasSkipped = ({ phase }: ArgoNode) =>
   phase === 'Skipped' || phase === 'Omitted';
@@ -56,10 +58,15 @@ export function findEndingNodes(workflow: Workflow, nodes: Nodes): Set<string> {
       !workflow.spec.shutdown;
     return isUnexplained ? failed : causes;
   };
-  return findReachable([start.id], id => {
+  const ids = findReachable([start.id], id => {
     const node = nodes[id];
     return node ? listCauses(node).map(cause => cause.id) : [];
   });
+  // The step that used up the run's time may have `continueOn`.
+  if ([...ids].some(id => nodes[id]?.message === PAST_DEADLINE))
+    for (const { id, message } of Object.values(nodes))
+      if (message?.endsWith('specified deadline')) ids.add(id);
+  return ids;
 }
 
 interface NodeTree {
@@ -81,7 +88,7 @@ function buildTree(nodes: Nodes): NodeTree {
   const dependents = new Map<ArgoNode, ArgoNode[]>();
   for (const node of all) {
     const parent = parents.get(node);
-    if (parent && !HOOK.test(node.name)) append(members, parent, node);
+    if (parent && !isHook(node, parent)) append(members, parent, node);
     for (const child of (node.children ?? []).flatMap(id => nodes[id] ?? [])) {
       const dag = parents.get(child);
       if (dag?.type !== 'DAG' || dag === node) continue;
@@ -104,6 +111,15 @@ function findParent(
     if (parent) return parent;
   }
   return undefined;
+}
+
+/** A task can have the name of a hook, but then its parent is its boundary, or a group of steps. */
+function isHook({ name, boundaryID }: ArgoNode, parent: ArgoNode): boolean {
+  return (
+    HOOK_SUFFIX.test(name.slice(parent.name.length)) &&
+    boundaryID !== parent.id &&
+    parent.type !== 'StepGroup'
+  );
 }
 
 function append<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
