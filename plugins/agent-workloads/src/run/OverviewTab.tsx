@@ -27,11 +27,13 @@ export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
         ({ id, finishedAt }) => id === nodeId && !finishedAt,
       ),
   );
+  const isCompleted = query.data?.phase === 'Completed';
+  const failure = query.data && (
+    <FailureSection workload={workload} view={query.data} />
+  );
   return (
     <>
-      {query.data && getShownState(query.data) === 'Failed' && (
-        <FailureSection workload={workload} view={query.data} />
-      )}
+      {!isCompleted && failure}
       {query.data && <OtherFailures workload={workload} view={query.data} />}
       {record?.phase === 'Completed' &&
         getShownState(record) !== 'NothingFound' && (
@@ -41,6 +43,7 @@ export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
         <OutcomeSection workload={record} />
       )}
       <OutputsSection workload={workload} attempt={attempt} />
+      {isCompleted && failure}
       <Await
         query={query}
         errorTitle={t('workload.graph.failed')}

@@ -12,9 +12,9 @@ import { useText } from '../../shared/hooks/useText';
 import { listContainers } from '../logs/logSteps';
 import { LogTail } from '../logs/LogTail';
 import { useSelection } from '../useAttemptParams';
-import { listEndingSteps } from './endingSteps';
+import { listShownFailures } from './failedSteps';
 
-/** The step that ended a run, with the end of its log. The run's message, above it, names all such steps. */
+/** A failed step with the end of its log: one that ended the run, or that a completed run tolerated. */
 export const FailureSection = (props: {
   workload: WorkloadDetail;
   view: AttemptView;
@@ -24,10 +24,12 @@ export const FailureSection = (props: {
   const t = useText();
   const links = useLinks();
   const [selected, select] = useSelection('node', attempt);
-  const steps = listEndingSteps(view).filter(({ type }) => type !== 'Suspend');
+  const steps = listShownFailures(view);
   const step = steps.find(({ id }) => id === selected) ?? steps[0];
   const hasLog = step?.type === 'Pod';
-  if (!step || (!hasLog && steps.length === 1)) return null;
+  // The page shows the message of a failed run above this.
+  const isMessageNew = step?.message && !view.message?.includes(step.message);
+  if (!step || (!hasLog && !isMessageNew && steps.length === 1)) return null;
   const [container] = listContainers(step, view.nodes);
   return (
     <Section
@@ -55,7 +57,7 @@ export const FailureSection = (props: {
           onChange={select}
         />
       )}
-      {step.message && !view.message?.includes(step.message) && (
+      {isMessageNew && (
         <Typography
           variant="body2"
           style={{ marginTop: 8, overflowWrap: 'anywhere' }}

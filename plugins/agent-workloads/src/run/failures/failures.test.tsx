@@ -89,7 +89,7 @@ it('counts and names the failed items of a run that completed', async () => {
   });
   await renderPages(RUN);
   const line = await screen.findByText(/^In index, 2 of 60 failed/);
-  expect(screen.queryByRole('log')).not.toBeInTheDocument();
+  await expectLog('log of index(6:a)');
   await userEvent.click(within(line).getByRole('link', { name: nodeIds[1] }));
   await expectLog('log of index(30:b)');
 });

@@ -2,7 +2,7 @@ import type {
   AttemptView,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { listEndingSteps } from '../failures/endingSteps';
+import { listEndingSteps } from '../failures/failedSteps';
 
 const NEVER_RAN = ['NotStarted', 'Skipped', 'Omitted'];
 

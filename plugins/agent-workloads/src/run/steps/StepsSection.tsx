@@ -14,7 +14,7 @@ import type {
 import { Section } from '../../shared/components/Section';
 import { useText } from '../../shared/hooks/useText';
 import { getLastTryId, findActiveStep } from '../logs/logSteps';
-import { listEndingSteps } from '../failures/endingSteps';
+import { listShownFailures } from '../failures/failedSteps';
 import { useSelection } from '../useAttemptParams';
 import { findCurrentStep } from './findCurrentStep';
 import { findChosen, toStepBoxes } from './stepBoxes';
@@ -49,9 +49,9 @@ export const StepsSection = (props: {
     setClickedId(next);
     select(next);
   };
-  // The top of the page shows a step that ended the run, so only a click here scrolls away from it.
+  // A section above shows some failed steps, so only a click here scrolls away from those.
   const scrolls =
-    id === clickedId || listEndingSteps(view).every(step => step.id !== id);
+    id === clickedId || listShownFailures(view).every(step => step.id !== id);
   const currentId = useMemo(
     () => findCurrentStep(view, gates)?.id,
     [view, gates],

@@ -1,0 +1,30 @@
+import type {
+  AttemptView,
+  NodeView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { getShownState } from '../../shared/theme/tone';
+
+type Failures = Pick<AttemptView, 'nodes' | 'failures'>;
+
+/** The steps that ended the run, as the backend decided, in its order. */
+export function listEndingSteps(view: Failures): NodeView[] {
+  return listSteps(view, 'EndedRun');
+}
+
+/** The steps whose errors Overview shows without a click. A stop or a rejection explains itself. */
+export function listShownFailures(view: AttemptView): NodeView[] {
+  if (view.phase === 'Completed') return listSteps(view, 'Tolerated');
+  return getShownState(view) === 'Failed'
+    ? listEndingSteps(view).filter(({ type }) => type !== 'Suspend')
+    : [];
+}
+
+function listSteps(
+  { nodes, failures = [] }: Failures,
+  effect: 'EndedRun' | 'Tolerated',
+): NodeView[] {
+  const byId = new Map(nodes.map(step => [step.id, step]));
+  return failures
+    .filter(failure => failure.effect === effect)
+    .flatMap(({ nodeIds }) => nodeIds.flatMap(id => byId.get(id) ?? []));
+}
