@@ -13,7 +13,12 @@ const useStyles = makeStyles(theme => ({
     gap: theme.spacing(0, 1),
     padding: theme.spacing(1.5, 2, 0),
   },
-  title: { margin: 0, flex: '1 1 auto', fontSize: '1rem' },
+  title: {
+    margin: 0,
+    flex: '1 1 auto',
+    fontSize: '1rem',
+    overflowWrap: 'anywhere',
+  },
   body: { padding: theme.spacing(1.5, 2, 2) },
   flush: { padding: 0 },
 }));

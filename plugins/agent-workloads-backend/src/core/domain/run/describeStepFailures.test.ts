@@ -241,7 +241,7 @@ it('tells steps of one name apart, and counts the items that never reached them'
     ['.region(2:ap).skip', 'Pod Succeeded'],
   ]);
   expect(describeEndingSteps(run)).toBe(
-    `Step region(0:eu) / deploy: ${EXIT}. In region / deploy, 1 of 3 failed: region(0:eu) / deploy`,
+    `Step region(0:eu) / deploy: ${EXIT}. In region / deploy, 1 of 3 failed`,
   );
 });
 

@@ -4,6 +4,9 @@ import { formatNodeTitle } from './formatNodeTitle';
 import { listStepFailures, type StepFailure } from './listStepFailures';
 import type { Run } from './readWorkflow';
 
+/** Items can be whole objects. A longer list would fill a phone's screen, and the page below it names them too. */
+const MAX_NAMES_LENGTH = 200;
+
 type FailedRun = Pick<Run, 'name' | 'graph' | 'endedBy'>;
 
 /** Says which steps ended a run, and counts its other failures. Undefined if no step ended it. */
@@ -21,7 +24,7 @@ export function describeEndingSteps(run: FailedRun): string | undefined {
     effect === 'Tolerated' ? nodeIds : [],
   ).length;
   const sentences = [
-    ...ending.flatMap(failure => describeLoop(failure, formatName)),
+    ...ending.flatMap(failure => describeLoop(failure, formatName, lastId)),
     others.length > 0 &&
       `${others.length === 1 ? 'Step' : 'Steps'} ${formatStepNames(
         others.map(formatName),
@@ -57,11 +60,15 @@ export function describeToleratedSteps(run: FailedRun): string | undefined {
 function describeLoop(
   { loop, nodeIds }: StepFailure,
   formatName: (id: string) => string,
+  /** A step that the message has named already. */
+  namedId?: string,
 ): string[] {
   if (!loop) return [];
+  const count = `In ${loop.name}, ${nodeIds.length} of ${loop.total} failed`;
   const names = formatStepNames(nodeIds.map(formatName));
+  const isNamed = nodeIds.every(id => id === namedId);
   return [
-    `In ${loop.name}, ${nodeIds.length} of ${loop.total} failed: ${names}`,
+    isNamed || names.length > MAX_NAMES_LENGTH ? count : `${count}: ${names}`,
   ];
 }
 
