@@ -112,7 +112,7 @@ function Content(props: Props & { context: GateContext }) {
   const inner = context.groups ?? [];
   const groups = useShowMore(inner, MORE_STEPS, SHOWN_STEPS);
   const logs = useShowMore(context.previousSteps, MORE_STEPS, SHOWN_STEPS);
-  const attempt = gate.state === 'Waiting' ? undefined : gate.attempt;
+  const { attempt } = gate;
   return (
     <>
       {suspend?.description && (

@@ -65,7 +65,7 @@ describe('a gate without a proposal', () => {
     );
     expect(screen.getByText('Open the log of plan')).toHaveAttribute(
       'href',
-      `/agent-workloads${OUTSIDE_RUN}/logs?node=plan`,
+      `/agent-workloads${OUTSIDE_RUN}/logs?node=plan&attempt=1`,
     );
     expect(container).toHaveTextContent(/opened \d+ min\. ago/);
     expect(container).not.toHaveTextContent('Send back');

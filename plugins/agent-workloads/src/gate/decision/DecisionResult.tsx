@@ -58,7 +58,10 @@ export const DecisionResult = (props: {
         {effect !== 'needsMore' && t(`gate.result.${effect}`)}
       </span>{' '}
       {runEffect === 'complete' && !isRequest(workload) && (
-        <Link to={links.workload(workload, 'artifacts')} underline="always">
+        <Link
+          to={links.workload(workload, 'artifacts', { attempt: gate.attempt })}
+          underline="always"
+        >
           {t('workload.banner.results')}
         </Link>
       )}

@@ -25,7 +25,7 @@ it('shows when each step ran, with its tries and the time at gates', async () =>
   ]);
   expect(screen.getByRole('link', { name: 'dom' })).toHaveAttribute(
     'href',
-    expect.stringMatching(/weekly\?node=harbor-goods-weekly-1-dom$/),
+    expect.stringMatching(/weekly\?node=harbor-goods-weekly-1-dom&attempt=2$/),
   );
   await expectNoA11yProblems(screen.getByRole('tabpanel'));
 });

@@ -113,6 +113,7 @@ async function advance(phase: 'Running' | 'Failed'): Promise<void> {
     }),
     create: node('create', {
       phase: phase === 'Running' ? 'Succeeded' : phase,
+      finishedAt: startedAt,
       message: PRINTED,
       children: ['approve'],
       inputs: toList({ args: `-p default${MARK}` }),
