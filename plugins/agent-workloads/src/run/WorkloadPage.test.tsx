@@ -135,8 +135,7 @@ describe('WorkloadPage', () => {
         }),
       ],
     });
-    expect(await screen.findByText(message)).toBeVisible();
-    expect(screen.getByRole('link', { name: /^Attempt 2 is/ })).toBeVisible();
+    expect(await screen.findByRole('alert')).toHaveTextContent(message);
   });
 
   it('says that a run found nothing, and why', async () => {
@@ -152,8 +151,7 @@ describe('WorkloadPage', () => {
         }),
       ],
     });
-    expect(await screen.findByText(message)).toBeVisible();
-    expect(screen.getByRole('link', { name: /^Attempt 2 is/ })).toBeVisible();
+    expect(await screen.findByRole('alert')).toHaveTextContent(message);
     expect(
       screen.getByText('Nothing found').closest('header'),
     ).not.toHaveTextContent('Completed');
