@@ -34,8 +34,7 @@ function mockAttempt(view: Partial<AttemptView>) {
     });
 }
 
-const expectLog = (text: string) =>
-  waitFor(() => expect(screen.getAllByRole('log')[0]).toHaveTextContent(text));
+const getFirstLog = () => screen.getAllByRole('log')[0];
 
 it('opens the step that the backend blames, and keeps another choice across tabs', async () => {
   mockAttempt({
@@ -48,7 +47,7 @@ it('opens the step that the backend blames, and keeps another choice across tabs
   });
   await renderPages(RUN);
   await screen.findByRole('region', { name: 'us failed' });
-  await expectLog('log of us');
+  await waitFor(() => expect(getFirstLog()).toHaveTextContent('log of us'));
   expect(screen.getByText(/^1 step failed without ending/)).toHaveTextContent(
     /: lint$/,
   );
@@ -74,7 +73,9 @@ it('shows the failed container of a container set', async () => {
     failures: [{ effect: 'EndedRun', nodeIds: ['set'] }],
   });
   await renderPages(RUN);
-  await expectLog('log of set in b');
+  await waitFor(() =>
+    expect(getFirstLog()).toHaveTextContent('log of set in b'),
+  );
 });
 
 it('counts and names the failed items of a run that completed', async () => {
@@ -89,9 +90,13 @@ it('counts and names the failed items of a run that completed', async () => {
   });
   await renderPages(RUN);
   const line = await screen.findByText(/^In index, 2 of 60 failed/);
-  await expectLog('log of index(6:a)');
+  await waitFor(() =>
+    expect(getFirstLog()).toHaveTextContent('log of index(6:a)'),
+  );
   await userEvent.click(within(line).getByRole('link', { name: nodeIds[1] }));
-  await expectLog('log of index(30:b)');
+  await waitFor(() =>
+    expect(getFirstLog()).toHaveTextContent('log of index(30:b)'),
+  );
 });
 
 it('follows a run past a tolerated failure, and stays while no step is active', () => {

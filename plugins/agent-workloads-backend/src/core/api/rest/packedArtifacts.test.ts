@@ -101,8 +101,8 @@ it('needs the permission for artifacts, also after somebody else has looked', as
     result: AuthorizeResult.DENY,
   };
   api.forget();
-  await get('/artifacts').expect(403);
-  await read('revenue', 'a.csv').expect(403);
+  expect((await get('/artifacts')).status).toBe(403);
+  expect((await read('revenue', 'a.csv')).status).toBe(403);
 });
 
 it('knows that Argo packs a file whatever its key is', async () => {

@@ -96,7 +96,9 @@ function getItemName(name: string): string {
   return plain.slice(0, plain.lastIndexOf(')') + 1);
 }
 
-const getLoopPath = (name: string) => getItemName(name).replace(ITEM, '()');
+function getLoopPath(name: string): string {
+  return getItemName(name).replace(ITEM, '()');
+}
 
 /** The number of items that each loop has started. */
 function countItems(steps: readonly NodeView[]): Map<string, number> {
