@@ -33,7 +33,10 @@ test('a person repeats a workload, and it is launched at its time until they sus
     .getByRole('textbox', { name: /^Objective/ })
     .fill('Refund the complaints of the last minute.');
   await rita.getByRole('button', { name: /How often/ }).click();
-  await rita.getByRole('option', { name: 'Custom cron expression' }).click();
+  // While the menu grows, a click can start on one option and end on another.
+  await rita
+    .getByRole('option', { name: 'Custom cron expression' })
+    .press('Enter');
   await rita
     .getByRole('textbox', { name: /Cron expression/ })
     .fill('* * * * *');
