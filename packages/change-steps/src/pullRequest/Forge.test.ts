@@ -291,6 +291,7 @@ describe('Forge', () => {
       },
     ],
     ['gitlab', 409, {}],
+    ['gitea', 400, { message: 'the issue is already changed' }],
   ])(
     'notices that another workload was faster on %s',
     async (provider, status, json) => {

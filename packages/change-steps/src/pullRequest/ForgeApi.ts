@@ -94,12 +94,14 @@ export class ForgeApi {
       );
     }
     if (status >= 300) {
-      const exists = status === 409 || /already exists/.test(reply.body);
+      // Gitea answers 400 to the later of two simultaneous edits.
+      const isConflict =
+        status === 409 || /already (exists|changed)/.test(reply.body);
       const details = `It answered ${status}: ${reply.body}`;
       const message = this.describe(`${explainStatus(status)}. ${details}`);
       if (status >= 500) throw new Unavailable(message);
       if (status === 404) throw new NotFound(message);
-      throw exists ? new Conflict(message) : new StepError(message);
+      throw isConflict ? new Conflict(message) : new StepError(message);
     }
     try {
       const hasNextPage = String(headers.link).includes('rel="next"');

@@ -8,7 +8,8 @@ import { reportProgress } from '../environment';
 import { GitError } from '../git/Git';
 import { Conflict, Unavailable } from '../StepError';
 
-const MAX_CONFLICTS = 3;
+/** Other workloads can be faster at each write: the push, the new pull request, and its description. */
+const MAX_CONFLICTS = 5;
 const MAX_BACKOFF_SECONDS = 120;
 
 /** Repeats `work` while the Git server is unavailable, and never earlier than it asks. Throws the last error if time runs out. */
