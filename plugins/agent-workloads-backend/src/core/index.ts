@@ -1,11 +1,12 @@
 // Everything that features may use. The core itself never imports this file.
-export type {
-  PendingStart,
-  StartHold,
-  StartLimit,
-  WakeWorkloads,
+export {
+  type PendingStart,
+  type StartHold,
+  type StartLimit,
+  type WakeWorkloads,
+  NotAdmittedError,
+  assertAdmitted,
 } from './admission/admission';
-export { NotAdmittedError, assertAdmitted } from './admission/admission';
 export type { StartLimits } from './admission/admit';
 export {
   getReadableAttempt,
@@ -42,6 +43,7 @@ export {
   getAttemptMask,
   getLogMask,
   isOutsideEnvironment,
+  createRunMask,
 } from './api/masking/createRunMask';
 export { maskSpec } from './api/masking/maskParameters';
 export {
@@ -137,11 +139,12 @@ export {
   listStartedEarlyActions,
   toPortalResult,
   canRunWithoutPeople,
+  POLICY_ACTOR,
 } from './domain/actions/actionRecords';
 export { type Proposal, parseProposal } from './domain/contract/proposal';
 export { getProposalError } from './domain/gate/invalidProposal';
 export { findLastingBlocker } from './domain/run/blockedStep';
-export { RESULT_ARTIFACT } from './domain/contract/result';
+export { RESULT_ARTIFACT, type StepReport } from './domain/contract/result';
 export { canonicalJson, computeDigest, sha256Hex } from './domain/digest';
 export { parseJson } from './domain/parseJson';
 export { matchesGlob } from './domain/matchesGlob';
@@ -169,9 +172,9 @@ export {
   listActionsToRun,
 } from './domain/gate/dossier';
 export {
-  POLICY_ACTOR,
   describeDeniedProposal,
   getEffectiveVotes,
+  listPendingApprovers,
 } from './domain/gate/evaluateGate';
 export {
   type Evidence,
@@ -287,7 +290,7 @@ export {
   listUserParameters,
 } from './domain/pipeline/preflightParameters';
 export type { Problem } from './domain/pipeline/problem';
-export { listTemplateTasks } from './domain/pipeline/walkPipeline';
+export { listTemplateTasks } from './domain/argo/templates/calls';
 export {
   type KubeEvent,
   formatRawEvent,
@@ -379,7 +382,7 @@ export { INSTANCE_ID_LABEL } from './domain/run/buildWorkflow';
 export { buildRunEvents } from './domain/run/buildRunEvents';
 export { hasTruncatedOutput } from './domain/run/buildStepGraph';
 export { formatNodeTitle } from './domain/run/formatNodeTitle';
-export { isRecord } from './domain/run/nodeShape';
+export { isRecord } from './domain/isRecord';
 export { readNodes } from './domain/run/nodes';
 export { type StepTry, findTry, listRunPods } from './domain/run/stepLog';
 export {
@@ -409,7 +412,6 @@ export {
 } from './domain/text';
 export { toKubeTimestamp } from './domain/time';
 export { type NewCondition, withCondition } from './domain/workload/conditions';
-export type { StepReport } from './domain/workload/findResultProblems';
 export {
   applyLaunchDefaults,
   resolveGateSeconds,
@@ -465,7 +467,12 @@ export { KINDS, type KindInfo, namespacedKind } from './kube/kinds';
 export { listByLabel } from './kube/listByLabel';
 export { OBJECT_STORE_SECRET } from './kube/parseObjectStoreSecret';
 export { buildShutdownPatch } from './kube/stopWorkflow';
-export type { ConfigMap, EventTarget, ObjectRef } from './kube/storedObjects';
+export type {
+  ConfigMap,
+  EventTarget,
+  ObjectRef,
+  NewWorkload,
+} from './kube/storedObjects';
 export {
   findPipelineTemplate,
   createTemplateLookup,
@@ -545,16 +552,13 @@ export {
   describeUnmatchedRule,
   outlineGates,
 } from './domain/connection/previewApprovalRules';
-export { listPendingApprovers } from './domain/gate/evaluateGate';
 export type { Connection } from './domain/connection/Connection';
 export {
   getExternalWorkloadName,
   isExternalRun,
   needsWorkload,
 } from './domain/workload/externalRun';
-export type { NewWorkload } from './kube/storedObjects';
 export { readArgoTitle } from './domain/run/argoTitle';
 export { CREATOR_LABELS } from './domain/run/creatorLabels';
-export { createRunMask } from './api/masking/createRunMask';
 export { listRunParameters } from './domain/run/runParameters';
 export { raceWithSignal } from './runtime/raceWithSignal';

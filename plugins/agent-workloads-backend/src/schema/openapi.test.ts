@@ -2,7 +2,7 @@ import Ajv from 'ajv';
 import express from 'express';
 import request from 'supertest';
 import { createValidationRouter } from '../core/api/rest/validation';
-import { isRecord } from '../core/domain/run/nodeShape';
+import { isRecord } from '../core/domain/isRecord';
 import { spec } from './openapi.generated';
 
 interface SpecNode {

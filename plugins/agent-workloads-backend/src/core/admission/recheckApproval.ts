@@ -2,7 +2,7 @@ import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-worklo
 import { canonicalJson } from '../domain/digest';
 import { toLocalTime } from '../domain/gate/buildPolicyInput';
 import { computeFinalVerdict } from '../domain/gate/computeFinalVerdict';
-import { POLICY_ACTOR } from '../domain/gate/evaluateGate';
+import { POLICY_ACTOR } from '../domain/actions/actionRecords';
 import { describeDenial, toFinalInput } from '../domain/gate/finalSelection';
 import { combinePolicyVerdicts } from '../domain/gate/joinVerdicts';
 import { POLICY_ERROR_CODE } from '../domain/gate/policyErrors';

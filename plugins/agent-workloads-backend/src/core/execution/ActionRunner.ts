@@ -9,15 +9,15 @@ import { stringifyError } from '@backstage/errors';
 import type { Clock } from '../runtime/Clock';
 import { Controller } from '../runtime/Controller';
 import { repeat } from '../runtime/repeat';
-import { POLICY_ACTOR } from '../domain/gate/evaluateGate';
-import { planExecutionStep } from '../domain/actions/planExecutionStep';
 import {
+  POLICY_ACTOR,
   findCurrentAction,
   findFollowUpBlocker,
   hasQueuedApprovedActions,
   type ActionRecord,
   type WithoutPeople,
 } from '../domain/actions/actionRecords';
+import { planExecutionStep } from '../domain/actions/planExecutionStep';
 import { getErrorMessage } from '../domain/text';
 import { withAuditEvent } from '../runtime/audited';
 import { toActionResult } from './toActionResult';

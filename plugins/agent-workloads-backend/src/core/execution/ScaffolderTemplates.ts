@@ -21,7 +21,7 @@ import {
 } from '../domain/actions/inspectTemplate';
 import { normalizeTemplateRef } from '../domain/actions/templateRef';
 import type { ActionDescriptor } from '../domain/actions/actionDescriptors';
-import { isRecord } from '../domain/run/nodeShape';
+import { isRecord } from '../domain/isRecord';
 import { dropIgnoredConditions } from './dropIgnoredConditions';
 
 interface Options {

@@ -1,5 +1,5 @@
 import type { ActionRecord } from '../domain/actions/actionRecords';
-import { isRecord } from '../domain/run/nodeShape';
+import { isRecord } from '../domain/isRecord';
 import type { InvocationResult } from './BackstageActions';
 import type { ActionResult } from '../storage/ActionStore';
 

@@ -3,7 +3,7 @@ import {
   ENVIRONMENT_CONFIGMAP,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { WorkflowTemplate } from '../domain/run/argo';
-import type { TemplateLookup } from '../domain/pipeline/walkPipeline';
+import type { TemplateLookup } from '../domain/argo/templates/resolveTemplate';
 import type { Connection } from '../domain/connection/Connection';
 import {
   isConnectedPipeline,

@@ -8,11 +8,8 @@ import {
   ForwardedError,
   stringifyError,
 } from '@backstage/errors';
-import {
-  RESULTS_MOUNT,
-  buildResultsFile,
-  type RunFile,
-} from '../domain/contract/runFiles';
+import { RESULTS_MOUNT, type RunFile } from '../domain/contract/runFiles';
+import { buildResultsFile } from '../domain/workload/buildRunFiles';
 import { REVIEWS_MOUNT, type Reviews } from '../domain/contract/reviewsFile';
 import type { Effect } from '../domain/workload/planReconcile';
 import { getWorkflowName } from '../domain/run/attempts';

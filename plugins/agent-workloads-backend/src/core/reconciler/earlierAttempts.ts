@@ -1,4 +1,4 @@
-import { RESULT_ARTIFACT } from '../domain/contract/result';
+import { RESULT_ARTIFACT, type StepReport } from '../domain/contract/result';
 import { hasPostApprovalCrash } from '../domain/gate/hasPostApprovalCrash';
 import {
   computeActionDigest,
@@ -9,7 +9,6 @@ import { buildDossier } from '../domain/gate/dossier';
 import { readSelection } from '../domain/gate/selection';
 import { isBeforeRestore } from '../domain/restore/marker';
 import type { ObservedWorkload } from '../domain/workload/observed';
-import type { StepReport } from '../domain/workload/findResultProblems';
 import type { AttemptRecord } from '../storage/history/History';
 import { RunFiles } from '../storage/runFiles/RunFiles';
 import { toArchivedRun } from '../storage/runFiles/storedRun';

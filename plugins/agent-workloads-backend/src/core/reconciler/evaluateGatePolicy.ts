@@ -9,14 +9,16 @@ import type { EvidenceCheck } from '../domain/gate/evidence';
 import { toKubeTimestamp } from '../domain/time';
 import {
   ENGINE_UNAVAILABLE_CODE,
-  POLICY_ACTOR,
   type PolicyEvaluationResult,
 } from '../domain/gate/evaluateGate';
+import {
+  POLICY_ACTOR,
+  canRunWithoutPeople,
+} from '../domain/actions/actionRecords';
 import { combinePolicyVerdicts } from '../domain/gate/joinVerdicts';
 import { buildPolicyInput } from '../domain/gate/buildPolicyInput';
 import { listManualReviewReasons } from '../domain/gate/listManualReviewReasons';
 import { getInitialPolicyRevision } from '../domain/gate/shippedPolicy';
-import { canRunWithoutPeople } from '../domain/actions/actionRecords';
 import { truncate, getErrorMessage } from '../domain/text';
 import type { PipelineKey } from '../policy/findPolicy';
 import { checkIsolation, withIsolationReason } from './checkIsolation';

@@ -27,7 +27,7 @@ import type { ReconcilerPorts } from './ports';
 import { assertFreshEvidence } from './EvidenceCache';
 import { findEarliestTime } from '../domain/gate/planGateActions';
 import { admitWrite, assertStopsCurrent } from './admitWrite';
-import { POLICY_ACTOR } from '../domain/gate/evaluateGate';
+import { POLICY_ACTOR } from '../domain/actions/actionRecords';
 import { recordObservations } from './recordObservations';
 import { recordUnevaluatedGates } from './recordUnevaluatedGates';
 import { evaluateGates } from './evaluateGates';

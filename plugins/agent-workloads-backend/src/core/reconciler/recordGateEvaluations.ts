@@ -3,7 +3,8 @@ import type {
   GateDecision,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
-import { POLICY_ACTOR, getEffectiveVotes } from '../domain/gate/evaluateGate';
+import { getEffectiveVotes } from '../domain/gate/evaluateGate';
+import { POLICY_ACTOR } from '../domain/actions/actionRecords';
 import { readSelection } from '../domain/gate/selection';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import { getAutoApprovalScope } from './applyTeamRules';

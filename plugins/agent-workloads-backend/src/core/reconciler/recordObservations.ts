@@ -19,7 +19,7 @@ import {
 import { getVerifiedProposal } from '../domain/gate/evidence';
 import { resolveActionDescriptors } from '../execution/resolveActionDescriptors';
 import { buildPlaceholderDescriptors } from '../domain/restore/lostActions';
-import { POLICY_ACTOR } from '../domain/gate/evaluateGate';
+import { POLICY_ACTOR } from '../domain/actions/actionRecords';
 
 /**
  * Stores what the evaluation depends on, and what must outlast the run: usage, objections and the descriptors of actions.

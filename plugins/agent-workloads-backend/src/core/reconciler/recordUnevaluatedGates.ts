@@ -4,7 +4,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import { buildInputWithoutEvidence } from '../domain/gate/buildPolicyInput';
-import { POLICY_ACTOR } from '../domain/gate/evaluateGate';
+import { POLICY_ACTOR } from '../domain/actions/actionRecords';
 import {
   findRejection,
   getResolution,

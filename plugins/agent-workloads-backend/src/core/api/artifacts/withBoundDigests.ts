@@ -1,4 +1,4 @@
-import { EVIDENCE_ARTIFACT } from '../../domain/gate/evidence';
+import { EVIDENCE_ARTIFACT } from '../../domain/contract/runFiles';
 import {
   findEvidenceFolder,
   listBoundFiles,

@@ -16,7 +16,7 @@ import {
   listSettableParameters,
   type TemplateParameter,
 } from '../../domain/pipeline/connected/templateParameters';
-import type { TemplateLookup } from '../../domain/pipeline/walkPipeline';
+import type { TemplateLookup } from '../../domain/argo/templates/resolveTemplate';
 import type { WorkflowTemplate } from '../../domain/run/argo';
 import { applySpecDefaults } from '../../domain/workload/spec';
 import { withoutSecretDefaults } from '../masking/maskParameters';

@@ -1,6 +1,6 @@
 import type { PipelineParameter } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Problem } from '../../domain/pipeline/problem';
-import { isRecord } from '../../domain/run/nodeShape';
+import { isRecord } from '../../domain/isRecord';
 import { createRunMask } from './createRunMask';
 
 const HIDDEN_DEFAULT =

@@ -15,7 +15,7 @@ import { preflight } from '../../domain/pipeline/preflight';
 import type { Problem } from '../../domain/pipeline/problem';
 import { listPipelineGates } from '../../domain/pipeline/preflightPipeline';
 import { applySpecDefaults } from '../../domain/workload/spec';
-import type { TemplateLookup } from '../../domain/pipeline/walkPipeline';
+import type { TemplateLookup } from '../../domain/argo/templates/resolveTemplate';
 import type { WorkflowTemplate } from '../../domain/run/argo';
 import {
   createTemplateLookup,

@@ -6,7 +6,7 @@ import {
 } from '@rjsf/utils';
 import { customizeValidator } from '@rjsf/validator-ajv8';
 import ajvErrors from 'ajv-errors';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 import {
   toPageDefinitions,
   getFieldDefinitions,

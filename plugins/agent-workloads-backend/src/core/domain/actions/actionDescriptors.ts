@@ -1,6 +1,6 @@
 import type { PolicyAction } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { Proposal, ProposedAction } from '../contract/proposal';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 import {
   toPageDefinitions,
   mergeConditionals,

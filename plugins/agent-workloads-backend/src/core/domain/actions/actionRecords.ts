@@ -4,7 +4,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ProposedAction } from '../contract/proposal';
 import { truncate } from '../text';
-import type { StepReport } from '../workload/findResultProblems';
+import type { StepReport } from '../contract/result';
 import {
   findActionDescriptor,
   type ActionDescriptors,
@@ -224,3 +224,6 @@ export function toStepReports({
     },
   ];
 }
+
+/** Name of the policy in `by`. */
+export const POLICY_ACTOR = 'policy';

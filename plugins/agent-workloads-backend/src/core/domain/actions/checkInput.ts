@@ -1,7 +1,7 @@
 import type { Selection } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { validate } from 'jsonschema';
 import type { Proposal } from '../contract/proposal';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 import { truncate, getErrorMessage } from '../text';
 import { toPageDefinitions, type Schema } from './formFields';
 import {

@@ -1,6 +1,6 @@
 import { findSchemaDefinition } from '@rjsf/utils';
 import { canonicalJson } from '../digest';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 
 export type Schema = Record<string, unknown>;
 

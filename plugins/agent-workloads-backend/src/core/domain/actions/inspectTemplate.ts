@@ -1,4 +1,4 @@
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 import { truncate } from '../text';
 import { asRecord, type Schema } from './formFields';
 

@@ -1,4 +1,4 @@
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 import { asRecord, type Schema } from './formFields';
 
 // Gates that release 15110028 opened have no stored values. People may have approved what this computes, so it must not change.

@@ -1,5 +1,5 @@
-import { POLICY_ACTOR } from '../gate/evaluateGate';
 import {
+  POLICY_ACTOR,
   canRunWithoutPeople,
   type WithoutPeople,
   type ActionRecord,

@@ -1,8 +1,8 @@
-import type { GateRule } from '../gate/requirements';
 import { truncate } from '../text';
 import type { ApprovalRule } from './Connection';
 import type { GateSite } from './GateSite';
 import { matchesPattern } from './matchesPattern';
+import type { GateTerms } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /** Limit of the CRD's schema. */
 const MAX_REASON_LENGTH = 200;
@@ -109,3 +109,6 @@ function matchEarlierOutput(
   const found = findMatchingPattern(patterns, values);
   return found ? inDoubt(`an earlier step set ${name} to ${found}`) : undefined;
 }
+
+/** An approval rule of a connected namespace, as it applies at one gate. */
+export type GateRule = NonNullable<GateTerms['rules']>[number];

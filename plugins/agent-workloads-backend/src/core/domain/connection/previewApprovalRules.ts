@@ -3,9 +3,9 @@ import {
   listCallsWithGate,
   listTemplateCalls,
 } from '../pipeline/connected/listTemplateCalls';
-import type { TemplateLookup } from '../pipeline/walkPipeline';
+import type { TemplateLookup } from '../argo/templates/resolveTemplate';
 import type { WorkflowTemplate } from '../run/argo';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 import type { ApprovalRule, Connection } from './Connection';
 import { type GateSite, listCallNames } from './GateSite';
 import { findMatchingPattern } from './matchApprovalRules';

@@ -2,7 +2,7 @@ import { aGate, aWorkload } from '../../../testUtils';
 import { buildDossier } from '../gate/dossier';
 import { AGENT_FILES } from './agentFiles';
 import { buildApprovedFiles } from '../gate/buildApprovedFiles';
-import { buildRequestFile } from './runFiles';
+import { buildRequestFile } from '../workload/buildRunFiles';
 
 const pipeline = {
   arguments: { parameters: [{ name: 'limit', value: '500' }] },

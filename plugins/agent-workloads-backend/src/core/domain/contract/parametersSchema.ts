@@ -4,7 +4,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
 import { canonicalJson } from '../digest';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 
 /** Finds a changed parameter that the form for approvers does not show. */
 export function findHiddenChange(

@@ -4,7 +4,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
 import { truncate, getErrorMessage } from '../text';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 
 /** The output artifact with what a step did. */
 export const RESULT_ARTIFACT = 'result';
@@ -137,4 +137,13 @@ function truncateEntryMessage(entry: unknown): unknown {
     entry.message.length > MAX_MESSAGE_LENGTH
     ? { ...entry, message: `…${entry.message.slice(1 - MAX_MESSAGE_LENGTH)}` }
     : entry;
+}
+
+/** The content of a step's `result.json`. */
+export interface StepReport {
+  nodeId: string;
+  step: string;
+  result: ParsedStepResult;
+  /** Only in the action runner's own report: ids of actions whose outcome is unknown. */
+  perhapsDone?: string[];
 }

@@ -21,6 +21,7 @@ import {
   listCurrentApprovals,
   listNewlyFlagged,
 } from './seenVerdicts';
+import { POLICY_ACTOR } from '../actions/actionRecords';
 
 /** The policy's result in this reconcile. A verdict in the status is only a report, and is never used as input. */
 export type PolicyEvaluationResult =
@@ -95,9 +96,6 @@ export type GateOutcome =
 
 /** The reason code for when the policy engine returns no verdict. */
 export const ENGINE_UNAVAILABLE_CODE = 'engine-unavailable';
-
-/** Name of the policy in `by`. */
-export const POLICY_ACTOR = 'policy';
 
 /**
  * The only place that decides how a gate ends. Default deny: a missing verdict, a missing approver or a timeout never

@@ -20,11 +20,7 @@ import {
 } from '../run/runTrace';
 import { truncate } from '../text';
 import { groupBy } from '../groupBy';
-
-/** The output artifact with an agent's proposal. */
-export const PROPOSAL_ARTIFACT = 'proposal';
-/** The output artifact with files for the approvers. */
-export const EVIDENCE_ARTIFACT = 'evidence';
+import { PROPOSAL_ARTIFACT } from '../contract/runFiles';
 
 /** Changing it needs a new digest version. */
 const MAX_QUOTED_LENGTH = 4096;

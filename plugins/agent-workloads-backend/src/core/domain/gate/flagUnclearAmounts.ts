@@ -1,5 +1,5 @@
 import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 
 type ActionVerdictEntry = NonNullable<PolicyVerdict['actions']>[number];
 

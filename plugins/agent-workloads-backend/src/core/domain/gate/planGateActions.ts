@@ -2,17 +2,14 @@ import type {
   GateAddress,
   GateResolution,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { buildPreviousFile, type RunFile } from '../contract/runFiles';
+import { type RunFile } from '../contract/runFiles';
+import { buildPreviousFile } from '../workload/buildRunFiles';
 import { buildApprovedFiles } from './buildApprovedFiles';
 import { getCurrentDeadline, computeGateDeadline } from './deadlines';
 import { buildDossier } from './dossier';
+import { describePolicyDenial, getEffectiveVotes } from './evaluateGate';
 import {
   POLICY_ACTOR,
-  describePolicyDenial,
-  getEffectiveVotes,
-} from './evaluateGate';
-import { applyActionDescriptors } from '../actions/actionDescriptors';
-import {
   findCurrentAction,
   findFollowUpBlocker,
   hasQueuedApprovedActions,
@@ -21,6 +18,7 @@ import {
   listStartedEarlyActions,
   type IndexedAction,
 } from '../actions/actionRecords';
+import { applyActionDescriptors } from '../actions/actionDescriptors';
 import { getVerifiedProposal } from './evidence';
 import { describeInvalidProposal } from './invalidProposal';
 import { planSharedActions, type RefusedAction } from './planSharedActions';

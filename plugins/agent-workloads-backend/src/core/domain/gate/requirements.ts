@@ -3,9 +3,6 @@ import type {
   GateTerms,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
-/** An approval rule of a connected namespace, as it applies at one gate. */
-export type GateRule = NonNullable<GateTerms['rules']>[number];
-
 type Terms = Pick<GateTerms, 'approvers' | 'mustInclude' | 'rules'>;
 type Membership = Pick<GateDecision, 'groups' | 'rules'>;
 

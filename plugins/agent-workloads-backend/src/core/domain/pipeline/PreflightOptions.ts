@@ -1,6 +1,6 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { WorkflowTemplate } from '../run/argo';
-import { type TemplateLookup } from './walkPipeline';
+import { type TemplateLookup } from '../argo/templates/resolveTemplate';
 import type { Requester } from '../seals/launch';
 import type { DomainSettings } from '../workload/settings';
 import type { Connection } from '../connection/Connection';

@@ -1,7 +1,7 @@
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isBackendFieldManager, isManualEditManager } from '../fieldManagers';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 import {
   isPartOfEnvironment,
   listPipelineManagers,

@@ -1,6 +1,6 @@
 import type { Connection } from '../connection/Connection';
 import type { Workflow, WorkflowTemplate } from '../run/argo';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 import { listRunParameters } from '../run/runParameters';
 import { listTemplateParameters } from './connected/templateParameters';
 import { listSettableNames } from './listSettableNames';
@@ -10,7 +10,7 @@ import {
   SHARED_FIELDS_ANNOTATION,
 } from './sharedFields';
 import { omitStepTitle } from './stepTitle';
-import type { TemplateLookup } from './walkPipeline';
+import type { TemplateLookup } from '../argo/templates/resolveTemplate';
 
 /**
  * True if a new attempt would run other steps or fixed parameters. It compares with the copy that Argo stored, so it

@@ -5,7 +5,8 @@ import {
 import type { ArgoTemplate, WorkflowTemplate } from '../run/argo';
 import { listUserParameters } from './preflightParameters';
 import { readStepTitle } from './stepTitle';
-import { type TemplateLookup, walkPipeline } from './walkPipeline';
+import { walkPipeline } from './walkPipeline';
+import { type TemplateLookup } from '../argo/templates/resolveTemplate';
 
 type Container = Record<string, unknown>;
 type ContainerView = Required<PipelineContainerList['items'][number]>;

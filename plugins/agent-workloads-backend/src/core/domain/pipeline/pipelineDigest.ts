@@ -1,7 +1,7 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArgoWorkflowSpec, Workflow } from '../run/argo';
 import { computeDigest } from '../digest';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 import { omitStepTitle } from './stepTitle';
 import type { RunKind } from '../run/runKind';
 

@@ -1,6 +1,7 @@
 import type { ArgoTask, ArgoTemplate, ArgoWorkflowSpec } from '../run/argo';
 import { listTaskDependencies } from './depends';
 import { readStepTitle } from './stepTitle';
+import { isLoop } from '../argo/templates/calls';
 
 /** A step or gate that a pipeline will run. It may have no node yet. */
 export interface PlannedStep {
@@ -58,11 +59,6 @@ export function createLocalResolver(
   const byName = new Map((spec?.templates ?? []).map(t => [t.name, t]));
   return task => (task.template ? byName.get(task.template) : undefined);
 }
-
-export const isLoop = (task: ArgoTask): boolean =>
-  ['withItems', 'withParam', 'withSequence'].some(
-    key => task[key] !== undefined,
-  );
 
 class Planner {
   #count = 0;

@@ -1,4 +1,5 @@
 import {
+  type AgentWorkload,
   ANNOTATIONS,
   BUILT_IN_USER_PARAMETERS,
   ENVIRONMENT_CONFIGMAP,
@@ -7,14 +8,15 @@ import {
 import { listMountedFiles } from '../contract/runFiles';
 import type { ArgoParameter, WorkflowTemplate } from '../run/argo';
 import { hasTemplateSyntax, usesParameter } from '../run/templateSyntax';
-import { toResourceParameters } from '../run/buildWorkflow';
 import { splitCommaList } from '../text';
-import type { PreflightOptions } from './PreflightOptions';
 import type { Problem } from './problem';
 
-type ParameterOptions = Pick<PreflightOptions, 'workload' | 'environment'> & {
+interface ParameterOptions {
+  workload: Pick<AgentWorkload, 'spec' | 'metadata'>;
   template: WorkflowTemplate;
-};
+  /** Data of the environment's ConfigMap. Undefined if the namespace is no environment. */
+  environment?: Readonly<Record<string, string>>;
+}
 
 const MAX_PARAMETERS_KIB = 48;
 
@@ -294,4 +296,25 @@ function checkEnvironment(
       )}. Add the missing keys`,
     },
   ];
+}
+
+/** Names of the template's parameters for requests and limits. */
+export const RESOURCE_PARAMETERS = {
+  requests: { cpu: 'cpu_request', memory: 'memory_request' },
+  limits: { cpu: 'cpu_limit', memory: 'memory_limit' },
+} as const;
+
+/** Maps `spec.resources` to the template's parameters. */
+export function toResourceParameters(
+  resources: AgentWorkload['spec']['resources'],
+): Record<string, string> {
+  const entries = (['requests', 'limits'] as const).flatMap(kind =>
+    (['cpu', 'memory'] as const).flatMap(resource => {
+      const value = resources?.[kind]?.[resource];
+      return value === undefined
+        ? []
+        : [[RESOURCE_PARAMETERS[kind][resource], value] as const];
+    }),
+  );
+  return Object.fromEntries(entries);
 }

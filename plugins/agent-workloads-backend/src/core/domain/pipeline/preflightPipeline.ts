@@ -6,7 +6,8 @@ import type { WorkflowTemplate } from '../run/argo';
 import { readPipelineApproval } from '../gate/floor';
 import { readBudget } from './budget';
 import type { PipelineProblem, Problem } from './problem';
-import { walkPipeline, type TemplateLookup } from './walkPipeline';
+import { walkPipeline } from './walkPipeline';
+import { type TemplateLookup } from '../argo/templates/resolveTemplate';
 import { truncate } from '../text';
 
 const TEMPLATE_REF_FIELD = 'spec.orchestration.workflowTemplateRef';

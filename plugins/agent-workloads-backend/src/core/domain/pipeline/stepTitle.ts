@@ -1,6 +1,6 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArgoTemplate } from '../run/argo';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 import { truncate } from '../text';
 
 const MAX_TITLE_LENGTH = 80;

@@ -2,21 +2,18 @@ import type { ArgoTask, ArgoTemplate, WorkflowTemplate } from '../run/argo';
 import { truncate } from '../text';
 import { findGateProblems, type GateInPipeline } from './findGateProblems';
 import { checkMasterKey } from './masterKey';
+import { hasLongName, MAX_TASK_NAME_LENGTH, MAX_TASKS } from './plannedSteps';
 import {
-  hasLongName,
   isLoop,
-  MAX_TASK_NAME_LENGTH,
-  MAX_TASKS,
-} from './plannedSteps';
+  type Call,
+  listCalls,
+  listHookCalls,
+  isChosenAtRunTime,
+} from '../argo/templates/calls';
 import type { PipelineProblem } from './problem';
 import { retriesRejection } from './retryStrategy';
 import { checkTaskOrder } from './taskOrder';
-
-/** Finds another WorkflowTemplate that a task refers to. */
-export type TemplateLookup = (
-  name: string,
-  clusterScope: boolean,
-) => WorkflowTemplate | undefined;
+import { type TemplateLookup } from '../argo/templates/resolveTemplate';
 
 /** Limit of the CRD's schema. */
 export const MAX_GATES = 8;
@@ -48,13 +45,6 @@ interface WalkState extends PipelineWalkResult {
   count: number;
   calls: Map<ArgoTemplate, Call[]>;
   byName: Map<WorkflowTemplate, Map<string, FoundTemplate>>;
-}
-
-/** A task or a hook, which runs a template. */
-export interface Call {
-  task: ArgoTask;
-  field: string;
-  isHook?: boolean;
 }
 
 interface Step extends GateInPipeline {
@@ -259,64 +249,6 @@ function buildExternalHookProblem(name: string, path: string): PipelineProblem {
     path,
     message: `The hook ${name} runs a template that Argo reads only then, so somebody could change it after an approval. Move the template and its hook into the pipeline itself`,
   };
-}
-
-/** The tasks of a template, and their hooks. */
-export function listCalls(template: ArgoTemplate): Call[] {
-  return listTemplateTasks(template).flatMap(({ task, field }) => [
-    { task, field },
-    ...listHookCalls(task, `${task.name}.`, `${field}.`),
-  ]);
-}
-
-/** `onExit` of a task is a hook too. That of a pipeline is the exit handler. */
-export function listHookCalls(
-  { hooks, onExit }: Pick<ArgoTask, 'hooks' | 'onExit'>,
-  owner: string,
-  field: string,
-): Call[] {
-  return [
-    ...Object.entries(hooks ?? {}).map(([name, hook]) => ({
-      task: { ...hook, name: `${owner}${name}` },
-      field: `${field}hooks.${name}`,
-      isHook: true,
-    })),
-    ...(owner && typeof onExit === 'string' && onExit !== ''
-      ? [
-          {
-            task: { template: onExit, name: `${owner}onExit` },
-            field: `${field}onExit`,
-            isHook: true,
-          },
-        ]
-      : []),
-  ];
-}
-
-/** The tasks of a template with their fields. */
-export function listTemplateTasks<T>(template: {
-  dag?: { tasks: T[] };
-  steps?: T[][];
-}): Array<{ task: T; field: string }> {
-  return [
-    ...(template.dag?.tasks ?? []).map((task, index) => ({
-      task,
-      field: `dag.tasks[${index}]`,
-    })),
-    ...(template.steps ?? []).flatMap((row, outer) =>
-      row.map((task, inner) => ({ task, field: `steps[${outer}][${inner}]` })),
-    ),
-  ];
-}
-
-/** True if a parameter or an expression names the task's template. */
-export function isChosenAtRunTime({
-  template,
-  templateRef,
-}: ArgoTask): boolean {
-  return [template, templateRef?.name, templateRef?.template].some(name =>
-    String(name).includes('{{'),
-  );
 }
 
 function resolveTaskTemplate(

@@ -8,7 +8,7 @@ import {
   type Proposal,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 
 /**
  * The content of a client's request. Gate digests cover these bytes, so the same request must always produce the same

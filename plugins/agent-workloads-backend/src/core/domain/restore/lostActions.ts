@@ -2,17 +2,17 @@ import type { PortalResult } from '@agent-workloads/backstage-plugin-agent-workl
 import type { Proposal, ProposedAction } from '../contract/proposal';
 import { getPriorMatch } from '../gate/doneBefore';
 import type { Dossier } from '../gate/dossier';
-import { POLICY_ACTOR } from '../gate/evaluateGate';
+import {
+  POLICY_ACTOR,
+  canRunWithoutPeople,
+  type WithoutPeople,
+  type ActionRecord,
+} from '../actions/actionRecords';
 import {
   findActionDescriptor,
   getDescriptorKey,
   type ActionDescriptors,
 } from '../actions/actionDescriptors';
-import {
-  canRunWithoutPeople,
-  type WithoutPeople,
-  type ActionRecord,
-} from '../actions/actionRecords';
 import { isBeforeRestore } from './marker';
 
 export const OUTCOME_LOST_MESSAGE =

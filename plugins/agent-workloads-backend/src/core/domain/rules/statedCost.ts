@@ -2,7 +2,7 @@ import type {
   PolicyAction,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 import { readCountableAmount, type CountableAmount } from './countableAmount';
 import type { AutoApproval } from './teamRule';
 

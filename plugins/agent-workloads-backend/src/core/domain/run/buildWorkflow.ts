@@ -21,11 +21,12 @@ import { getWorkflowName } from './attempts';
 import type { WorkloadSeals } from '../seals/WorkloadSeals';
 import type { Target } from '../target/target';
 import type { DomainSettings } from '../workload/settings';
-import { applySpecDefaults, type DefaultedSpec } from '../workload/spec';
+import { applySpecDefaults } from '../workload/spec';
 import type { Connection } from '../connection/Connection';
 import { buildConnectedArguments } from '../pipeline/connected/templateParameters';
 import { buildCreatorLabels, type Creator } from './creatorLabels';
 import type { RunKind } from './runKind';
+import { toResourceParameters } from '../pipeline/preflightParameters';
 
 /** An Argo controller with an `instanceID` only handles Workflows with this label. Authors set it on the pipeline. */
 export const INSTANCE_ID_LABEL = 'workflows.argoproj.io/controller-instanceid';
@@ -74,27 +75,6 @@ export function getBuiltInParameters(
 /** Argo replaces `{{…}}` in values. JSON strings can escape the brace to prevent that. */
 function encodeList(urls: readonly string[]) {
   return JSON.stringify(urls).replaceAll('{', '\\u007b');
-}
-
-/** Names of the template's parameters for requests and limits. */
-export const RESOURCE_PARAMETERS = {
-  requests: { cpu: 'cpu_request', memory: 'memory_request' },
-  limits: { cpu: 'cpu_limit', memory: 'memory_limit' },
-} as const;
-
-/** Maps `spec.resources` to the template's parameters. */
-export function toResourceParameters(
-  resources: DefaultedSpec['resources'],
-): Record<string, string> {
-  const entries = (['requests', 'limits'] as const).flatMap(kind =>
-    (['cpu', 'memory'] as const).flatMap(resource => {
-      const value = resources?.[kind]?.[resource];
-      return value === undefined
-        ? []
-        : [[RESOURCE_PARAMETERS[kind][resource], value] as const];
-    }),
-  );
-  return Object.fromEntries(entries);
 }
 
 /** Arguments of the run. Includes only parameters that the template declares. */

@@ -2,7 +2,7 @@ import { findReachable } from '../findReachable';
 import type { ArgoNode, Workflow } from './argo';
 import { hasFailed } from './hasFailed';
 import { findTemplate } from './listPodsWithOutput';
-import { isRecord } from './nodeShape';
+import { isRecord } from '../isRecord';
 import { listTries } from './tries';
 
 type Nodes = Readonly<Record<string, ArgoNode>>;

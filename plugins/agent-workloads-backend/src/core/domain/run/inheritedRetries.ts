@@ -5,7 +5,7 @@ import {
   getRetryStrategy,
   retriesRejection,
 } from '../pipeline/retryStrategy';
-import { listCalls, listHookCalls } from '../pipeline/walkPipeline';
+import { listCalls, listHookCalls } from '../argo/templates/calls';
 import type { ArgoTask, ArgoTemplate, Workflow } from './argo';
 
 /** What a default `retryStrategy` does to a run. */

@@ -1,8 +1,6 @@
 import type { ArgoNode } from './argo';
+import { isRecord } from '../isRecord';
 
-/** True for objects, but not for arrays. */
-export const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 const isAbsent = (value: unknown) => value === undefined || value === null;
 const isTime = (value: unknown) =>
   typeof value === 'string' && /^\d{4}-\d\d-\d\dT/.test(value);

@@ -1,6 +1,7 @@
 import zlib from 'node:zlib';
 import type { ArgoNode, ArgoWorkflowStatus } from './argo';
-import { isRecord, filterValidNodes } from './nodeShape';
+import { filterValidNodes } from './nodeShape';
+import { isRecord } from '../isRecord';
 
 /** How Argo packed a run's nodes. No field names the algorithm, so the first bytes tell it. */
 export type NodeCompression = 'gzip' | 'zstd' | 'brotli';

@@ -9,7 +9,7 @@ import type {
   ArgoWorkflowSpec,
   Workflow,
 } from './argo';
-import { isRecord } from './nodeShape';
+import { isRecord } from '../isRecord';
 import type { RunKind } from './runKind';
 
 /**

@@ -1,5 +1,5 @@
 import type { ArgoParameter } from './argo';
-import { isRecord } from './nodeShape';
+import { isRecord } from '../isRecord';
 
 /** A parameter of a run, or an input of one of its nodes. */
 export interface ScopeValue {

@@ -6,7 +6,7 @@ import { parseJson } from '../parseJson';
 import type { SealScope, Sealer } from './Sealer';
 import { needsRetiredKey } from './needsRetiredKey';
 import { computeDigest } from '../digest';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 import { getNonDefaultFields } from '../workload/spec';
 
 /** The user who last changed a schedule through the API, and when. */

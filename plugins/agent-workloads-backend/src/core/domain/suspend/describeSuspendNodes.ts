@@ -3,7 +3,7 @@ import type { Connection } from '../connection/Connection';
 import { isGateStep, listSuppliedOutputs } from '../connection/isGateStep';
 import type { ArgoNode, ArgoTemplate, Workflow } from '../run/argo';
 import { addSeconds, getEffectiveSpec } from '../run/effectiveSpec';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 import { truncate } from '../text';
 import { withoutUndefined } from '../withoutUndefined';
 import { parseDurationSeconds, resolveDuration } from './duration';

@@ -4,7 +4,7 @@ import {
   listTemplateCalls,
   type ReachableCall,
 } from '../pipeline/connected/listTemplateCalls';
-import type { TemplateLookup } from '../pipeline/walkPipeline';
+import type { TemplateLookup } from '../argo/templates/resolveTemplate';
 import type { WorkflowTemplate } from '../run/argo';
 import type { Call } from './locateNode';
 import {

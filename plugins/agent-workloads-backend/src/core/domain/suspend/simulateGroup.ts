@@ -1,7 +1,7 @@
 import { listTaskDependencies } from '../pipeline/depends';
 import { findReachable } from '../findReachable';
 import type { ArgoTask } from '../run/argo';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 import {
   endsIn,
   evaluateDepends,

@@ -1,15 +1,6 @@
-import type { ParsedStepResult } from '../contract/result';
+import type { StepReport } from '../contract/result';
 import { truncate } from '../text';
 import type { NewCondition } from './conditions';
-
-/** The content of a step's `result.json`. */
-export interface StepReport {
-  nodeId: string;
-  step: string;
-  result: ParsedStepResult;
-  /** Only in the action runner's own report: ids of actions whose outcome is unknown. */
-  perhapsDone?: string[];
-}
 
 const MAX_LISTED_IDS = 5;
 

@@ -8,7 +8,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Workflow, WorkflowTemplate } from '../run/argo';
 import type { Problem } from '../pipeline/problem';
-import type { TemplateLookup } from '../pipeline/walkPipeline';
+import type { TemplateLookup } from '../argo/templates/resolveTemplate';
 import type { Run } from '../run/readWorkflow';
 import type { Requester } from '../seals/launch';
 import type { WorkloadSeals } from '../seals/WorkloadSeals';

@@ -5,11 +5,8 @@ import {
   type AgentWorkloadStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { AgentRequest } from '../contract/agentFiles';
-import {
-  listMountedFiles,
-  buildRequestFile,
-  type RunFile,
-} from '../contract/runFiles';
+import { listMountedFiles, type RunFile } from '../contract/runFiles';
+import { buildRequestFile } from './buildRunFiles';
 import { readBudget } from '../pipeline/budget';
 import { getWorkflowName } from '../run/attempts';
 import type { Workflow } from '../run/argo';

@@ -1,11 +1,13 @@
 import type { RunControls } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Connection } from '../connection/Connection';
 import { listTemplateParameters } from '../pipeline/connected/templateParameters';
-import { checkParameterValue } from '../pipeline/preflightParameters';
+import {
+  checkParameterValue,
+  toResourceParameters,
+} from '../pipeline/preflightParameters';
 import { listSettableNames } from '../pipeline/listSettableNames';
 import type { Problem } from '../pipeline/problem';
 import type { WorkflowTemplate } from '../run/argo';
-import { toResourceParameters } from '../run/buildWorkflow';
 import {
   omitSuppliedParameters,
   type RunParameter,

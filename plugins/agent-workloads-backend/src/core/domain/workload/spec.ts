@@ -5,7 +5,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { canonicalJson, computeDigest } from '../digest';
 import type { ApprovalDefaults } from '../gate/floor';
-import { isRecord } from '../run/nodeShape';
+import { isRecord } from '../isRecord';
 
 /** The fields that define a run. `attempt` and `shutdown` only start and stop runs. */
 export type RunSpec = Omit<AgentWorkloadSpec, 'attempt' | 'shutdown'>;

@@ -5,7 +5,7 @@ import {
   withoutNulls,
   type UsageEntry,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isRecord } from '../../domain/run/nodeShape';
+import { isRecord } from '../../domain/isRecord';
 import { truncate } from '../../domain/text';
 import type { FileReadFailure } from '../../storage/runFiles/readFile';
 import { addUp, type StepUsage } from '../../storage/usage/usage';

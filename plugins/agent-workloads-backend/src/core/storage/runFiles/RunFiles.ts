@@ -12,7 +12,11 @@ import {
 } from '../../domain/contract/proposal';
 import { listProposalProblems } from '../../domain/contract/listProposalProblems';
 import { joinProblems, truncate } from '../../domain/text';
-import { parseResult, RESULT_ARTIFACT } from '../../domain/contract/result';
+import {
+  parseResult,
+  RESULT_ARTIFACT,
+  type StepReport,
+} from '../../domain/contract/result';
 import { computeDigest } from '../../domain/digest';
 import { buildDossier, type Dossier } from '../../domain/gate/dossier';
 import {
@@ -21,7 +25,6 @@ import {
   computeEvidenceDigest,
   DIGEST_VERSION,
   DIGEST_VERSIONS,
-  EVIDENCE_ARTIFACT,
   listGateProposals,
   listUpstreamArtifacts,
   type DigestVersion,
@@ -29,6 +32,7 @@ import {
   type EvidenceSource,
   type StoredFile,
 } from '../../domain/gate/evidence';
+import { EVIDENCE_ARTIFACT } from '../../domain/contract/runFiles';
 import { mergeSharedActionRecords } from '../../domain/gate/sharedActions';
 import {
   applyActionDescriptors,
@@ -48,7 +52,6 @@ import {
   mergeLostActions,
 } from '../../domain/restore/lostActions';
 import { REQUEST_BUCKET, RequestFiles } from './RequestFiles';
-import type { StepReport } from '../../domain/workload/findResultProblems';
 import { mapLimited } from './mapLimited';
 import { readBytes, readFile, type FileReadFailure } from './readFile';
 import { readOtherGates } from './readOtherGates';

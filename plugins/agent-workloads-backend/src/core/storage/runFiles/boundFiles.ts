@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import { MAX_BOUND_FILE_BYTES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Proposal } from '../../domain/contract/proposal';
 import {
-  EVIDENCE_ARTIFACT,
   listGateProposals,
   type EvidenceSource,
 } from '../../domain/gate/evidence';
+import { EVIDENCE_ARTIFACT } from '../../domain/contract/runFiles';
 import { hasErrorName } from '../../runtime/hasErrorName';
 import { mapLimited } from './mapLimited';
 import type { RunFiles } from './RunFiles';

@@ -1,7 +1,7 @@
 import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import { Parser } from 'tar';
-import { isRecord } from '../../domain/run/nodeShape';
+import { isRecord } from '../../domain/isRecord';
 
 /** Applies to a stored file, and again to what it unpacks to. */
 export const MAX_UNPACKED_BYTES = 8 * 1024 * 1024;

@@ -2,7 +2,7 @@ import type { Connection } from '../../connection/Connection';
 import type { ArgoTask, ArgoTemplate, WorkflowTemplate } from '../../run/argo';
 import { findReachable } from '../../findReachable';
 import { collectStrings, parseTemplateTags } from '../lint/tags';
-import type { TemplateLookup } from '../walkPipeline';
+import type { TemplateLookup } from '../../argo/templates/resolveTemplate';
 import {
   listCallsWithGate,
   listTemplateCalls,

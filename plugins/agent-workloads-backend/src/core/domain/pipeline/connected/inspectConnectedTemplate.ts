@@ -1,7 +1,8 @@
 import type { Connection } from '../../connection/Connection';
 import type { WorkflowTemplate } from '../../run/argo';
 import { type LintFinding, warning } from '../lint/finding';
-import { isChosenAtRunTime, type TemplateLookup } from '../walkPipeline';
+import { type TemplateLookup } from '../../argo/templates/resolveTemplate';
+import { isChosenAtRunTime } from '../../argo/templates/calls';
 import {
   listCallsWithGate,
   listTemplateCalls,

@@ -1,7 +1,8 @@
 import type { Connection } from '../../connection/Connection';
 import { isGateStep } from '../../connection/isGateStep';
 import type { ArgoTask, ArgoTemplate, WorkflowTemplate } from '../../run/argo';
-import { listCalls, listHookCalls, type TemplateLookup } from '../walkPipeline';
+import { type TemplateLookup } from '../../argo/templates/resolveTemplate';
+import { listCalls, listHookCalls } from '../../argo/templates/calls';
 
 /** A place where a template is run: the entrypoint, a task or a hook. */
 export interface ReachableCall {

@@ -2,10 +2,12 @@ import {
   listMountedFiles,
   readsApprovals,
   findApprovalMountProblem,
+  EVIDENCE_ARTIFACT,
+  PROPOSAL_ARTIFACT,
 } from '../../contract/runFiles';
 import { RESULT_ARTIFACT } from '../../contract/result';
-import { EVIDENCE_ARTIFACT, PROPOSAL_ARTIFACT } from '../../gate/evidence';
-import { listTemplateTasks, type PipelineWalkResult } from '../walkPipeline';
+import { type PipelineWalkResult } from '../walkPipeline';
+import { listTemplateTasks } from '../../argo/templates/calls';
 import { error, warning, type LintFinding } from './finding';
 import { endsAtGate, listIndexedTemplates } from './parts';
 import type { TemplateResolver } from './references';

@@ -1,7 +1,7 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { readPipelineApproval } from '../../gate/floor';
 import { parseJson } from '../../parseJson';
-import { isRecord } from '../../run/nodeShape';
+import { isRecord } from '../../isRecord';
 import { getTargetParameter } from '../../target/target';
 import { splitCommaList } from '../../text';
 import {

@@ -1,4 +1,4 @@
-import { isRecord } from '../../run/nodeShape';
+import { isRecord } from '../../isRecord';
 import { error, warning, type LintFinding } from './finding';
 import {
   listContainers,

@@ -1,4 +1,4 @@
-import { isRecord } from '../../run/nodeShape';
+import { isRecord } from '../../isRecord';
 import { error, type LintFinding } from './finding';
 
 /** Lists whose items are known by their names. Argo and Kubernetes take one of two with the same name, or refuse both. */

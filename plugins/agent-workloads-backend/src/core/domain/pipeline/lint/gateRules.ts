@@ -1,6 +1,7 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listTaskDependencies, parseDepends } from '../depends';
-import { listTemplateTasks, type PipelineWalkResult } from '../walkPipeline';
+import { type PipelineWalkResult } from '../walkPipeline';
+import { listTemplateTasks } from '../../argo/templates/calls';
 import { error, warning, type LintFinding } from './finding';
 import {
   listAllHooks,

@@ -5,7 +5,7 @@ import {
   isResourceParameter,
   listUserParameters,
 } from '../preflightParameters';
-import { listTemplateTasks } from '../walkPipeline';
+import { listTemplateTasks } from '../../argo/templates/calls';
 import { error, warning, type LintFinding } from './finding';
 import { listHooks, listIndexedTemplates } from './parts';
 import type { TemplateResolver } from './references';

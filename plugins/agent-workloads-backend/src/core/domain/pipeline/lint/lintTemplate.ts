@@ -1,11 +1,9 @@
 import type { LintProblem } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { WorkflowTemplate } from '../../run/argo';
 import { checkPipelineMetadata } from '../preflightPipeline';
-import {
-  listTemplateTasks,
-  walkPipeline,
-  type TemplateLookup,
-} from '../walkPipeline';
+import { walkPipeline } from '../walkPipeline';
+import { type TemplateLookup } from '../../argo/templates/resolveTemplate';
+import { listTemplateTasks } from '../../argo/templates/calls';
 import { lintGateArtifacts } from './agentFileRules';
 import { checkAnnotations } from './annotations';
 import { findExceededLimit } from './bounds';

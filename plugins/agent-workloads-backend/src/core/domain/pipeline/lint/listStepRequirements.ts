@@ -1,5 +1,5 @@
 import { readQuantity } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { TemplateLookup } from '../walkPipeline';
+import type { TemplateLookup } from '../../argo/templates/resolveTemplate';
 import { findExceededLimit } from './bounds';
 import { createReferenceLoader } from './lintTemplate';
 import { listContainers, type IndexedTemplate } from './parts';

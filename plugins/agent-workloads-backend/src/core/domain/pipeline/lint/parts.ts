@@ -1,7 +1,7 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findReachable } from '../../findReachable';
 import { listTaskDependencies } from '../depends';
-import { listTemplateTasks } from '../walkPipeline';
+import { listTemplateTasks } from '../../argo/templates/calls';
 import {
   readCheckedPatch,
   type TemplateCall,

@@ -1,5 +1,4 @@
-import { isLoop } from '../plannedSteps';
-import { listTemplateTasks } from '../walkPipeline';
+import { isLoop, listTemplateTasks } from '../../argo/templates/calls';
 import { error, warning, type LintFinding } from './finding';
 import {
   mapUpstreamTasks,

@@ -1,5 +1,5 @@
-import { isRecord } from '../../run/nodeShape';
-import { listTemplateTasks } from '../walkPipeline';
+import { isRecord } from '../../isRecord';
+import { listTemplateTasks } from '../../argo/templates/calls';
 import {
   isInPatch,
   listContainers,

@@ -4,7 +4,7 @@ import {
   type ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parse } from 'yaml';
-import { isRecord } from '../../run/nodeShape';
+import { isRecord } from '../../isRecord';
 import { splitCommaList } from '../../text';
 import { findExceededLimit } from './bounds';
 import { error, warning, type LintFinding } from './finding';

@@ -1,5 +1,4 @@
-import { listMountedFiles } from '../../contract/runFiles';
-import { PROPOSAL_ARTIFACT } from '../../gate/evidence';
+import { listMountedFiles, PROPOSAL_ARTIFACT } from '../../contract/runFiles';
 import { findReachable } from '../../findReachable';
 import { planSteps, type PlannedStep } from '../plannedSteps';
 import type { PipelineWalkResult } from '../walkPipeline';

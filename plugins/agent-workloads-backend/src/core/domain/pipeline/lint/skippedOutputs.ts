@@ -1,6 +1,5 @@
 import { parseDepends } from '../depends';
-import { isLoop } from '../plannedSteps';
-import { listTemplateTasks } from '../walkPipeline';
+import { isLoop, listTemplateTasks } from '../../argo/templates/calls';
 import { warning, type LintFinding } from './finding';
 import { mapUpstreamTasks, listIndexedTemplates } from './parts';
 import type { TemplateResolver } from './references';

@@ -1,6 +1,6 @@
 import { evaluateDepends, type Truth } from '../../suspend/evaluateConditions';
 import { listTaskDependencies } from '../depends';
-import { isLoop } from '../plannedSteps';
+import { isLoop } from '../../argo/templates/calls';
 import { listHooks } from './parts';
 import type { PipelineTask, PipelineTemplate, TemplateCall } from './shape';
 
