@@ -190,16 +190,16 @@ module.exports = {
     {
       name: 'one-door-for-seals',
       comment:
-        'domain/seals tells what the portal wrote. Whoever gets a record from there trusts it.',
+        'domain/workload/seals tells what the portal wrote. Whoever gets a record from there trusts it.',
       severity: 'error',
       from: {
         path: `${CORE}/(domain|policy|storage/artifacts|api/(gates|artifacts|inventory|permissions|rest))/`,
-        pathNot: [`${CORE}/domain/seals/`, TESTS],
+        pathNot: [`${CORE}/domain/workload/seals/`, TESTS],
       },
       to: {
         path: [
           `${CORE}/config/integrity/`,
-          `${CORE}/domain/seals/Sealer[.]ts$`,
+          `${CORE}/domain/workload/seals/Sealer[.]ts$`,
         ],
       },
     },

@@ -57,7 +57,7 @@ export type {
   ArgoTemplate,
   ArgoWorkflowSpec,
   Workflow,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/argo';
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/argo/types';
 export { aTarball } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/storage/runFiles/__testUtils__/aTarball';
 export { ArtifactReadCache } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/artifacts/ArtifactReadCache';
 export {

@@ -16,7 +16,7 @@ const WRITERS = [
   'api/gates/decideGate.ts',
   'reconciler/applyEffect.ts',
   'execution/{ActionRunner,BackstageActions}.ts',
-  'domain/{gate/gateStatus,workload/sentBack}.ts',
+  'domain/workload/{gates/gateStatus,sentBack}.ts',
   'kube/KubeGateResolver.ts',
 ];
 

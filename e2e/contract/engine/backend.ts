@@ -8,14 +8,14 @@ export {
   systemClock,
   type Clock,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/runtime/Clock';
-export { readNodes } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/nodes';
+export { readNodes } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/argo/nodes/nodes';
 export { readWorkflow } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/readWorkflow';
 export { RUN_KINDS } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/runKind';
 export { findTry } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/stepLog';
 export type {
   ArgoNode,
   Workflow,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/argo';
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/argo/types';
 export type { ClusterConfig } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/config/readConfig';
 export {
   connectProvisioner,
@@ -26,7 +26,7 @@ export { runPrepareJob } from '@agent-workloads/backstage-plugin-agent-workloads
 export { getEnvironment } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/getEnvironment';
 export { PLATFORM_MANAGER } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/fieldManagers';
 export { extractEnvironmentValues } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/extractEnvironmentValues';
-export { createWorkloadSeals } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/seals/WorkloadSeals';
+export { createWorkloadSeals } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/workload/seals/WorkloadSeals';
 export { reconcileSchedule } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/schedules/reconcileSchedule';
 export {
   toPageDefinitions,
@@ -45,8 +45,8 @@ export type { TestBackendOptions } from '@agent-workloads/backstage-plugin-agent
 export {
   listInternetGaps,
   readNetworkSettings,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/network/isolation';
-export type { NetworkPolicy } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/network/networkPolicies';
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/pipeline/network/isolation';
+export type { NetworkPolicy } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/pipeline/network/networkPolicies';
 export { allowsAddress } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/network/allowsAddress';
 export { previewNetwork } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/network/previewNetwork';
 export { openRecord } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/openRecord';

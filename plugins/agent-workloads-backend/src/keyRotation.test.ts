@@ -6,7 +6,7 @@ import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-work
 import { HmacSealer } from './core/config/integrity';
 import { getShownDigest } from './core/domain/gate/seenVerdicts';
 import { isDrawnForSpotCheck } from './core/domain/rules/spotChecks';
-import { createWorkloadSeals } from './core/domain/seals/WorkloadSeals';
+import { createWorkloadSeals } from './core/domain/workload/seals/WorkloadSeals';
 import { createReplicas } from './core/wiring/__testUtils__/createReplicas';
 import { generatePrivateKey, Signer } from './features/attestation/Signer';
 import { aTemplate } from './testUtils';

@@ -11,12 +11,12 @@ import {
 import type {
   ArgoWorkflowSpec,
   Workflow,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/argo';
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/argo/types';
 
 export type {
   ArgoTemplate,
   ArgoWorkflowSpec,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/argo';
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/argo/types';
 export { RegoPolicyEvaluator } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/RegoPolicyEvaluator';
 export { lintTemplate } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/pipeline/lint';
 

@@ -142,8 +142,8 @@ export {
   POLICY_ACTOR,
 } from './domain/actions/actionRecords';
 export { type Proposal, parseProposal } from './domain/contract/proposal';
-export { getProposalError } from './domain/gate/invalidProposal';
-export { findLastingBlocker } from './domain/run/blockedStep';
+export { getProposalError } from './domain/workload/gates/invalidProposal';
+export { findLastingBlocker } from './domain/workload/blockedStep';
 export { RESULT_ARTIFACT, type StepReport } from './domain/contract/result';
 export { canonicalJson, computeDigest, sha256Hex } from './domain/digest';
 export { parseJson } from './domain/parseJson';
@@ -152,9 +152,12 @@ export { findReachable } from './domain/findReachable';
 export {
   getActionVerdict,
   listVerdictReasons,
-} from './domain/gate/actionVerdicts';
+} from './domain/rules/actionVerdicts';
 export { serializeApprovedFile } from './domain/gate/buildApprovedFiles';
-export { toLocalTime, toProposalInput } from './domain/gate/buildPolicyInput';
+export {
+  toLocalTime,
+  toProposalInput,
+} from './domain/workload/gates/buildPolicyInput';
 export { listManualReviewReasons } from './domain/gate/listManualReviewReasons';
 export { findActiveClaim } from './domain/gate/claim';
 export {
@@ -184,17 +187,23 @@ export {
   DIGEST_VERSIONS,
   applyDigestVersion,
 } from './domain/gate/evidence';
-export { type TermsSettings, computeEffectiveTerms } from './domain/gate/terms';
+export {
+  type TermsSettings,
+  computeEffectiveTerms,
+} from './domain/workload/gates/terms';
 export { findQuorumWarning } from './domain/gate/quorumWarnings';
 export { listOutdatedApprovals } from './domain/gate/seenVerdicts';
-export { type ApprovalFloor, readPipelineApproval } from './domain/gate/floor';
+export {
+  type ApprovalFloor,
+  readPipelineApproval,
+} from './domain/pipeline/floor';
 export {
   IGNORED_ERROR_CODE,
   STRICT_ERRORS_RULE,
   dedupeErrors,
   getErrorPlace,
   isPolicyError,
-} from './domain/gate/policyErrors';
+} from './domain/rules/policyErrors';
 export {
   type RecordedResolution,
   getSuppliedAnswers,
@@ -225,7 +234,7 @@ export {
   checkConnectedTemplate,
 } from './domain/pipeline/connected/preflightConnected';
 export { listTemplateParameters } from './domain/pipeline/connected/templateParameters';
-export { listTaskDependencies } from './domain/pipeline/depends';
+export { listTaskDependencies } from './domain/argo/templates/depends';
 export {
   type IsolationProof,
   type NetworkSettings,
@@ -233,13 +242,13 @@ export {
   findIsolationProblem,
   listInternetGaps,
   readNetworkSettings,
-} from './domain/network/isolation';
+} from './domain/pipeline/network/isolation';
 export {
   type NetworkPolicy,
   type EgressRule,
   type PodLabels,
   listEgressPolicies,
-} from './domain/network/networkPolicies';
+} from './domain/pipeline/network/networkPolicies';
 export { findLocalS3Service } from './domain/pipeline/findLocalS3Service';
 export type { WorkloadIdentity } from './api/gates/withReplacement';
 export { readAuthors } from './domain/gate/authors';
@@ -295,22 +304,19 @@ export {
   type KubeEvent,
   formatRawEvent,
   getLastEventTime,
-} from './domain/pods/KubeEvent';
-export { isExecutorPatch } from './domain/pods/executorPatch';
-export { findPendingCause } from './domain/pods/findPendingCause';
+} from './domain/argo/pods/KubeEvent';
+export { isExecutorPatch } from './domain/argo/pods/executorPatch';
+export { findPendingCause } from './domain/argo/pods/findPendingCause';
 export {
   findPodStartProblem,
   formatBlockedStep,
-} from './domain/pods/findPodStartProblem';
+} from './domain/argo/pods/findPodStartProblem';
 export {
   type RequestContent,
   buildRequestContent,
-} from './domain/request/requestContent';
-export {
-  getArchivedRequestKey,
-  getRequestKey,
-} from './domain/request/requestKey';
-export { REQUEST_LOST_MESSAGE } from './domain/restore/lostActions';
+} from './domain/contract/requestContent';
+export { getArchivedRequestKey, getRequestKey } from './domain/run/requestKey';
+export { REQUEST_LOST_MESSAGE } from './domain/gate/restore/lostActions';
 export type { PipelineId } from './domain/rules/autoApprovalUsage';
 export {
   ALL_AUTO_APPROVALS,
@@ -371,39 +377,45 @@ export type {
   ArgoTemplate,
   Workflow,
   WorkflowTemplate,
-} from './domain/run/argo';
-export { withCurrentFloors } from './domain/gate/withCurrentFloors';
-export { getEffectiveSpec } from './domain/run/effectiveSpec';
+} from './domain/argo/types';
+export { withCurrentFloors } from './domain/workload/gates/withCurrentFloors';
+export { getEffectiveSpec } from './domain/argo/effectiveSpec';
 export { listFailuresAfterDecision } from './domain/run/listFailuresAfterDecision';
-export { formatStepNames } from './domain/suspend/formatStepNames';
-export { listStoppingGates } from './domain/suspend/listStoppingGates';
-export { listTimedWaits } from './domain/suspend/listTimedWaits';
-export { INSTANCE_ID_LABEL } from './domain/run/buildWorkflow';
+export { formatStepNames } from './domain/formatStepNames';
+export { listStoppingGates } from './domain/run/suspend/listStoppingGates';
+export { listTimedWaits } from './domain/argo/nodes/listTimedWaits';
+export { INSTANCE_ID_LABEL } from './domain/workload/launch/buildWorkflow';
 export { buildRunEvents } from './domain/run/buildRunEvents';
 export { hasTruncatedOutput } from './domain/run/buildStepGraph';
-export { formatNodeTitle } from './domain/run/formatNodeTitle';
+export { formatNodeTitle } from './domain/argo/nodes/formatNodeTitle';
 export { isRecord } from './domain/isRecord';
-export { readNodes } from './domain/run/nodes';
+export { readNodes } from './domain/argo/nodes/nodes';
 export { type StepTry, findTry, listRunPods } from './domain/run/stepLog';
 export {
   getNextMinute,
   getScheduledTime,
   getScheduledWorkloadName,
   isScheduledRunName,
-} from './domain/schedule/scheduledNames';
-export type { Sealer } from './domain/seals/Sealer';
-export { createWorkloadSeals } from './domain/seals/WorkloadSeals';
-export { verifyLaunchRequester } from './domain/seals/launch';
+} from './domain/workload/launch/scheduledNames';
+export type { Sealer } from './domain/workload/seals/Sealer';
+export { createWorkloadSeals } from './domain/workload/seals/WorkloadSeals';
+export { verifyLaunchRequester } from './domain/workload/seals/launch';
 export {
   type ScheduleRequester,
   computeScheduleDigest,
   resealSchedule,
   sealScheduleRequester,
   verifyScheduleRequester,
-} from './domain/seals/schedule';
-export { needsRetiredKey } from './domain/seals/needsRetiredKey';
-export { sealScheduledBy, verifyScheduledBy } from './domain/seals/scheduledBy';
-export { getTargetParameter, normalizeTargetRef } from './domain/target/target';
+} from './domain/workload/seals/schedule';
+export { needsRetiredKey } from './domain/workload/seals/needsRetiredKey';
+export {
+  sealScheduledBy,
+  verifyScheduledBy,
+} from './domain/workload/seals/scheduledBy';
+export {
+  getTargetParameter,
+  normalizeTargetRef,
+} from './domain/pipeline/target';
 export {
   describeFetchError,
   getErrorMessage,
@@ -416,8 +428,8 @@ export {
   applyLaunchDefaults,
   resolveGateSeconds,
   type GateTimeSettings,
-} from './domain/workload/launchDefaults';
-export { listRepeatedSpecs } from './domain/workload/listRepeatedSpecs';
+} from './domain/workload/launch/launchDefaults';
+export { listRepeatedSpecs } from './domain/workload/launch/listRepeatedSpecs';
 export {
   SPEC_DEFAULTS,
   applySpecDefaults,
@@ -551,14 +563,14 @@ export type { Cluster } from './wiring/edges';
 export {
   describeUnmatchedRule,
   outlineGates,
-} from './domain/connection/previewApprovalRules';
-export type { Connection } from './domain/connection/Connection';
+} from './domain/rules/approval/previewApprovalRules';
+export type { Connection } from './domain/pipeline/connected/Connection';
 export {
   getExternalWorkloadName,
   isExternalRun,
   needsWorkload,
 } from './domain/workload/externalRun';
-export { readArgoTitle } from './domain/run/argoTitle';
+export { readArgoTitle } from './domain/argo/argoTitle';
 export { CREATOR_LABELS } from './domain/run/creatorLabels';
 export { listRunParameters } from './domain/run/runParameters';
 export { raceWithSignal } from './runtime/raceWithSignal';

@@ -9,10 +9,10 @@ import {
   type ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, NotFoundError } from '@backstage/errors';
-import type { KubeEvent } from '../core/domain/pods/KubeEvent';
+import type { KubeEvent } from '../core/domain/argo/pods/KubeEvent';
 import { isSameFile } from '../core/domain/contract/isSameFile';
 import type { RunFile } from '../core/domain/contract/runFiles';
-import type { Workflow, WorkflowTemplate } from '../core/domain/run/argo';
+import type { Workflow, WorkflowTemplate } from '../core/domain/argo/types';
 import { applySpecDefaults } from '../core/domain/workload/spec';
 import type {
   ClusterStore,
@@ -32,7 +32,7 @@ import { InMemoryNetwork } from './InMemoryNetwork';
 import { InMemorySchedules } from './InMemorySchedules';
 import { applyJsonPatch } from './jsonPatch';
 import { TEST_PLACE } from './testSealer';
-import type { Connection } from '../core/domain/connection/Connection';
+import type { Connection } from '../core/domain/pipeline/connected/Connection';
 
 interface StoredObject {
   metadata: ObjectMeta;

@@ -1,4 +1,4 @@
-import type { NetworkPolicy } from '../core/domain/network/networkPolicies';
+import type { NetworkPolicy } from '../core/domain/pipeline/network/networkPolicies';
 import type {
   ApiServerEndpoints,
   NetworkReader,

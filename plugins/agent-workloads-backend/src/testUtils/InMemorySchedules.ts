@@ -4,7 +4,7 @@ import {
   type AgentWorkloadScheduleStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, NotFoundError } from '@backstage/errors';
-import { computeScheduleDigest } from '../core/domain/seals/schedule';
+import { computeScheduleDigest } from '../core/domain/workload/seals/schedule';
 import type {
   NewSchedule,
   ObjectRef,

@@ -1,4 +1,4 @@
-import type { Connection } from '../core/domain/connection/Connection';
+import type { Connection } from '../core/domain/pipeline/connected/Connection';
 
 export function aConnectedNamespace(
   overrides: Partial<Connection> = {},

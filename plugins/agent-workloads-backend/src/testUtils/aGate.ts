@@ -2,8 +2,8 @@ import type {
   GateDecision,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { WorkloadSeals } from '../core/domain/seals/WorkloadSeals';
-import type { SealScope } from '../core/domain/seals/Sealer';
+import { WorkloadSeals } from '../core/domain/workload/seals/WorkloadSeals';
+import type { SealScope } from '../core/domain/workload/seals/Sealer';
 import { TEST_PLACE, TEST_SEALER } from './testSealer';
 
 /** A waiting gate with a valid seal for `scope`. */

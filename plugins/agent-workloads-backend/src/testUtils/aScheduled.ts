@@ -3,7 +3,7 @@ import {
   type AgentWorkload,
   type Phase,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { getScheduledWorkloadName } from '../core/domain/schedule/scheduledNames';
+import { getScheduledWorkloadName } from '../core/domain/workload/launch/scheduledNames';
 import { aWorkload } from './aWorkload';
 
 /** A workload that the schedule of `aSchedule()` launched for this time. */

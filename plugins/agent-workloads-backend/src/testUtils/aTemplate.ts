@@ -7,7 +7,7 @@ import {
 import type {
   ArgoWorkflowSpec,
   WorkflowTemplate,
-} from '../core/domain/run/argo';
+} from '../core/domain/argo/types';
 import type { ConfigMap } from '../core/kube/ClusterStore';
 
 /** The spec of a pipeline like visual-analysis-template: scraper → (screenshot ∥ dom) → suspend-gate → synthesis. */

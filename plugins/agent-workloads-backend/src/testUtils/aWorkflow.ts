@@ -11,7 +11,7 @@ import type {
   ArgoParameter,
   ArgoWorkflowStatus,
   Workflow,
-} from '../core/domain/run/argo';
+} from '../core/domain/argo/types';
 import { aPipelineSpec } from './aTemplate';
 
 /** The stages of the run of `aWorkflow`. */

@@ -2,7 +2,7 @@ import type {
   ArgoNode,
   ArgoWorkflowSpec,
   Workflow,
-} from '../core/domain/run/argo';
+} from '../core/domain/argo/types';
 
 /** A task of a DAG. Without `gate`, it is a step. */
 export interface Task {

@@ -3,7 +3,7 @@ import type {
   PolicyInput,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { Workflow } from '../core/domain/run/argo';
+import type { Workflow } from '../core/domain/argo/types';
 import { aTemplate, NODE_IDS } from './index';
 import { aCluster, launched, RUN } from './reconcilerHarness';
 

@@ -7,13 +7,13 @@ import type {
   PolicyEvaluator,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { Workflow } from '../core/domain/run/argo';
+import type { Workflow } from '../core/domain/argo/types';
 import type { DomainSettings } from '../core/domain/workload/settings';
 import {
   computeSpecDigest,
   applyRunChanges,
 } from '../core/domain/workload/spec';
-import { sealLaunch } from '../core/domain/seals/launch';
+import { sealLaunch } from '../core/domain/workload/seals/launch';
 import { hasErrorName } from '../core/runtime/hasErrorName';
 import {
   aDecision,

@@ -3,8 +3,8 @@ import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-work
 import {
   createWorkloadSeals,
   WorkloadSeals,
-} from '../core/domain/seals/WorkloadSeals';
-import type { SealScope } from '../core/domain/seals/Sealer';
+} from '../core/domain/workload/seals/WorkloadSeals';
+import type { SealScope } from '../core/domain/workload/seals/Sealer';
 
 export const TEST_KEY = 'a key for tests, long enough to be one';
 

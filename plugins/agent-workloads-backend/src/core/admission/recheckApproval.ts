@@ -1,13 +1,16 @@
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { canonicalJson } from '../domain/digest';
-import { toLocalTime } from '../domain/gate/buildPolicyInput';
+import { toLocalTime } from '../domain/workload/gates/buildPolicyInput';
 import { computeFinalVerdict } from '../domain/gate/computeFinalVerdict';
 import { POLICY_ACTOR } from '../domain/actions/actionRecords';
-import { describeDenial, toFinalInput } from '../domain/gate/finalSelection';
+import {
+  describeDenial,
+  toFinalInput,
+} from '../domain/workload/gates/finalSelection';
 import { combinePolicyVerdicts } from '../domain/gate/joinVerdicts';
-import { POLICY_ERROR_CODE } from '../domain/gate/policyErrors';
+import { POLICY_ERROR_CODE } from '../domain/rules/policyErrors';
 import { readSelection } from '../domain/gate/selection';
-import { withCurrentFloors } from '../domain/gate/withCurrentFloors';
+import { withCurrentFloors } from '../domain/workload/gates/withCurrentFloors';
 import type { OverruleContext } from '../domain/rules/overruleWithTeamRules';
 import { RULE_REASON_PREFIX } from '../domain/rules/teamRule';
 import { getErrorMessage } from '../domain/text';

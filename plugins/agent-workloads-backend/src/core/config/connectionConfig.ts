@@ -7,8 +7,8 @@ import {
   strict,
   text,
 } from './configValues';
-import type { Connection } from '../domain/connection/Connection';
-import type { ApprovalFloor } from '../domain/gate/floor';
+import type { Connection } from '../domain/pipeline/connected/Connection';
+import type { ApprovalFloor } from '../domain/pipeline/floor';
 
 const entityRef = text.regex(
   /^(user|group):[a-zA-Z0-9][-\w.]*\/[a-zA-Z0-9][-\w.]*$/,

@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Config } from '@backstage/config';
 import { InputError } from '@backstage/errors';
 import { z } from 'zod';
-import { checkFloor, type ApprovalFloor } from '../domain/gate/floor';
+import { checkFloor, type ApprovalFloor } from '../domain/pipeline/floor';
 import {
   MAX_GATE_SECONDS,
   MIN_GATE_SECONDS,

@@ -1,4 +1,4 @@
-import { matchesPattern } from './connection/matchesPattern';
+import { matchesPattern } from './matchesPattern';
 
 /** Whether a name matches one of the globs. `*` stands for any characters. */
 export function matchesGlob(globs: readonly string[], name: string): boolean {

@@ -37,7 +37,7 @@ import {
   type ExecutingLocation,
   type WorkloadReader,
 } from './checkActionStart';
-import { flagRestoredTask } from '../domain/restore/lostActions';
+import { flagRestoredTask } from '../domain/gate/restore/lostActions';
 
 export interface ActionRunnerOptions {
   execution: Pick<ExecutionServices, 'actionStore' | 'registry' | 'wakeUps'>;

@@ -9,7 +9,7 @@ import type {
   ActionRecord,
   IndexedAction,
 } from '../domain/actions/actionRecords';
-import { mayStartEarly } from '../domain/actions/mayStartEarly';
+import { mayStartEarly } from '../domain/gate/mayStartEarly';
 import { toStopTarget } from '../domain/workload/storedStops';
 import { ignoreNotFound } from '../runtime/ignoreNotFound';
 import type { GateId, GateLocation } from '../storage/ActionStore';

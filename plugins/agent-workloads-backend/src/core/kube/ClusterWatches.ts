@@ -9,7 +9,7 @@ import { KINDS, type KindInfo } from './kinds';
 import { type CacheFilter, listWatch } from './listWatch';
 import { MultiNamespaceCache } from './MultiNamespaceCache';
 import { type ListWatch, Reflector } from './Reflector';
-import type { Connection } from '../domain/connection/Connection';
+import type { Connection } from '../domain/pipeline/connected/Connection';
 
 export interface ClusterWatchesOptions {
   /** Empty means all, unless `namespaceSelector` is set. */

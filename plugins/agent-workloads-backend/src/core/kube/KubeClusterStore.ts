@@ -6,9 +6,9 @@ import type {
   ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError } from '@backstage/errors';
-import type { KubeEvent } from '../domain/pods/KubeEvent';
+import type { KubeEvent } from '../domain/argo/pods/KubeEvent';
 import type { RunFile } from '../domain/contract/runFiles';
-import type { Workflow, WorkflowTemplate } from '../domain/run/argo';
+import type { Workflow, WorkflowTemplate } from '../domain/argo/types';
 import {
   HydratedWorkflows,
   type ReadHydrated,
@@ -42,7 +42,7 @@ import {
 } from './parseObjectStoreSecret';
 import { withDecision } from './withDecision';
 import { listsClusterTemplates } from '../domain/pipeline/connected/listedTemplates';
-import type { Connection } from '../domain/connection/Connection';
+import type { Connection } from '../domain/pipeline/connected/Connection';
 import { filterExternalWorkflows } from './filterExternalWorkflows';
 import { ClusterIdentity } from './ClusterIdentity';
 import { KubePolicyStore } from './KubePolicyStore';

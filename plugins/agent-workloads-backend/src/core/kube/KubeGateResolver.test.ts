@@ -1,11 +1,11 @@
 import { gunzipSync } from 'node:zlib';
 import type { GateResolution } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { Workflow } from '../domain/run/argo';
+import type { Workflow } from '../domain/argo/types';
 import {
   packNodes,
   readNodes,
   type NodeCompression,
-} from '../domain/run/nodes';
+} from '../domain/argo/nodes/nodes';
 import { InMemoryClusterStore, NODE_IDS, aWorkflow } from '../../testUtils';
 import { KubeGateResolver } from './KubeGateResolver';
 

@@ -4,8 +4,8 @@ import type {
   GateResolver,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { ConflictError, NotImplementedError } from '@backstage/errors';
-import type { ArgoNode, Workflow } from '../domain/run/argo';
-import { readNodes, replacePackedNode } from '../domain/run/nodes';
+import type { ArgoNode, Workflow } from '../domain/argo/types';
+import { readNodes, replacePackedNode } from '../domain/argo/nodes/nodes';
 import { hasErrorName } from '../runtime/hasErrorName';
 import type { ClusterStore } from './ClusterStore';
 import { buildShutdownPatch } from './stopWorkflow';

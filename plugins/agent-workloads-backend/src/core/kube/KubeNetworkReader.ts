@@ -2,7 +2,7 @@ import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloa
 import {
   WORKFLOW_LABEL,
   type NetworkPolicy,
-} from '../domain/network/networkPolicies';
+} from '../domain/pipeline/network/networkPolicies';
 import { shareReads } from '../runtime/shareReads';
 import { translateError } from './errors';
 import { KubeApi } from './KubeApi';

@@ -1,5 +1,5 @@
 import { ServiceUnavailableError } from '@backstage/errors';
-import type { RestoreMarker } from '../domain/restore/marker';
+import type { RestoreMarker } from '../domain/gate/restore/marker';
 import type { KubeHttp } from './KubeHttp';
 import { KubeLeaseNote } from './KubeLeaseNote';
 

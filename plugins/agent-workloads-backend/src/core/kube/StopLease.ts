@@ -1,6 +1,6 @@
 import { ServiceUnavailableError } from '@backstage/errors';
 import { canonicalJson } from '../domain/digest';
-import type { Sealer } from '../domain/seals/Sealer';
+import type { Sealer } from '../domain/workload/seals/Sealer';
 import { getErrorMessage } from '../domain/text';
 import { shareReads } from '../runtime/shareReads';
 import type { ClusterStore } from './ClusterStore';

@@ -20,7 +20,7 @@ import {
 } from '../domain/workload/storedStops';
 import type { Clock } from '../runtime/Clock';
 import type { LeaseNote } from './KubeLeaseNote';
-import type { Sealer } from '../domain/seals/Sealer';
+import type { Sealer } from '../domain/workload/seals/Sealer';
 import type { ObjectRef } from './storedObjects';
 
 interface Options {

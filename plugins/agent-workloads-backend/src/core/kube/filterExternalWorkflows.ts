@@ -1,6 +1,6 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Connection } from '../domain/connection/Connection';
-import type { Workflow } from '../domain/run/argo';
+import type { Connection } from '../domain/pipeline/connected/Connection';
+import type { Workflow } from '../domain/argo/types';
 import {
   getExternalWorkloadName,
   isWorthCaching,

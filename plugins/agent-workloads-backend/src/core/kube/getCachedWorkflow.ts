@@ -1,5 +1,5 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Workflow } from '../domain/run/argo';
+import type { Workflow } from '../domain/argo/types';
 import type { ClusterStore } from './ClusterStore';
 
 /** The Workflow that the workload names, if a cache has it. */

@@ -1,4 +1,4 @@
-import type { KubeEvent } from '../domain/pods/KubeEvent';
+import type { KubeEvent } from '../domain/argo/pods/KubeEvent';
 import type { EventTarget } from './storedObjects';
 import { hasStatus, translateError } from './errors';
 import type { KubeHttp } from './KubeHttp';

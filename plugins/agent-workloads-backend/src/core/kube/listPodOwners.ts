@@ -1,4 +1,4 @@
-import { WORKFLOW_LABEL } from '../domain/network/networkPolicies';
+import { WORKFLOW_LABEL } from '../domain/pipeline/network/networkPolicies';
 import { translateError } from './errors';
 import type { KubeHttp } from './KubeHttp';
 import { KINDS, buildResourcePath } from './kinds';

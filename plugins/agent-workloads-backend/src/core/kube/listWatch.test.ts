@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { KubeConfig } from '@kubernetes/client-node';
-import type { Workflow } from '../domain/run/argo';
+import type { Workflow } from '../domain/argo/types';
 import { KubeHttp } from './KubeHttp';
 import { KINDS } from './kinds';
 import { listWatch } from './listWatch';

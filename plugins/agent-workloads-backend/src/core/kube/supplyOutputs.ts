@@ -1,4 +1,8 @@
-import type { ArgoInputsOutputs, ArgoNode, Workflow } from '../domain/run/argo';
+import type {
+  ArgoInputsOutputs,
+  ArgoNode,
+  Workflow,
+} from '../domain/argo/types';
 
 /** The `outputs` of a node and of its Workflow's status. Each is empty if it doesn't change. */
 export type SuppliedOutputs = Record<

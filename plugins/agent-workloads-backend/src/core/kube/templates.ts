@@ -2,9 +2,9 @@ import {
   type AgentWorkload,
   ENVIRONMENT_CONFIGMAP,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { WorkflowTemplate } from '../domain/run/argo';
+import type { WorkflowTemplate } from '../domain/argo/types';
 import type { TemplateLookup } from '../domain/argo/templates/resolveTemplate';
-import type { Connection } from '../domain/connection/Connection';
+import type { Connection } from '../domain/pipeline/connected/Connection';
 import {
   isConnectedPipeline,
   isListedTemplate,

@@ -9,7 +9,7 @@ import { describeCertificateError } from '../domain/describeCertificateError';
 import {
   STRICT_ERRORS_RULE,
   type PolicyError,
-} from '../domain/gate/policyErrors';
+} from '../domain/rules/policyErrors';
 import { readBoundedText } from './readBoundedText';
 import { DECISION_PATH } from './parsePolicyDecision';
 import {

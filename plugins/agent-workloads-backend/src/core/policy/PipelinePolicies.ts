@@ -1,6 +1,6 @@
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { Clock } from '../runtime/Clock';
-import { applyPolicyErrors } from '../domain/gate/policyErrors';
+import { applyPolicyErrors } from '../domain/rules/policyErrors';
 import { findRuleOrigin } from '../domain/rules/origins';
 import type { PipelineVerdict } from '../domain/rules/overruleWithTeamRules';
 import type { ClusterStore } from '../kube/ClusterStore';

@@ -7,7 +7,7 @@ import type {
 import {
   STRICT_ERRORS_RULE,
   type PolicyError,
-} from '../domain/gate/policyErrors';
+} from '../domain/rules/policyErrors';
 import { parseRegoRules, type RegoRule } from '../domain/rules/parseRegoRules';
 import { TEAM_RULES_ENTRYPOINT, type TeamRule } from '../domain/rules/teamRule';
 import type { PolicyText, RegoProblem } from './formatRegoErrors';

@@ -1,6 +1,6 @@
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { z } from 'zod';
-import type { PolicyError } from '../domain/gate/policyErrors';
+import type { PolicyError } from '../domain/rules/policyErrors';
 import { truncate } from '../domain/text';
 
 const decisionSchema = z.object({

@@ -1,4 +1,4 @@
-import { toErrorReason } from '../domain/gate/policyErrors';
+import { toErrorReason } from '../domain/rules/policyErrors';
 import type { PolicyText, RegoEngine } from './RegoEngine';
 import {
   ESCAPED_SEARCH_ADVICE,

@@ -3,7 +3,7 @@ import type {
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { z } from 'zod';
-import { limitReasons } from '../domain/gate/actionVerdicts';
+import { limitReasons } from '../domain/rules/actionVerdicts';
 import {
   MAX_ACTIONS_PER_DAY,
   MAX_AMOUNT_PER_DAY,

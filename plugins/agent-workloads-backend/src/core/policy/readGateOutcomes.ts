@@ -8,7 +8,7 @@ import {
   isStrictSetting,
   toErrorReason,
   type PolicyError,
-} from '../domain/gate/policyErrors';
+} from '../domain/rules/policyErrors';
 import { findVerdictErrors } from './findVerdictErrors';
 import { parsePolicyDecision } from './parsePolicyDecision';
 

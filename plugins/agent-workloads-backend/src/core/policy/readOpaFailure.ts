@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
-import type { PolicyError } from '../domain/gate/policyErrors';
+import type { PolicyError } from '../domain/rules/policyErrors';
 
 /** Stands in for a file's name where an OPA server gives none. */
 export const SERVER_POLICY_NAME = 'the platform policy';

@@ -1,8 +1,11 @@
 import type { BlockedStep } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { LoggerService } from '@backstage/backend-plugin-api';
-import { findEarliestTime } from '../domain/gate/planGateActions';
-import { getLastEventTime, type KubeEvent } from '../domain/pods/KubeEvent';
-import { findPendingCause } from '../domain/pods/findPendingCause';
+import { findEarliestTime } from '../domain/workload/gates/planGateActions';
+import {
+  getLastEventTime,
+  type KubeEvent,
+} from '../domain/argo/pods/KubeEvent';
+import { findPendingCause } from '../domain/argo/pods/findPendingCause';
 import type { Run } from '../domain/run/readWorkflow';
 import { listRunPods, type StepPod } from '../domain/run/stepLog';
 import type { ObservedWorkload } from '../domain/workload/observed';

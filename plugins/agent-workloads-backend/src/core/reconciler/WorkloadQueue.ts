@@ -3,7 +3,7 @@ import {
   ARCHIVE_FINALIZER,
   isFinalPhase,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Workflow } from '../domain/run/argo';
+import type { Workflow } from '../domain/argo/types';
 import { isSettled, isUrgent } from '../domain/workload/urgency';
 import type { ClusterStore, ObjectRef } from '../kube/ClusterStore';
 import { getCachedWorkflow } from '../kube/getCachedWorkflow';

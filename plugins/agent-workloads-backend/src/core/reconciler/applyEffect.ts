@@ -10,7 +10,7 @@ import {
 } from '@backstage/errors';
 import { RESULTS_MOUNT, type RunFile } from '../domain/contract/runFiles';
 import { buildResultsFile } from '../domain/workload/buildRunFiles';
-import { REVIEWS_MOUNT, type Reviews } from '../domain/contract/reviewsFile';
+import { REVIEWS_MOUNT, type Reviews } from '../domain/gate/reviewsFile';
 import type { Effect } from '../domain/workload/planReconcile';
 import { getWorkflowName } from '../domain/run/attempts';
 import type {
@@ -31,9 +31,9 @@ import { admitWrite } from './admitWrite';
 import type {
   ResolveGateEffect,
   StartActionsEffect,
-} from '../domain/gate/planGateActions';
+} from '../domain/workload/gates/planGateActions';
 import { assertNever } from '../domain/assertNever';
-import { buildReviewsFile } from '../domain/seals/buildReviewsFile';
+import { buildReviewsFile } from '../domain/workload/seals/buildReviewsFile';
 
 export interface EffectContext {
   observed: ObservedWorkload;

@@ -9,9 +9,9 @@ import {
   type ResolvingGate,
   type WaitingGate,
 } from '../domain/gate/gateStates';
-import { computeGateTerms } from '../domain/gate/gateTerms';
+import { computeGateTerms } from '../domain/workload/gates/gateTerms';
 import { listTermChanges } from '../domain/gate/listTermChanges';
-import { reviseGate } from '../domain/gate/reviseGate';
+import { reviseGate } from '../domain/workload/gates/reviseGate';
 import type { Run } from '../domain/run/readWorkflow';
 import {
   MAX_GATE_ARTIFACTS,

@@ -1,4 +1,4 @@
-import type { KubeEvent } from '../domain/pods/KubeEvent';
+import type { KubeEvent } from '../domain/argo/pods/KubeEvent';
 import { NODE_IDS } from '../../testUtils';
 import { aCluster, launched } from '../../testUtils/reconcilerHarness';
 

@@ -8,7 +8,7 @@ import type { ObservedWorkload } from '../domain/workload/observed';
 import { getRunScope } from '../domain/run/scope';
 import type { AttemptRecord } from '../storage/history/History';
 import { withArchivedGates } from '../domain/gate/gateWindow';
-import { getRunBucket } from '../domain/run/getRunBucket';
+import { getRunBucket } from '../domain/workload/getRunBucket';
 import { describeConnectionChange } from '../domain/run/runKind';
 
 /**

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { NotFoundError } from '@backstage/errors';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { Workflow } from '../domain/run/argo';
+import type { Workflow } from '../domain/argo/types';
 import { anEnvironment } from '../../testUtils';
 import {
   RUN,

@@ -6,7 +6,7 @@ import {
 import {
   findIsolationProblem,
   readNetworkSettings,
-} from '../domain/network/isolation';
+} from '../domain/pipeline/network/isolation';
 import type { Run } from '../domain/run/readWorkflow';
 import { getErrorMessage } from '../domain/text';
 import type { ReconcilerPorts } from './ports';

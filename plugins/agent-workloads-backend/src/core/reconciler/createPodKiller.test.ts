@@ -2,7 +2,7 @@ import { setImmediate as immediately } from 'node:timers/promises';
 import { mockServices } from '@backstage/backend-test-utils';
 import { ForwardedError } from '@backstage/errors';
 import { FakeClock, InMemoryClusterStore, aWorkflow } from '../../testUtils';
-import type { Workflow } from '../domain/run/argo';
+import type { Workflow } from '../domain/argo/types';
 import { createPodKiller } from './createPodKiller';
 
 function aCluster() {

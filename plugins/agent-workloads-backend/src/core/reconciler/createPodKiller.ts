@@ -1,8 +1,8 @@
 import { ARCHIVE_FINALIZER } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import { ForwardedError, stringifyError } from '@backstage/errors';
-import type { Workflow } from '../domain/run/argo';
-import { readNodes } from '../domain/run/nodes';
+import type { Workflow } from '../domain/argo/types';
+import { readNodes } from '../domain/argo/nodes/nodes';
 import type { ClusterStore, ObjectRef } from '../kube/ClusterStore';
 import type { Clock } from '../runtime/Clock';
 import { Controller, type Reconcile } from '../runtime/Controller';

@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import type { Workflow } from '../domain/run/argo';
+import type { Workflow } from '../domain/argo/types';
 import { aWorkflow } from '../../testUtils';
 import {
   KEY,

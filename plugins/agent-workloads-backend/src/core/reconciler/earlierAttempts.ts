@@ -7,7 +7,7 @@ import {
 } from '../domain/gate/doneBefore';
 import { buildDossier } from '../domain/gate/dossier';
 import { readSelection } from '../domain/gate/selection';
-import { isBeforeRestore } from '../domain/restore/marker';
+import { isBeforeRestore } from '../domain/gate/restore/marker';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import type { AttemptRecord } from '../storage/history/History';
 import { RunFiles } from '../storage/runFiles/RunFiles';

@@ -16,7 +16,7 @@ import {
   canRunWithoutPeople,
 } from '../domain/actions/actionRecords';
 import { combinePolicyVerdicts } from '../domain/gate/joinVerdicts';
-import { buildPolicyInput } from '../domain/gate/buildPolicyInput';
+import { buildPolicyInput } from '../domain/workload/gates/buildPolicyInput';
 import { listManualReviewReasons } from '../domain/gate/listManualReviewReasons';
 import { getInitialPolicyRevision } from '../domain/gate/shippedPolicy';
 import { truncate, getErrorMessage } from '../domain/text';

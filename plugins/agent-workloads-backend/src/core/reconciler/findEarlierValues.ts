@@ -1,7 +1,7 @@
 import type { WorkloadRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { RunParameter } from '../domain/run/runParameters';
 import type { ObservedWorkload } from '../domain/workload/observed';
-import type { LastAttempt } from '../domain/workload/repeatValues';
+import type { LastAttempt } from '../domain/workload/launch/repeatValues';
 import type { ClusterStore } from '../kube/ClusterStore';
 import { findLastAttempt } from '../storage/history/findLastAttempt';
 import type { History } from '../storage/history/History';

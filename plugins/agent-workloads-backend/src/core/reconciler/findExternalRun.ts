@@ -8,7 +8,7 @@ import {
   isFromEarlierAttempt,
   wasRetried,
 } from '../domain/workload/externalRun';
-import type { WorkloadSeals } from '../domain/seals/WorkloadSeals';
+import type { WorkloadSeals } from '../domain/workload/seals/WorkloadSeals';
 import type { ClusterStore } from '../kube/ClusterStore';
 import type { FoundRun } from './findRun';
 

@@ -3,18 +3,18 @@ import {
   type AgentWorkload,
   runPrefix,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Workflow, WorkflowTemplate } from '../domain/run/argo';
+import type { Workflow, WorkflowTemplate } from '../domain/argo/types';
 import { getWorkflowName } from '../domain/run/attempts';
 import type {
   AttemptStart,
   WorkloadSeals,
-} from '../domain/seals/WorkloadSeals';
+} from '../domain/workload/seals/WorkloadSeals';
 import type { ClusterStore } from '../kube/ClusterStore';
 import { listByLabel } from '../kube/listByLabel';
 import { type Run, readWorkflow } from '../domain/run/readWorkflow';
 import { getRunScope } from '../domain/run/scope';
-import { getRequestKey } from '../domain/request/requestKey';
-import type { Connection } from '../domain/connection/Connection';
+import { getRequestKey } from '../domain/run/requestKey';
+import type { Connection } from '../domain/pipeline/connected/Connection';
 import type { RunKind } from '../domain/run/runKind';
 
 /** The Workflow of an attempt. */

@@ -6,12 +6,15 @@ import { canonicalJson } from '../domain/digest';
 import {
   buildVerdictReport,
   mergeDenials,
-} from '../domain/gate/actionVerdicts';
+} from '../domain/rules/actionVerdicts';
 import { buildDossier, listActionsToRun } from '../domain/gate/dossier';
 import { getEffectiveVotes } from '../domain/gate/evaluateGate';
-import { describeDenial, toFinalInput } from '../domain/gate/finalSelection';
+import {
+  describeDenial,
+  toFinalInput,
+} from '../domain/workload/gates/finalSelection';
 import { getResolution, type WaitingGate } from '../domain/gate/gateStates';
-import { POLICY_ERROR_CODE } from '../domain/gate/policyErrors';
+import { POLICY_ERROR_CODE } from '../domain/rules/policyErrors';
 import { readSelection } from '../domain/gate/selection';
 import { haveSameProposal } from '../domain/gate/unopenedGates';
 import type { RunContext } from './runContext';

@@ -9,7 +9,7 @@ import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { mockCredentials } from '@backstage/backend-test-utils';
 import * as fc from 'fast-check';
 import { decideGate } from '../api/gates/decideGate';
-import type { Workflow } from '../domain/run/argo';
+import type { Workflow } from '../domain/argo/types';
 import type { ClusterStore } from '../kube/ClusterStore';
 import { KubeGateResolver } from '../kube/KubeGateResolver';
 import {

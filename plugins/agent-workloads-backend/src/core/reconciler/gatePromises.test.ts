@@ -4,7 +4,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { ConflictError } from '@backstage/errors';
-import type { Workflow } from '../domain/run/argo';
+import type { Workflow } from '../domain/argo/types';
 import { aPipelineSpec, aWorkload } from '../../testUtils';
 import {
   KEY,

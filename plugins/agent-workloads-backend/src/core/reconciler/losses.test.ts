@@ -4,8 +4,8 @@ import {
   OUTCOME_LOST_MESSAGE,
   REQUEST_LOST_MESSAGE,
   TASK_RESTORED_MESSAGE,
-} from '../domain/restore/lostActions';
-import type { Workflow } from '../domain/run/argo';
+} from '../domain/gate/restore/lostActions';
+import type { Workflow } from '../domain/argo/types';
 import { readDatabaseMetrics } from './metrics/readDatabaseMetrics';
 import { lose } from '../storage/restore/__testUtils__/restorableDatabase';
 import {

@@ -3,12 +3,15 @@ import {
   ARCHIVE_FINALIZER,
   type GateTerms,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { readPipelineApproval } from '../domain/gate/floor';
-import { computeEffectiveTerms, type TermsOptions } from '../domain/gate/terms';
-import { preflight } from '../domain/pipeline/preflight';
+import { readPipelineApproval } from '../domain/pipeline/floor';
+import {
+  computeEffectiveTerms,
+  type TermsOptions,
+} from '../domain/workload/gates/terms';
+import { preflight } from '../domain/workload/launch/preflight';
 import { getCurrentAttempt } from '../domain/run/attempts';
 import type { Run } from '../domain/run/readWorkflow';
-import { createWorkloadSeals } from '../domain/seals/WorkloadSeals';
+import { createWorkloadSeals } from '../domain/workload/seals/WorkloadSeals';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import {
   areSpecsEquivalent,
@@ -16,7 +19,7 @@ import {
   applyRunChanges,
 } from '../domain/workload/spec';
 import { getErrorMessage } from '../domain/text';
-import { repeatValues } from '../domain/workload/repeatValues';
+import { repeatValues } from '../domain/workload/launch/repeatValues';
 import { findEarlierValues } from './findEarlierValues';
 import { computeStage } from '../domain/workload/stage';
 import {
@@ -43,10 +46,10 @@ import { listFailedWorkflowUids, readGateRecords } from './readArchive';
 import { CATALOG_UNAVAILABLE, resolveTarget } from './resolveTarget';
 import { applyEmergencyStops } from '../domain/workload/emergencyStops';
 import { toStopTarget } from '../domain/workload/storedStops';
-import { classifyGates } from '../domain/gate/classifyGates';
+import { classifyGates } from '../domain/workload/gates/classifyGates';
 import { openRunFiles } from './runContext';
 import { findExternalRun } from './findExternalRun';
-import { computeGateTerms } from '../domain/gate/gateTerms';
+import { computeGateTerms } from '../domain/workload/gates/gateTerms';
 import { selectTrackedGates } from '../domain/gate/gateWindow';
 import { getRunKind } from '../domain/run/runKind';
 

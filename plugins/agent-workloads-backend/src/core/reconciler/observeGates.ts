@@ -22,10 +22,10 @@ import {
 import { computeDigest } from '../domain/digest';
 import { MAX_ATTEMPTS_AGO, encodeDoneBefore } from '../domain/gate/doneBefore';
 import { readPriorActions } from './earlierAttempts';
-import { REQUEST_LOST_MESSAGE } from '../domain/restore/lostActions';
+import { REQUEST_LOST_MESSAGE } from '../domain/gate/restore/lostActions';
 import { findBoundFileProblem } from '../storage/runFiles/boundFiles';
 import { getErrorMessage } from '../domain/text';
-import { isInExitHandler } from '../domain/suspend/locateNode';
+import { isInExitHandler } from '../domain/argo/nodes/locateNode';
 import { describeConnectionChange } from '../domain/run/runKind';
 import { askAgainIfChanged } from './askAgainIfChanged';
 

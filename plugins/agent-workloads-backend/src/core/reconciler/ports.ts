@@ -9,7 +9,7 @@ import type { TrialStore } from '../storage/TrialStore';
 import type { Clock } from '../runtime/Clock';
 import type { DomainSettings } from '../domain/workload/settings';
 import type { History } from '../storage/history/History';
-import type { Sealer } from '../domain/seals/Sealer';
+import type { Sealer } from '../domain/workload/seals/Sealer';
 import type { ClusterStore } from '../kube/ClusterStore';
 import type { Metrics } from './metrics/Metrics';
 import type { GateEvaluationStore } from '../policy/GateEvaluationStore';

@@ -6,9 +6,9 @@ import {
   mergeStatusDecisions,
   restoreDecisions,
   type RestoredGates,
-} from '../domain/gate/restoreDecisions';
-import { restoreRevision } from '../domain/gate/restoreRevision';
-import type { WorkloadSeals } from '../domain/seals/WorkloadSeals';
+} from '../domain/gate/restore/restoreDecisions';
+import { restoreRevision } from '../domain/workload/gates/restoreRevision';
+import type { WorkloadSeals } from '../domain/workload/seals/WorkloadSeals';
 import type { History } from '../storage/history/History';
 import { withArchivedGates } from '../domain/gate/gateWindow';
 import type { ObservedWorkload } from '../domain/workload/observed';

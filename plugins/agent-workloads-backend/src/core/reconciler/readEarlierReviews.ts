@@ -7,10 +7,10 @@ import {
   type Review,
   type ReviewedDiff,
   type Reviews,
-} from '../domain/contract/reviewsFile';
+} from '../domain/gate/reviewsFile';
 import { readSelection } from '../domain/gate/selection';
-import { isBeforeRestore } from '../domain/restore/marker';
-import { createWorkloadSeals } from '../domain/seals/WorkloadSeals';
+import { isBeforeRestore } from '../domain/gate/restore/marker';
+import { createWorkloadSeals } from '../domain/workload/seals/WorkloadSeals';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import type { AttemptRecord } from '../storage/history/History';
 import { listBoundFiles } from '../storage/runFiles/boundFiles';

@@ -1,4 +1,4 @@
-import type { Workflow } from '../domain/run/argo';
+import type { Workflow } from '../domain/argo/types';
 import { readWorkflow } from '../domain/run/readWorkflow';
 import { aTemplate, aWorkflow } from '../../testUtils';
 import { aCluster, launched, RUN } from '../../testUtils/reconcilerHarness';

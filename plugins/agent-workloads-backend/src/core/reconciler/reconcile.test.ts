@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { findBlockedMessage } from '../domain/run/blockedStep';
-import type { Workflow } from '../domain/run/argo';
+import { findBlockedMessage } from '../domain/workload/blockedStep';
+import type { Workflow } from '../domain/argo/types';
 import {
   aDecision,
   aTemplate,

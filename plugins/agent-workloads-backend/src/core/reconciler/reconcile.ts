@@ -25,7 +25,7 @@ import {
 } from './recordGateEvaluations';
 import type { ReconcilerPorts } from './ports';
 import { assertFreshEvidence } from './EvidenceCache';
-import { findEarliestTime } from '../domain/gate/planGateActions';
+import { findEarliestTime } from '../domain/workload/gates/planGateActions';
 import { admitWrite, assertStopsCurrent } from './admitWrite';
 import { POLICY_ACTOR } from '../domain/actions/actionRecords';
 import { recordObservations } from './recordObservations';
@@ -33,7 +33,7 @@ import { recordUnevaluatedGates } from './recordUnevaluatedGates';
 import { evaluateGates } from './evaluateGates';
 import { reserveLimits } from './reserveLimits';
 import { withFirstVerdict } from './withFirstVerdict';
-import { assessGate } from '../domain/gate/assessGate';
+import { assessGate } from '../domain/workload/gates/assessGate';
 import { trimEndedGates } from '../domain/gate/gateWindow';
 
 export interface ReconcileResult {

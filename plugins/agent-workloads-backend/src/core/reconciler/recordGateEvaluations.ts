@@ -11,7 +11,7 @@ import { getAutoApprovalScope } from './applyTeamRules';
 import type { ReconcilerPorts } from './ports';
 import { clearObjections } from './trackObjections';
 import { getSuppliedAnswers } from '../domain/gate/resolution';
-import { formatNodeTitle } from '../domain/run/formatNodeTitle';
+import { formatNodeTitle } from '../domain/argo/nodes/formatNodeTitle';
 
 /**
  * Records the policy input of the waiting gates whose verdict or outcome is new. It comes before the status, because an

@@ -18,7 +18,7 @@ import {
 } from '../domain/actions/actionDescriptors';
 import { getVerifiedProposal } from '../domain/gate/evidence';
 import { resolveActionDescriptors } from '../execution/resolveActionDescriptors';
-import { buildPlaceholderDescriptors } from '../domain/restore/lostActions';
+import { buildPlaceholderDescriptors } from '../domain/gate/restore/lostActions';
 import { POLICY_ACTOR } from '../domain/actions/actionRecords';
 
 /**

@@ -3,7 +3,7 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
-import { buildInputWithoutEvidence } from '../domain/gate/buildPolicyInput';
+import { buildInputWithoutEvidence } from '../domain/workload/gates/buildPolicyInput';
 import { POLICY_ACTOR } from '../domain/actions/actionRecords';
 import {
   findRejection,
@@ -14,7 +14,7 @@ import {
   getSuppliedAnswers,
   type RecordedResolution,
 } from '../domain/gate/resolution';
-import { formatNodeTitle } from '../domain/run/formatNodeTitle';
+import { formatNodeTitle } from '../domain/argo/nodes/formatNodeTitle';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import { NO_VERDICT_CODE } from '../policy/GateEvaluationStore';
 import type { ReconcilerPorts } from './ports';

@@ -11,7 +11,7 @@ import { requireManualReview } from '../domain/gate/listManualReviewReasons';
 import {
   type buildVerdictReport,
   MAX_REASONS,
-} from '../domain/gate/actionVerdicts';
+} from '../domain/rules/actionVerdicts';
 import { truncate } from '../domain/text';
 
 /**

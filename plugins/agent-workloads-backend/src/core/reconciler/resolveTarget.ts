@@ -4,14 +4,14 @@ import {
   computeEffectiveTerms,
   type EffectiveTerms,
   type TermsOptions,
-} from '../domain/gate/terms';
+} from '../domain/workload/gates/terms';
 import type { Problem } from '../domain/pipeline/problem';
-import type { WorkflowTemplate } from '../domain/run/argo';
+import type { WorkflowTemplate } from '../domain/argo/types';
 import {
   getTargetParameter,
   getTargetRef,
   type Target,
-} from '../domain/target/target';
+} from '../domain/pipeline/target';
 import { getErrorMessage } from '../domain/text';
 
 export const CATALOG_UNAVAILABLE = 'CatalogUnavailable';

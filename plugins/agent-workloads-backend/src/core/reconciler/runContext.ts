@@ -3,7 +3,7 @@ import type { Run } from '../domain/run/readWorkflow';
 import type { ReconcilerPorts } from './ports';
 import { RunFiles } from '../storage/runFiles/RunFiles';
 import type { ObservedGate } from '../domain/gate/gateStates';
-import { getRunBucket } from '../domain/run/getRunBucket';
+import { getRunBucket } from '../domain/workload/getRunBucket';
 
 /** One reconcile of an attempt that has a run. */
 export interface RunContext {

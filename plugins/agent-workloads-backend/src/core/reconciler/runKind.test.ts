@@ -2,7 +2,7 @@ import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-c
 import { aTemplate, aWorkload } from '../../testUtils';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { aCluster, launched, RUN } from '../../testUtils/reconcilerHarness';
-import type { Workflow } from '../domain/run/argo';
+import type { Workflow } from '../domain/argo/types';
 
 async function startRun({ isConnected = true, isSealed = true } = {}) {
   const cluster = aCluster();

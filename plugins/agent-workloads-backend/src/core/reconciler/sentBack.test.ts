@@ -1,5 +1,5 @@
 import type { GateDecision } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Workflow } from '../domain/run/argo';
+import type { Workflow } from '../domain/argo/types';
 import { aWorkload, TEST_SEALS } from '../../testUtils';
 import {
   KEY,

@@ -1,5 +1,5 @@
 import type { AgentWorkloadSpec } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ArgoNode } from '../domain/run/argo';
+import type { ArgoNode } from '../domain/argo/types';
 import { NODE_IDS } from '../../testUtils/aWorkflow';
 import { aWorkflow } from '../../testUtils';
 import {

@@ -1,4 +1,4 @@
-import { assessGate } from '../domain/gate/assessGate';
+import { assessGate } from '../domain/workload/gates/assessGate';
 import {
   isNodeRunning,
   type ObservedGate,

@@ -12,8 +12,8 @@ import type {
 import {
   OUTCOME_LOST_MESSAGE,
   TASK_RESTORED_MESSAGE,
-} from '../domain/restore/lostActions';
-import { isBeforeRestore } from '../domain/restore/marker';
+} from '../domain/gate/restore/lostActions';
+import { isBeforeRestore } from '../domain/gate/restore/marker';
 import { truncate } from '../domain/text';
 import { toStorable } from './history/storable';
 import type { RestoreGuard } from './restore/RestoreGuard';

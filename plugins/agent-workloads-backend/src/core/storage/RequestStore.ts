@@ -3,8 +3,8 @@ import { computeDigest } from '../domain/digest';
 import {
   isRunByBackend,
   type RequestContent,
-} from '../domain/request/requestContent';
-import type { RequestKey } from '../domain/request/requestKey';
+} from '../domain/contract/requestContent';
+import type { RequestKey } from '../domain/run/requestKey';
 import { toStorable } from './history/storable';
 
 export type WebhookEvent =

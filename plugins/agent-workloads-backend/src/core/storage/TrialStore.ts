@@ -1,6 +1,6 @@
 import type { Knex } from 'knex';
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { IsolationProof } from '../domain/network/isolation';
+import type { IsolationProof } from '../domain/pipeline/network/isolation';
 
 const TABLE = 'environment_trials';
 

@@ -8,7 +8,7 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { Readable } from 'node:stream';
 import request from 'supertest';
 import { computeEvidenceDigest } from '../../core/domain/gate/evidence';
-import type { ArgoNode, Workflow } from '../../core/domain/run/argo';
+import type { ArgoNode, Workflow } from '../../core/domain/argo/types';
 import { readWorkflow } from '../../core/domain/run/readWorkflow';
 import { aTarball } from '../../core/storage/runFiles/__testUtils__/aTarball';
 import { RunFiles } from '../../core/storage/runFiles/RunFiles';

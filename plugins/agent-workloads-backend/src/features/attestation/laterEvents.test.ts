@@ -1,7 +1,7 @@
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
-import { buildRequestContent } from '../../core/domain/request/requestContent';
+import { buildRequestContent } from '../../core/domain/contract/requestContent';
 import { backUp } from '../../core/storage/restore/__testUtils__/restorableDatabase';
 import { startPipeline } from '../../core/wiring/__testUtils__/startPipeline';
 import { openRecord } from '../../testUtils/openRecord';

@@ -1,7 +1,7 @@
 import { gunzipSync } from 'node:zlib';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { isSameFile } from '../../core/domain/contract/isSameFile';
-import { buildReviewsFile } from '../../core/domain/seals/buildReviewsFile';
+import { buildReviewsFile } from '../../core/domain/workload/seals/buildReviewsFile';
 import { startBatches } from './__testUtils__/startBatches';
 import { openTestDatabase } from '../../testUtils/openTestDatabase';
 

@@ -9,7 +9,7 @@ import type {
 import { mockCredentials, TestDatabases } from '@backstage/backend-test-utils';
 import request from 'supertest';
 import type { Knex } from 'knex';
-import type { ArgoNode, Workflow } from '../../core/domain/run/argo';
+import type { ArgoNode, Workflow } from '../../core/domain/argo/types';
 import { reconcile } from '../../core/reconciler/reconcile';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aTemplate, aWorkflow, NODE_IDS, type RunStage } from '../../testUtils';

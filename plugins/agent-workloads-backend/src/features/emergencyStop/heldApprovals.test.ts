@@ -1,6 +1,6 @@
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { TestDatabases } from '@backstage/backend-test-utils';
-import { buildRequestContent } from '../../core/domain/request/requestContent';
+import { buildRequestContent } from '../../core/domain/contract/requestContent';
 import {
   PROPOSE,
   REFUNDS,

@@ -5,7 +5,7 @@ import {
 import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
 import type { Connection, Workflow } from '../../core';
-import type { ArgoNode, ArgoTask } from '../../core/domain/run/argo';
+import type { ArgoNode, ArgoTask } from '../../core/domain/argo/types';
 import { reconcile } from '../../core/reconciler/reconcile';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';

@@ -2,7 +2,7 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import { agentWorkloadReadPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
-import type { KubeEvent } from '../../core/domain/pods/KubeEvent';
+import type { KubeEvent } from '../../core/domain/argo/pods/KubeEvent';
 import { aWorkflow, aWorkload, NODE_IDS } from '../../testUtils';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 

@@ -3,7 +3,7 @@ import {
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { buildDossier } from '../../core/domain/gate/dossier';
-import { buildRequestArtifacts } from '../../core/domain/request/requestKey';
+import { buildRequestArtifacts } from '../../core/domain/run/requestKey';
 import { anArchivedAttempt } from '../../core/wiring/__testUtils__/anArchivedAttempt';
 import { InMemoryClusterStore, aDecision, aGate } from '../../testUtils';
 import {

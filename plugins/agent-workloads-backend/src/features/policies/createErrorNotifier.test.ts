@@ -1,5 +1,5 @@
 import { mockServices } from '@backstage/backend-test-utils';
-import { toErrorReason } from '../../core/domain/gate/policyErrors';
+import { toErrorReason } from '../../core/domain/rules/policyErrors';
 import {
   aGate,
   aWorkload,

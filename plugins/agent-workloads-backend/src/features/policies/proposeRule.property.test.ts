@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { toPolicyActions } from '../../core/domain/gate/buildPolicyInput';
+import { toPolicyActions } from '../../core/domain/workload/gates/buildPolicyInput';
 import { RegoEngine } from '../../core/policy/RegoEngine';
 import { aHistory, aPastGate } from './__testUtils__/pastGates';
 import {

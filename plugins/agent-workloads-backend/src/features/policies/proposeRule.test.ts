@@ -1,5 +1,5 @@
 import type { RuleChoices } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { toPolicyActions } from '../../core/domain/gate/buildPolicyInput';
+import { toPolicyActions } from '../../core/domain/workload/gates/buildPolicyInput';
 import type { GateEvaluation } from '../../core/policy/GateEvaluationStore';
 import { RegoEngine } from '../../core/policy/RegoEngine';
 import { aHistory, aPastGate } from './__testUtils__/pastGates';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import type { KubeObject } from '../../core/kube/ClusterObjects';
 import type { ConfigMap } from '../../core/kube/ClusterStore';
-import type { WorkflowTemplate } from '../../core/domain/run/argo';
+import type { WorkflowTemplate } from '../../core/domain/argo/types';
 import { aTemplate, aWorkflow, InMemoryClusterStore } from '../../testUtils';
 import { InMemoryObjects, refusal } from './__testUtils__/InMemoryObjects';
 import { checkEnvironment } from './checkEnvironment';

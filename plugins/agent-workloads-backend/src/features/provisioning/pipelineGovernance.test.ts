@@ -4,7 +4,7 @@ import type {
   ArgoTask,
   ArgoTemplate,
   WorkflowTemplate,
-} from '../../core/domain/run/argo';
+} from '../../core/domain/argo/types';
 import { listGovernanceChanges } from './pipelineGovernance';
 
 const FLOOR = { [ANNOTATIONS.approvalFloor]: '{"mode":"Manual"}' };

@@ -1,7 +1,7 @@
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
-import { buildRequestContent } from '../../core/domain/request/requestContent';
+import { buildRequestContent } from '../../core/domain/contract/requestContent';
 import { until } from '../../testUtils/until';
 import {
   PROPOSE,

@@ -1,7 +1,7 @@
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
 import { backUp } from '../../core/storage/restore/__testUtils__/restorableDatabase';
-import { buildRequestContent } from '../../core/domain/request/requestContent';
+import { buildRequestContent } from '../../core/domain/contract/requestContent';
 import { startPipeline } from '../../core/wiring/__testUtils__/startPipeline';
 import { RequestStore } from '../../core/storage/RequestStore';
 import { openTestDatabase } from '../../testUtils/openTestDatabase';

@@ -5,8 +5,8 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
 import { hasErrorName } from '../../core';
-import { sealScheduleRequester } from '../../core/domain/seals/schedule';
-import { createWorkloadSeals } from '../../core/domain/seals/WorkloadSeals';
+import { sealScheduleRequester } from '../../core/domain/workload/seals/schedule';
+import { createWorkloadSeals } from '../../core/domain/workload/seals/WorkloadSeals';
 import {
   anEnvironment,
   aSchedule,

@@ -1,4 +1,4 @@
-import type { Connection } from '../../domain/connection/Connection';
+import type { Connection } from '../../domain/pipeline/connected/Connection';
 import { formatS3Location } from '../../domain/run/artifactLocation';
 import { buildArgoUrl } from '../../domain/run/buildArgoUrl';
 import {

@@ -7,9 +7,9 @@ import {
   listUnreadArtifacts,
   listUpstreamArtifacts,
 } from '../../domain/gate/evidence';
-import { formatNodeTitle } from '../../domain/run/formatNodeTitle';
+import { formatNodeTitle } from '../../domain/argo/nodes/formatNodeTitle';
 import type { RunArtifact } from '../../domain/run/RunArtifact';
-import { walkUpstream } from '../../domain/run/upstreamNodes';
+import { walkUpstream } from '../../domain/argo/nodes/upstreamNodes';
 import { getErrorMessage } from '../../domain/text';
 import {
   MAX_GATE_ARTIFACTS,

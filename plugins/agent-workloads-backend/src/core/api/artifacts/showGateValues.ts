@@ -1,6 +1,6 @@
 import type { GateDossier } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Evidence } from '../../domain/gate/evidence';
-import { formatNodeTitle } from '../../domain/run/formatNodeTitle';
+import { formatNodeTitle } from '../../domain/argo/nodes/formatNodeTitle';
 import {
   listGroupsAround,
   listStepsBefore,

@@ -3,10 +3,10 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, NotAllowedError } from '@backstage/errors';
-import type { Connection } from '../../domain/connection/Connection';
-import { computeGateTerms } from '../../domain/gate/gateTerms';
+import type { Connection } from '../../domain/pipeline/connected/Connection';
+import { computeGateTerms } from '../../domain/workload/gates/gateTerms';
 import { listTermChanges } from '../../domain/gate/listTermChanges';
-import { restoreRevision } from '../../domain/gate/restoreRevision';
+import { restoreRevision } from '../../domain/workload/gates/restoreRevision';
 import { applySpecDefaults } from '../../domain/workload/spec';
 import { readRun } from '../../reconciler/findRun';
 import { limitToConnection } from '../artifacts/limitToConnection';

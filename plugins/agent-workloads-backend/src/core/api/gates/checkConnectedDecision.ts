@@ -7,11 +7,11 @@ import {
   InputError,
   ServiceUnavailableError,
 } from '@backstage/errors';
-import type { Connection } from '../../domain/connection/Connection';
+import type { Connection } from '../../domain/pipeline/connected/Connection';
 import { serializeSelection } from '../../domain/gate/selection';
-import { readNodes } from '../../domain/run/nodes';
-import { describeSuspendNodes } from '../../domain/suspend/describeSuspendNodes';
-import { findAnswersProblem } from '../../domain/suspend/questions';
+import { readNodes } from '../../domain/argo/nodes/nodes';
+import { describeSuspendNodes } from '../../domain/run/suspend/describeSuspendNodes';
+import { findAnswersProblem } from '../../domain/run/suspend/questions';
 import type { LiveWorkload } from '../workloads/LiveWorkloads';
 
 /** Throws unless a decision fits a gate of a connected namespace, which has questions instead of a proposal. */

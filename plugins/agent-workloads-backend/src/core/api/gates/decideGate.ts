@@ -31,8 +31,8 @@ import {
   isChangedBySelection,
   type ActionRecord,
 } from '../../domain/actions/actionRecords';
-import { findRequiredActionProblem } from '../../domain/request/requiredActions';
-import { REQUEST_LOST_MESSAGE } from '../../domain/restore/lostActions';
+import { findRequiredActionProblem } from '../../domain/contract/requiredActions';
+import { REQUEST_LOST_MESSAGE } from '../../domain/gate/restore/lostActions';
 import { findBoundFileProblem } from '../../storage/runFiles/boundFiles';
 import { getErrorMessage, truncate } from '../../domain/text';
 import type { ApproverCredentials } from '../../execution/ApproverCredentials';
@@ -80,7 +80,7 @@ import { assertGateIsCurrent } from './assertGateIsCurrent';
 import { checkConnectedDecision } from './checkConnectedDecision';
 import { readGateContext } from '../artifacts/readGateContext';
 import { limitToConnection } from '../artifacts/limitToConnection';
-import type { Connection } from '../../domain/connection/Connection';
+import type { Connection } from '../../domain/pipeline/connected/Connection';
 import { describeConnectionChange } from '../../domain/run/runKind';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */

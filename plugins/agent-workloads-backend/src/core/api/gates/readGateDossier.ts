@@ -12,8 +12,8 @@ import {
   toPortalResult,
 } from '../../domain/actions/actionRecords';
 import type { Dossier } from '../../domain/gate/dossier';
-import type { RequestContent } from '../../domain/request/requestContent';
-import { listOriginWarnings } from '../../domain/request/requiredActions';
+import type { RequestContent } from '../../domain/contract/requestContent';
+import { listOriginWarnings } from '../../domain/contract/requiredActions';
 import {
   type AttemptRef,
   type ReadContext,

@@ -1,4 +1,4 @@
-import type { WorkflowTemplate } from '../../domain/run/argo';
+import type { WorkflowTemplate } from '../../domain/argo/types';
 import type { ClusterStore } from '../../kube/ClusterStore';
 
 /** Finds warnings about a pipeline in an environment. They never block anything. */

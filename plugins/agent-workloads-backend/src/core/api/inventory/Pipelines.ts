@@ -6,8 +6,8 @@ import {
   type PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
-import type { ArgoParameter, WorkflowTemplate } from '../../domain/run/argo';
-import { readPipelineApproval } from '../../domain/gate/floor';
+import type { ArgoParameter, WorkflowTemplate } from '../../domain/argo/types';
+import { readPipelineApproval } from '../../domain/pipeline/floor';
 import {
   FALLBACK_GATE_SECONDS,
   readRunSeconds,
@@ -28,12 +28,12 @@ import {
 import {
   resolveGateSeconds,
   type GateTimeSettings,
-} from '../../domain/workload/launchDefaults';
+} from '../../domain/workload/launch/launchDefaults';
 import {
   computeEffectiveTerms,
   type TermsSettings,
-} from '../../domain/gate/terms';
-import { getTargetParameter } from '../../domain/target/target';
+} from '../../domain/workload/gates/terms';
+import { getTargetParameter } from '../../domain/pipeline/target';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { NamespaceAccess } from '../permissions';
 import { readCatalogMetadata } from './readCatalogMetadata';
@@ -44,7 +44,7 @@ import {
   createTemplateLookup,
   getClusterTemplates,
 } from '../../kube/templates';
-import type { Connection } from '../../domain/connection/Connection';
+import type { Connection } from '../../domain/pipeline/connected/Connection';
 import { isConnectedPipeline } from '../../domain/pipeline/connected/listedTemplates';
 import { readTemplateKubernetesId } from '../../domain/run/kubernetesId';
 import { toConnectedPipelineView } from './toConnectedPipelineView';

@@ -1,5 +1,5 @@
 import { ConflictError } from '@backstage/errors';
-import type { Connection } from '../../domain/connection/Connection';
+import type { Connection } from '../../domain/pipeline/connected/Connection';
 
 /** Refuses what only an environment supports. App-config decides, so the namespace need not exist. */
 export function assertNotConnected(

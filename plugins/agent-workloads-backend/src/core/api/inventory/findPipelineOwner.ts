@@ -1,5 +1,5 @@
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
-import type { WorkflowTemplate } from '../../domain/run/argo';
+import type { WorkflowTemplate } from '../../domain/argo/types';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import { findEnvironment } from '../../kube/templates';
 import { readCatalogMetadata } from './readCatalogMetadata';

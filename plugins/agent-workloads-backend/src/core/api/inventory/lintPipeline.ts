@@ -4,7 +4,7 @@ import type { ClusterStore } from '../../kube/ClusterStore';
 import { assertCacheSynced } from '../../kube/Clusters';
 import { createTemplateLookup } from '../../kube/templates';
 import { inspectConnectedTemplate } from '../../domain/pipeline/connected/inspectConnectedTemplate';
-import type { WorkflowTemplate } from '../../domain/run/argo';
+import type { WorkflowTemplate } from '../../domain/argo/types';
 
 /** Finds problems in a WorkflowTemplate. Looks up its references and Secrets in the environment where it will run. */
 export function lintPipeline(

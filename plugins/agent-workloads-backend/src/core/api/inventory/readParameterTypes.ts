@@ -4,7 +4,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
 import { parseJson } from '../../domain/parseJson';
-import type { WorkflowTemplate } from '../../domain/run/argo';
+import type { WorkflowTemplate } from '../../domain/argo/types';
 
 type ParameterType = NonNullable<PipelineParameter['type']>;
 

@@ -3,13 +3,13 @@ import type {
   PipelineParameter,
   PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { readArgoTitle } from '../../domain/run/argoTitle';
-import type { Connection } from '../../domain/connection/Connection';
-import { previewApprovalRules } from '../../domain/connection/previewApprovalRules';
+import { readArgoTitle } from '../../domain/argo/argoTitle';
+import type { Connection } from '../../domain/pipeline/connected/Connection';
+import { previewApprovalRules } from '../../domain/rules/approval/previewApprovalRules';
 import {
   computeEffectiveTerms,
   type TermsSettings,
-} from '../../domain/gate/terms';
+} from '../../domain/workload/gates/terms';
 import { inspectConnectedTemplate } from '../../domain/pipeline/connected/inspectConnectedTemplate';
 import { checkConnectedTemplate } from '../../domain/pipeline/connected/preflightConnected';
 import {
@@ -17,7 +17,7 @@ import {
   type TemplateParameter,
 } from '../../domain/pipeline/connected/templateParameters';
 import type { TemplateLookup } from '../../domain/argo/templates/resolveTemplate';
-import type { WorkflowTemplate } from '../../domain/run/argo';
+import type { WorkflowTemplate } from '../../domain/argo/types';
 import { applySpecDefaults } from '../../domain/workload/spec';
 import { withoutSecretDefaults } from '../masking/maskParameters';
 

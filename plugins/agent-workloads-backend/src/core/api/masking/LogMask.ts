@@ -1,6 +1,6 @@
 import { Transform, type TransformCallback } from 'node:stream';
-import { createSecretMask } from '../../domain/masking/createSecretMask';
-import { maskAssignments } from '../../domain/masking/maskAssignments';
+import { createSecretMask } from '../../domain/run/masking/createSecretMask';
+import { maskAssignments } from '../../domain/run/masking/maskAssignments';
 import { trimAfterCut, trimBeforeCut } from './cutEdges';
 import { findOpenKey, maskPrivateKeys, mayBeRestOfKey } from './privateKeys';
 

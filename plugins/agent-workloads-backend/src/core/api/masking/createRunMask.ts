@@ -5,7 +5,7 @@ import {
 import {
   listRunSecrets,
   listStepValues,
-} from '../../domain/masking/runSecrets';
+} from '../../domain/run/masking/runSecrets';
 import type { RunParameter } from '../../domain/run/runParameters';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import { findEnvironment } from '../../kube/templates';

@@ -6,7 +6,7 @@ import {
   buildEvidence,
   computeEvidenceDigest,
 } from '../../domain/gate/evidence';
-import type { ArgoNode } from '../../domain/run/argo';
+import type { ArgoNode } from '../../domain/argo/types';
 import { traceRun } from '../../domain/run/runTrace';
 import { aTarball } from '../../storage/runFiles/__testUtils__/aTarball';
 import { previewFile } from '../../storage/runFiles/previewFile';

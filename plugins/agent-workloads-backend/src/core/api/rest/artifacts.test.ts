@@ -5,7 +5,7 @@ import type { ArtifactView } from '@agent-workloads/backstage-plugin-agent-workl
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { computeDigest } from '../../domain/digest';
-import type { ArgoArtifact } from '../../domain/run/argo';
+import type { ArgoArtifact } from '../../domain/argo/types';
 import { aGate, aWorkflow, aWorkload, NODE_IDS } from '../../../testUtils';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 

@@ -1,7 +1,7 @@
 import type { Request, Router } from 'express';
 import { NotFoundError } from '@backstage/errors';
 import type { ArtifactQuery } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { REQUEST_LOST_MESSAGE } from '../../domain/restore/lostActions';
+import { REQUEST_LOST_MESSAGE } from '../../domain/gate/restore/lostActions';
 import {
   listArtifacts,
   openArtifact,

@@ -9,7 +9,7 @@ import {
 import { listOperations } from '../../../schema/__testUtils__/listOperations';
 import { anEnvironment, aTemplate } from '../../../testUtils';
 import { aConnectedNamespace } from '../../../testUtils/aConnectedNamespace';
-import type { ArgoNode, Workflow } from '../../domain/run/argo';
+import type { ArgoNode, Workflow } from '../../domain/argo/types';
 import { reconcile } from '../../reconciler/reconcile';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 

@@ -2,7 +2,7 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
 import { anEnvironment, aTemplate } from '../../../testUtils';
 import { aConnectedNamespace } from '../../../testUtils/aConnectedNamespace';
-import type { ArgoNode, Workflow } from '../../domain/run/argo';
+import type { ArgoNode, Workflow } from '../../domain/argo/types';
 import { reconcile } from '../../reconciler/reconcile';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 

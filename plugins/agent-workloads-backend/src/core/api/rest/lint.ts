@@ -2,7 +2,7 @@ import type { Router } from 'express';
 import { agentWorkloadPipelineApplyPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getClusterOrThrow } from '../../kube/Clusters';
 import { lintPipeline } from '../inventory/lintPipeline';
-import type { WorkflowTemplate } from '../../domain/run/argo';
+import type { WorkflowTemplate } from '../../domain/argo/types';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import type { RouteHelpers } from './handlers';
 import { findPipelineQuorumWarning } from '../../domain/gate/quorumWarnings';

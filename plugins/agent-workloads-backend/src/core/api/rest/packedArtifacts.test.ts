@@ -4,7 +4,7 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import type { ArtifactView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import request from 'supertest';
 import { aWorkflow, aWorkload, NODE_IDS } from '../../../testUtils';
-import type { ArgoArtifact } from '../../domain/run/argo';
+import type { ArgoArtifact } from '../../domain/argo/types';
 import { aTarball } from '../../storage/runFiles/__testUtils__/aTarball';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 

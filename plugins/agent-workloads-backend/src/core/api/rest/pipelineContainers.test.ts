@@ -2,7 +2,7 @@ import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { aTemplate } from '../../../testUtils';
-import type { ArgoWorkflowSpec } from '../../domain/run/argo';
+import type { ArgoWorkflowSpec } from '../../domain/argo/types';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 
 let api: Awaited<ReturnType<typeof startApi>>;

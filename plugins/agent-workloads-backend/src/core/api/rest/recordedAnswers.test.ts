@@ -14,7 +14,7 @@ import { formatResolution } from '../../domain/gate/resolution';
 import {
   createWorkloadSeals,
   WorkloadSeals,
-} from '../../domain/seals/WorkloadSeals';
+} from '../../domain/workload/seals/WorkloadSeals';
 import { RegoEngine } from '../../policy/RegoEngine';
 import {
   aDecision,

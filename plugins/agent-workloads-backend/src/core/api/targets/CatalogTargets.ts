@@ -12,7 +12,7 @@ import {
 import type { GroupMembership } from '../gates/GroupMembership';
 import { isExcludedAuthor } from '../../domain/gate/authors';
 import { mayApprove } from '../../domain/gate/evaluateGate';
-import type { Target } from '../../domain/target/target';
+import type { Target } from '../../domain/pipeline/target';
 import type {
   TargetProblem,
   TargetResolver,

@@ -1,4 +1,4 @@
-import type { Target } from '../../domain/target/target';
+import type { Target } from '../../domain/pipeline/target';
 
 type Source = Pick<Target, 'repository' | 'treePath'>;
 

@@ -6,15 +6,15 @@ import {
   type NodeView,
   type StopRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Workflow } from '../../domain/run/argo';
+import type { Workflow } from '../../domain/argo/types';
 import { planSteps } from '../../domain/pipeline/plannedSteps';
-import { withBlockedStep } from '../../domain/run/blockedStep';
+import { withBlockedStep } from '../../domain/workload/blockedStep';
 import { readWorkflow } from '../../domain/run/readWorkflow';
 import {
   getArchivedRequestKey,
   getRequestKey,
   type RequestKey,
-} from '../../domain/request/requestKey';
+} from '../../domain/run/requestKey';
 import type { RunArtifact } from '../../domain/run/RunArtifact';
 import { REQUEST_BUCKET } from '../../storage/runFiles/RequestFiles';
 import { computeStanding } from '../../domain/workload/standing';
@@ -23,27 +23,27 @@ import {
   listFailedSteps,
   listStepFailures,
 } from '../../domain/run/listStepFailures';
-import { createWorkloadSeals } from '../../domain/seals/WorkloadSeals';
+import { createWorkloadSeals } from '../../domain/workload/seals/WorkloadSeals';
 import type {
   AttemptKey,
   AttemptRecord,
   History,
 } from '../../storage/history/History';
 import type { WorkloadResource } from '../permissions/resource';
-import type { Sealer } from '../../domain/seals/Sealer';
+import type { Sealer } from '../../domain/workload/seals/Sealer';
 import type { LiveWorkload } from './LiveWorkloads';
 import {
   toArchivedResource,
   toGateSnapshots,
   type GateSnapshot,
 } from './WorkloadSnapshot';
-import { hasPipelineChanged } from '../../domain/pipeline/hasPipelineChanged';
+import { hasPipelineChanged } from '../../domain/run/hasPipelineChanged';
 import {
   forecastNextSteps,
   type ForecastRequest,
-} from '../../domain/suspend/forecastNextSteps';
-import type { NextSteps } from '../../domain/suspend/predictNextSteps';
-import type { LastAttempt } from '../../domain/workload/repeatValues';
+} from '../../domain/run/suspend/previewNextSteps';
+import type { NextSteps } from '../../domain/run/suspend/decideNextSteps';
+import type { LastAttempt } from '../../domain/workload/launch/repeatValues';
 import {
   createTemplateLookup,
   findEnvironment,
@@ -53,7 +53,7 @@ import { getRunScope } from '../../domain/run/scope';
 import { withArchivedGates } from '../../domain/gate/gateWindow';
 import type { RunOutputs } from '../../domain/run/readRunOutputs';
 import type { RunTrace } from '../../domain/run/runTrace';
-import { getRunBucket } from '../../domain/run/getRunBucket';
+import { getRunBucket } from '../../domain/workload/getRunBucket';
 import { describeConnectionChange } from '../../domain/run/runKind';
 import { POD_NAME_FORMAT_ANNOTATION } from '../../domain/run/stepLog';
 

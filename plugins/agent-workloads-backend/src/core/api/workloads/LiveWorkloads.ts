@@ -8,19 +8,19 @@ import {
   type RunChanges,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { readAuthors } from '../../domain/gate/authors';
-import type { Workflow } from '../../domain/run/argo';
-import { readArgoTitle } from '../../domain/run/argoTitle';
+import type { Workflow } from '../../domain/argo/types';
+import { readArgoTitle } from '../../domain/argo/argoTitle';
 import {
   createWorkloadSeals,
   type VerifiedRequests,
   type WorkloadSeals,
-} from '../../domain/seals/WorkloadSeals';
-import { getTargetRef } from '../../domain/target/target';
+} from '../../domain/workload/seals/WorkloadSeals';
+import { getTargetRef } from '../../domain/pipeline/target';
 import { applyRunChanges, type RunSpec } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
 import { computeStanding } from '../../domain/workload/standing';
 import type { AttemptRecord, History } from '../../storage/history/History';
-import type { Sealer } from '../../domain/seals/Sealer';
+import type { Sealer } from '../../domain/workload/seals/Sealer';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import {
   findPipelineTemplate,

@@ -7,11 +7,11 @@ import type {
   WorkloadState,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { computeStanding } from '../../domain/workload/standing';
-import type { WorkloadSeals } from '../../domain/seals/WorkloadSeals';
+import type { WorkloadSeals } from '../../domain/workload/seals/WorkloadSeals';
 import type { AttemptRecord } from '../../storage/history/History';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { WorkloadResource } from '../permissions/resource';
-import type { Workflow } from '../../domain/run/argo';
+import type { Workflow } from '../../domain/argo/types';
 import { getRunKind, type RunKind } from '../../domain/run/runKind';
 
 /** A gate. `trusted` has only what the backend recorded; it is missing if the gate was forged. */

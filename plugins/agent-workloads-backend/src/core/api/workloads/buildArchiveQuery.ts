@@ -3,7 +3,7 @@ import {
   type ListWorkloadsQuery,
   type WorkloadState,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { normalizeTargetRef } from '../../domain/target/target';
+import { normalizeTargetRef } from '../../domain/pipeline/target';
 import { parseSearch } from '../../domain/workload/parseSearch';
 import { matchesStateFilter } from '../../domain/workload/standing';
 import type {

@@ -21,7 +21,7 @@ import {
   evaluateStopRequest,
   type AttemptRequestOutcome,
 } from '../../domain/workload/runAgain';
-import { getTargetParameter, getTargetRef } from '../../domain/target/target';
+import { getTargetParameter, getTargetRef } from '../../domain/pipeline/target';
 import { computeSpecDigest, applyRunChanges } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
 import { findWorkloadTemplate } from '../../kube/templates';

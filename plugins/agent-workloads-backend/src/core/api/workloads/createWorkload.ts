@@ -4,8 +4,8 @@ import {
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Clock } from '../../runtime/Clock';
-import { sealLaunch } from '../../domain/seals/launch';
-import type { Sealer } from '../../domain/seals/Sealer';
+import { sealLaunch } from '../../domain/workload/seals/launch';
+import type { Sealer } from '../../domain/workload/seals/Sealer';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
 import { type Admit, assertAdmitted } from '../../admission/admission';
 import { toStopTarget } from '../../domain/workload/storedStops';

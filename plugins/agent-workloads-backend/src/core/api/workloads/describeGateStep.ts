@@ -2,10 +2,10 @@ import type {
   NodeView,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { listSuppliedOutputs } from '../../domain/connection/isGateStep';
-import type { Workflow } from '../../domain/run/argo';
-import { formatNodeTitle } from '../../domain/run/formatNodeTitle';
-import { readNodes } from '../../domain/run/nodes';
+import { listSuppliedOutputs } from '../../domain/pipeline/connected/isGateStep';
+import type { Workflow } from '../../domain/argo/types';
+import { formatNodeTitle } from '../../domain/argo/nodes/formatNodeTitle';
+import { readNodes } from '../../domain/argo/nodes/nodes';
 import type { WorkloadSnapshot } from './WorkloadSnapshot';
 import { findTemplate } from '../../domain/run/listPodsWithOutput';
 

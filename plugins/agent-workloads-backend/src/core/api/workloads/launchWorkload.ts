@@ -10,9 +10,9 @@ import {
   type LaunchPreview,
   type LaunchRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { verifyLaunchRequester } from '../../domain/seals/launch';
+import { verifyLaunchRequester } from '../../domain/workload/seals/launch';
 import { computeDigest } from '../../domain/digest';
-import { listRepeatedSpecs } from '../../domain/workload/listRepeatedSpecs';
+import { listRepeatedSpecs } from '../../domain/workload/launch/listRepeatedSpecs';
 import { findEnvironment, findWorkloadTemplate } from '../../kube/templates';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import { hasErrorName } from '../../runtime/hasErrorName';

@@ -1,11 +1,11 @@
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { listSecretValues } from '../../domain/masking/listSecretValues';
-import { listStepValues } from '../../domain/masking/runSecrets';
+import { listSecretValues } from '../../domain/run/masking/listSecretValues';
+import { listStepValues } from '../../domain/run/masking/runSecrets';
 import {
   listRunParameters,
   type RunParameter,
 } from '../../domain/run/runParameters';
-import { toText } from '../../domain/run/valueSources';
+import { toText } from '../../domain/argo/nodes/valueSources';
 import type { AttemptRecord } from '../../storage/history/History';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import { createRunMask } from '../masking/createRunMask';

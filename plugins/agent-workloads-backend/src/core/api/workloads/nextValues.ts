@@ -4,7 +4,7 @@ import {
   repeatValues,
   type ParameterChange,
   type RepeatedValues,
-} from '../../domain/workload/repeatValues';
+} from '../../domain/workload/launch/repeatValues';
 import { getNextAttemptSpec } from '../../domain/workload/runAgain';
 import type { RunSpec } from '../../domain/workload/spec';
 import { findWorkloadTemplate } from '../../kube/templates';

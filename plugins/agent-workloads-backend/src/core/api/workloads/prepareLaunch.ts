@@ -12,12 +12,12 @@ import {
   type AgentWorkloadSpec,
   type LaunchRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { TermsSettings } from '../../domain/gate/terms';
+import type { TermsSettings } from '../../domain/workload/gates/terms';
 import type { Problem } from '../../domain/pipeline/problem';
 import {
   applyLaunchDefaults,
   type GateTimeSettings,
-} from '../../domain/workload/launchDefaults';
+} from '../../domain/workload/launch/launchDefaults';
 import {
   assertCacheSynced,
   getClusterOrThrow,

@@ -10,8 +10,8 @@ import { listSearchTexts } from '../../domain/workload/listSearchTexts';
 import { parseSearch } from '../../domain/workload/parseSearch';
 import { readSearchTitle } from '../../domain/run/readSearchTitle';
 import { toKubeTimestamp } from '../../domain/time';
-import { isScheduledRunName } from '../../domain/schedule/scheduledNames';
-import { normalizeTargetRef } from '../../domain/target/target';
+import { isScheduledRunName } from '../../domain/workload/launch/scheduledNames';
+import { normalizeTargetRef } from '../../domain/pipeline/target';
 import { matchesStateFilter } from '../../domain/workload/standing';
 import { includesRef } from '../permissions/refs';
 import type {

@@ -56,7 +56,7 @@ import {
   showParameters,
   withMaskedSpec,
 } from './showParameters';
-import type { Connection } from '../../domain/connection/Connection';
+import type { Connection } from '../../domain/pipeline/connected/Connection';
 
 type WorkloadLookup =
   | { kind: 'live'; live: LiveWorkload }

@@ -9,8 +9,8 @@ import {
   omitSuppliedParameters,
   type RunParameter,
 } from '../../domain/run/runParameters';
-import { REQUEST_FILE_PLACEHOLDER } from '../../domain/run/templateSyntax';
-import type { LastAttempt } from '../../domain/workload/repeatValues';
+import { REQUEST_FILE_PLACEHOLDER } from '../../domain/argo/templateSyntax';
+import type { LastAttempt } from '../../domain/workload/launch/repeatValues';
 import { showValue } from '../artifacts/showGateValues';
 import { isExternalRun } from '../../domain/workload/externalRun';
 import type { AttemptRecord } from '../../storage/history/History';

@@ -1,4 +1,4 @@
-import { WorkloadSeals } from '../../domain/seals/WorkloadSeals';
+import { WorkloadSeals } from '../../domain/workload/seals/WorkloadSeals';
 import { aGate, TEST_PLACE, TEST_SEALER } from '../../../testUtils';
 import { toGateView } from './toGateView';
 

@@ -23,7 +23,7 @@ import {
   ENGINE_UNAVAILABLE_CODE,
   getEffectiveVotes,
 } from '../../domain/gate/evaluateGate';
-import { describeErrorBlock } from '../../domain/gate/policyErrors';
+import { describeErrorBlock } from '../../domain/rules/policyErrors';
 import {
   getSuppliedAnswers,
   type RecordedResolution,

@@ -4,19 +4,19 @@ import type {
   LintProblem,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError, ServiceUnavailableError } from '@backstage/errors';
-import { readPipelineApproval } from '../../domain/gate/floor';
+import { readPipelineApproval } from '../../domain/pipeline/floor';
 import {
   computeEffectiveTerms,
   findApproverWarning,
   type TermsSettings,
-} from '../../domain/gate/terms';
+} from '../../domain/workload/gates/terms';
 import { lintTemplate, readSafeSecrets } from '../../domain/pipeline/lint';
-import { preflight } from '../../domain/pipeline/preflight';
+import { preflight } from '../../domain/workload/launch/preflight';
 import type { Problem } from '../../domain/pipeline/problem';
 import { listPipelineGates } from '../../domain/pipeline/preflightPipeline';
 import { applySpecDefaults } from '../../domain/workload/spec';
 import type { TemplateLookup } from '../../domain/argo/templates/resolveTemplate';
-import type { WorkflowTemplate } from '../../domain/run/argo';
+import type { WorkflowTemplate } from '../../domain/argo/types';
 import {
   createTemplateLookup,
   describeUnreadableTemplates,
@@ -32,8 +32,8 @@ import { checkSubmittedMasks } from '../masking/maskParameters';
 import type { ApproverValidator } from './ApproverValidator';
 import { findAuthors, type AuthorSource } from './findAuthors';
 import { findQuorumWarning } from '../../domain/gate/quorumWarnings';
-import type { Connection } from '../../domain/connection/Connection';
-import { previewApprovalRules } from '../../domain/connection/previewApprovalRules';
+import type { Connection } from '../../domain/pipeline/connected/Connection';
+import { previewApprovalRules } from '../../domain/rules/approval/previewApprovalRules';
 import { isListedTemplate } from '../../domain/pipeline/connected/listedTemplates';
 import { inspectConnectedTemplate } from '../../domain/pipeline/connected/inspectConnectedTemplate';
 

@@ -10,7 +10,7 @@ import { getCurrentDeadline } from '../../domain/gate/deadlines';
 import { isDoneBefore } from '../../domain/gate/doneBefore';
 import { listPendingApprovers } from '../../domain/gate/evaluateGate';
 import { toKubeTimestamp } from '../../domain/time';
-import { findBlockedMessage } from '../../domain/run/blockedStep';
+import { findBlockedMessage } from '../../domain/workload/blockedStep';
 import { computeStanding } from '../../domain/workload/standing';
 import { toGateViewer, type Caller } from './CallerResolver';
 import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
@@ -22,7 +22,7 @@ import { withoutUndefined } from '../../domain/withoutUndefined';
 import { truncate } from '../../domain/text';
 import { describeGateStep } from './describeGateStep';
 import { buildArgoUrl } from '../../domain/run/buildArgoUrl';
-import type { Connection } from '../../domain/connection/Connection';
+import type { Connection } from '../../domain/pipeline/connected/Connection';
 
 const MAX_OBJECTIVE_LENGTH = 200;
 

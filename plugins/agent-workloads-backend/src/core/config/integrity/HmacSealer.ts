@@ -1,6 +1,10 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { canonicalJson } from '../../domain/digest';
-import type { SealKind, SealScope, Sealer } from '../../domain/seals/Sealer';
+import type {
+  SealKind,
+  SealScope,
+  Sealer,
+} from '../../domain/workload/seals/Sealer';
 
 /** Shorter keys can be guessed. */
 export const MIN_KEY_LENGTH = 32;

@@ -1,3 +1,3 @@
 export * from './HmacSealer';
 export * from './loadKey';
-export * from '../../domain/seals/Sealer';
+export * from '../../domain/workload/seals/Sealer';

@@ -1,4 +1,4 @@
-import type { ArgoTemplate, ArgoWorkflowSpec } from '../run/argo';
+import type { ArgoTemplate, ArgoWorkflowSpec } from '../argo/types';
 
 /** A file for the steps of a run. It has its own ConfigMap, so that no ConfigMap ever has to be updated. */
 export interface RunFile {

@@ -8,14 +8,14 @@ import {
   type OverruleContext,
 } from '../rules/overruleWithTeamRules';
 import type { AutoApproval } from '../rules/teamRule';
-import { buildVerdictReport } from './actionVerdicts';
+import { buildVerdictReport } from '../rules/actionVerdicts';
 import { joinVerdicts, combinePolicyVerdicts } from './joinVerdicts';
 import { buildObjectionVerdict, type ObjectedActions } from './objections';
 import {
   INCOMPLETE_CODE,
   requireManualReview,
 } from './listManualReviewReasons';
-import { POLICY_ERROR_CODE } from './policyErrors';
+import { POLICY_ERROR_CODE } from '../rules/policyErrors';
 import { UNCONFIRMED_POLICY_CODE } from './unconfirmedPolicy';
 
 /** A verdict on a run, with a one-letter code for each action. */

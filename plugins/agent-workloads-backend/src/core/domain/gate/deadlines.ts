@@ -4,7 +4,7 @@ import {
   NO_DEADLINE,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ArgoNode } from '../run/argo';
+import type { ArgoNode } from '../argo/types';
 import { toKubeTimestamp } from '../time';
 import type { Run } from '../run/readWorkflow';
 

@@ -6,7 +6,7 @@ import {
   listStartedEarlyActions,
   type ActionRecord,
 } from '../actions/actionRecords';
-import { isDenied, getActionVerdict } from './actionVerdicts';
+import { isDenied, getActionVerdict } from '../rules/actionVerdicts';
 import { getPriorMatch, type PriorActionMatch } from './doneBefore';
 import { getEffectiveVotes } from './evaluateGate';
 import { readSelection, applySelection } from './selection';

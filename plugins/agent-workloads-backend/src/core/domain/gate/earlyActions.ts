@@ -7,7 +7,7 @@ import {
   canRunWithoutPeople,
   type WithoutPeople,
 } from '../actions/actionRecords';
-import { getActionVerdict } from './actionVerdicts';
+import { getActionVerdict } from '../rules/actionVerdicts';
 import { getPriorMatch } from './doneBefore';
 import { NEEDS_PERSON_REASON } from './listManualReviewReasons';
 

@@ -11,9 +11,9 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { AutoApproval } from '../rules/teamRule';
 import type { EvidenceCheck } from './evidence';
-import { mergeDenials } from './actionVerdicts';
+import { mergeDenials } from '../rules/actionVerdicts';
 import { getCurrentApprovers, getClosingTime } from './deadlines';
-import { describeErrorBlock, IGNORED_ERROR_CODE } from './policyErrors';
+import { describeErrorBlock, IGNORED_ERROR_CODE } from '../rules/policyErrors';
 import { listMissingApprovals } from './requirements';
 import { getDecisionDigest } from './revision';
 import {

@@ -1,5 +1,5 @@
 import { aWorkflow, NODE_IDS } from '../../../testUtils';
-import type { ArgoNode } from '../run/argo';
+import type { ArgoNode } from '../argo/types';
 import { readWorkflow, type Run } from '../run/readWorkflow';
 import { canModelReadInternet } from './evidence';
 import { RUN_KINDS } from '../run/runKind';

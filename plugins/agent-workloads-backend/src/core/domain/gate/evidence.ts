@@ -1,8 +1,8 @@
 import type { Proposal, ProposalReading } from '../contract/proposal';
 import { computeDigest } from '../digest';
 import type { ActionDescriptors } from '../actions/actionDescriptors';
-import type { RequestContent } from '../request/requestContent';
-import type { ArgoNode } from '../run/argo';
+import type { RequestContent } from '../contract/requestContent';
+import type { ArgoNode } from '../argo/types';
 import {
   hasRole,
   type RunArtifact,
@@ -10,7 +10,7 @@ import {
 } from '../run/RunArtifact';
 import { collectOutputs, type Run } from '../run/readWorkflow';
 import { isLogArtifact } from '../run/stepLog';
-import { walkUpstream } from '../run/upstreamNodes';
+import { walkUpstream } from '../argo/nodes/upstreamNodes';
 import {
   listGroupsAround,
   listStepsBefore,

@@ -3,7 +3,7 @@ import type {
   GateDecision,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { NodeResolution, RecordedResolution } from './resolution';
-import type { ArgoNode } from '../run/argo';
+import type { ArgoNode } from '../argo/types';
 import type { EvidenceCheck, EvidenceReadResult } from './evidence';
 import type { ActionRecord } from '../actions/actionRecords';
 import type { OtherGate } from './sharedActions';

@@ -1,5 +1,5 @@
 import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { buildVerdictReport } from './actionVerdicts';
+import { buildVerdictReport } from '../rules/actionVerdicts';
 import { joinVerdicts } from './joinVerdicts';
 
 const ACTIONS = [{ id: 'small' }, { id: 'large' }];

@@ -2,9 +2,9 @@ import type {
   PolicyInput,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { getStrictestVerdict } from './actionVerdicts';
+import { getStrictestVerdict } from '../rules/actionVerdicts';
 import { flagUnclearAmounts } from './flagUnclearAmounts';
-import { MAX_POLICY_ERRORS } from './policyErrors';
+import { MAX_POLICY_ERRORS } from '../rules/policyErrors';
 
 /** Combines the platform's and the pipeline's verdicts. Amounts that no policy can compare require a review. */
 export function combinePolicyVerdicts(

@@ -1,6 +1,6 @@
-import type { WorkflowTemplate } from '../run/argo';
-import { getTargetParameter } from '../target/target';
-import { readPipelineApproval, type ApprovalFloor } from './floor';
+import type { WorkflowTemplate } from '../argo/types';
+import { getTargetParameter } from '../pipeline/target';
+import { readPipelineApproval, type ApprovalFloor } from '../pipeline/floor';
 
 /** Warns about terms that require several approvers, and still let the policy pass the gate alone. */
 export function findQuorumWarning(

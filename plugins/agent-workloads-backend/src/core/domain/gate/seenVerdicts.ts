@@ -4,7 +4,7 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { computeDigest } from '../digest';
-import { getActionVerdict, mergeDenials } from './actionVerdicts';
+import { getActionVerdict, mergeDenials } from '../rules/actionVerdicts';
 import { getDecisionDigest } from './revision';
 
 /*

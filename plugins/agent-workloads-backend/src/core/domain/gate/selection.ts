@@ -9,7 +9,7 @@ import {
 } from '../contract/parametersSchema';
 import type { Proposal } from '../contract/proposal';
 import { canonicalJson } from '../digest';
-import { isDenied } from './actionVerdicts';
+import { isDenied } from '../rules/actionVerdicts';
 import { isDoneBefore } from './doneBefore';
 
 /** Serializes a selection canonically for the resource. Undefined if the approver changed nothing. */

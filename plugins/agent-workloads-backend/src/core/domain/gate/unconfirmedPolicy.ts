@@ -1,6 +1,6 @@
 import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { truncate } from '../text';
-import { withholdAutoApproval } from './withholdAutoApproval';
+import { withholdAutoApproval } from '../rules/withholdAutoApproval';
 
 /** Why OPA may decide differently than the engine that a policy was written for. */
 export interface UpgradeFinding {

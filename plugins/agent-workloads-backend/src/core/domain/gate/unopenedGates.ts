@@ -1,6 +1,6 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Run } from '../run/readWorkflow';
-import { withoutTries } from '../run/tries';
+import { withoutTries } from '../argo/nodes/tries';
 import {
   listUpstreamNodes,
   listGateProposals,

@@ -1,4 +1,4 @@
-import type { ArgoTemplate } from '../run/argo';
+import type { ArgoTemplate } from '../argo/types';
 import type { PipelineProblem } from './problem';
 
 /** A gate, and what Argo does with it because of the templates around it. */

@@ -1,5 +1,5 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { WorkflowTemplate } from '../run/argo';
+import type { WorkflowTemplate } from '../argo/types';
 
 /** Limits of the CRD's schema. */
 export const MIN_GATE_SECONDS = 30;

@@ -1,4 +1,4 @@
-import type { ArgoTask, ArgoTemplate, WorkflowTemplate } from '../run/argo';
+import type { ArgoTask, ArgoTemplate, WorkflowTemplate } from '../argo/types';
 import { lintTemplate } from './lint';
 import { planSteps } from './plannedSteps';
 import { checkPipeline } from './preflightPipeline';

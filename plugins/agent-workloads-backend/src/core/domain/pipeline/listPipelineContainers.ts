@@ -2,7 +2,7 @@ import {
   ENVIRONMENT_CONFIGMAP,
   type PipelineContainerList,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ArgoTemplate, WorkflowTemplate } from '../run/argo';
+import type { ArgoTemplate, WorkflowTemplate } from '../argo/types';
 import { listUserParameters } from './preflightParameters';
 import { readStepTitle } from './stepTitle';
 import { walkPipeline } from './walkPipeline';

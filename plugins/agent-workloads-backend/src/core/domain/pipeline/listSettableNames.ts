@@ -1,5 +1,5 @@
-import type { Connection } from '../connection/Connection';
-import type { WorkflowTemplate } from '../run/argo';
+import type { Connection } from './connected/Connection';
+import type { WorkflowTemplate } from '../argo/types';
 import { listSettableParameters } from './connected/templateParameters';
 import { listUserParameters } from './preflightParameters';
 

@@ -1,5 +1,5 @@
 import { aTemplate } from '../../../testUtils';
-import type { WorkflowTemplate } from '../run/argo';
+import type { WorkflowTemplate } from '../argo/types';
 import { lintTemplate } from './lint';
 import { checkPipeline } from './preflightPipeline';
 

@@ -1,4 +1,4 @@
-import type { WorkflowTemplate } from '../run/argo';
+import type { WorkflowTemplate } from '../argo/types';
 import type { PipelineProblem } from './problem';
 
 /** Holds the master key of an environment's LiteLLM. */

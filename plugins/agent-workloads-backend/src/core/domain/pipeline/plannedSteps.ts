@@ -1,5 +1,5 @@
-import type { ArgoTask, ArgoTemplate, ArgoWorkflowSpec } from '../run/argo';
-import { listTaskDependencies } from './depends';
+import type { ArgoTask, ArgoTemplate, ArgoWorkflowSpec } from '../argo/types';
+import { listTaskDependencies } from '../argo/templates/depends';
 import { readStepTitle } from './stepTitle';
 import { isLoop } from '../argo/templates/calls';
 

@@ -6,8 +6,8 @@ import {
   PLATFORM_PARAMETERS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listMountedFiles } from '../contract/runFiles';
-import type { ArgoParameter, WorkflowTemplate } from '../run/argo';
-import { hasTemplateSyntax, usesParameter } from '../run/templateSyntax';
+import type { ArgoParameter, WorkflowTemplate } from '../argo/types';
+import { hasTemplateSyntax, usesParameter } from '../argo/templateSyntax';
 import { splitCommaList } from '../text';
 import type { Problem } from './problem';
 

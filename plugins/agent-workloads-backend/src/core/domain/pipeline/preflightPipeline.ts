@@ -2,8 +2,8 @@ import {
   ANNOTATIONS,
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { WorkflowTemplate } from '../run/argo';
-import { readPipelineApproval } from '../gate/floor';
+import type { WorkflowTemplate } from '../argo/types';
+import { readPipelineApproval } from './floor';
 import { readBudget } from './budget';
 import type { PipelineProblem, Problem } from './problem';
 import { walkPipeline } from './walkPipeline';

@@ -1,7 +1,7 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
 import { parseJson } from '../parseJson';
-import type { WorkflowTemplate } from '../run/argo';
+import type { WorkflowTemplate } from '../argo/types';
 
 const valuesSchema = z.record(z.string(), z.string());
 

@@ -1,5 +1,5 @@
 import { computeDigest } from '../digest';
-import type { WorkflowTemplate } from '../run/argo';
+import type { WorkflowTemplate } from '../argo/types';
 
 /** On a Workflow. Argo mixes `workflowDefaults` into its copy of these fields, so only this shows a later removal. */
 export const SHARED_FIELDS_ANNOTATION =

@@ -1,5 +1,5 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ArgoTemplate } from '../run/argo';
+import type { ArgoTemplate } from '../argo/types';
 import { isRecord } from '../isRecord';
 import { truncate } from '../text';
 

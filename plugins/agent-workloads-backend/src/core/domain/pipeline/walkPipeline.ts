@@ -1,4 +1,4 @@
-import type { ArgoTask, ArgoTemplate, WorkflowTemplate } from '../run/argo';
+import type { ArgoTask, ArgoTemplate, WorkflowTemplate } from '../argo/types';
 import { truncate } from '../text';
 import { findGateProblems, type GateInPipeline } from './findGateProblems';
 import { checkMasterKey } from './masterKey';
@@ -11,8 +11,8 @@ import {
   isChosenAtRunTime,
 } from '../argo/templates/calls';
 import type { PipelineProblem } from './problem';
-import { retriesRejection } from './retryStrategy';
-import { checkTaskOrder } from './taskOrder';
+import { retriesRejection } from '../argo/templates/retryStrategy';
+import { checkTaskOrder } from '../argo/templates/taskOrder';
 import { type TemplateLookup } from '../argo/templates/resolveTemplate';
 
 /** Limit of the CRD's schema. */

@@ -3,7 +3,7 @@ import type {
   PolicyAction,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { getActionVerdict } from '../gate/actionVerdicts';
+import { getActionVerdict } from './actionVerdicts';
 import { readCountableAmount } from './countableAmount';
 import {
   addAutoApprovals,

@@ -7,8 +7,8 @@ import type {
   PolicyVerdict,
   TeamFrame,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { MORE_REASONS_CODE } from '../gate/actionVerdicts';
-import { POLICY_ERROR_CODE } from '../gate/policyErrors';
+import { MORE_REASONS_CODE } from './actionVerdicts';
+import { POLICY_ERROR_CODE } from './policyErrors';
 import { NO_AMOUNT_MESSAGE, readCountableAmount } from './countableAmount';
 import {
   findDailyLimitBlocker,

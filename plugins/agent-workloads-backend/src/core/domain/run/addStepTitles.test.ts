@@ -1,7 +1,7 @@
 import suspended from '../__fixtures__/gate-2-suspended.json';
 import loops from '../__fixtures__/loops-dag.json';
 import { buildEvidence } from '../gate/evidence';
-import type { Workflow } from './argo';
+import type { Workflow } from '../argo/types';
 import { readWorkflow } from './readWorkflow';
 import { RUN_KINDS } from './runKind';
 

@@ -1,7 +1,7 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { readStepTitle } from '../pipeline/stepTitle';
-import type { ArgoNode, Workflow } from './argo';
-import { formatNodeTitle } from './formatNodeTitle';
+import type { ArgoNode, Workflow } from '../argo/types';
+import { formatNodeTitle } from '../argo/nodes/formatNodeTitle';
 import { findTemplate } from './listPodsWithOutput';
 
 /**

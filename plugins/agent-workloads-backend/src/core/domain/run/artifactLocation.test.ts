@@ -1,6 +1,6 @@
 import { aWorkflow } from '../../../testUtils';
 import { aConnectedNamespace } from '../../../testUtils/aConnectedNamespace';
-import type { ArgoArtifact, ArgoNode } from './argo';
+import type { ArgoArtifact, ArgoNode } from '../argo/types';
 import { findConnectionProblem, locateArtifact } from './artifactLocation';
 
 const s3 = { bucket: 'team', endpoint: 's3.example' };

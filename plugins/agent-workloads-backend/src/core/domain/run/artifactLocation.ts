@@ -1,6 +1,6 @@
-import type { Connection } from '../connection/Connection';
+import type { Connection } from '../pipeline/connected/Connection';
 import { truncate } from '../text';
-import type { ArgoArtifact, ArgoNode, Workflow } from './argo';
+import type { ArgoArtifact, ArgoNode, Workflow } from '../argo/types';
 import { findTemplate } from './listPodsWithOutput';
 import { isInFolder } from './RunArtifact';
 

@@ -1,4 +1,4 @@
-import type { Connection } from '../connection/Connection';
+import type { Connection } from '../pipeline/connected/Connection';
 
 /** A run's page in Argo's UI. Undefined if none is configured, or if the run hasn't started. */
 export function buildArgoUrl(

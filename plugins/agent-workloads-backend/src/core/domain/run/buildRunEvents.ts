@@ -1,11 +1,11 @@
 import type { RunEvent } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { describeKubeEvent } from '../pods/describeKubeEvent';
+import { describeKubeEvent } from '../argo/pods/describeKubeEvent';
 import {
   getLastEventTime,
   formatRawEvent,
   getEventVersion,
   type KubeEvent,
-} from '../pods/KubeEvent';
+} from '../argo/pods/KubeEvent';
 import { truncate } from '../text';
 import { listRunPods, type PodNameSource } from './stepLog';
 

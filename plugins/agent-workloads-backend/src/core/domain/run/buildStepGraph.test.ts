@@ -1,4 +1,4 @@
-import type { ArgoNode } from './argo';
+import type { ArgoNode } from '../argo/types';
 import type { PlannedStep } from '../pipeline/plannedSteps';
 import { computeProgress, buildStepGraph } from './buildStepGraph';
 

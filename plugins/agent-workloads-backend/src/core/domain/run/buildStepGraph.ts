@@ -3,16 +3,16 @@ import {
   type NodeView,
   withoutTerminalCodes,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ArgoNode, ArgoParameter } from './argo';
+import type { ArgoNode, ArgoParameter } from '../argo/types';
 import type { PlannedStep } from '../pipeline/plannedSteps';
 import {
   formatBlockedStep,
   findKnownPodProblem,
   findPodStartProblem,
-} from '../pods/findPodStartProblem';
+} from '../argo/pods/findPodStartProblem';
 import { truncate } from '../text';
 import { groupBy } from '../groupBy';
-import { hasFailed } from './hasFailed';
+import { hasFailed } from '../argo/nodes/hasFailed';
 
 export interface StepGraphOptions {
   /** Name of the Workflow. Undefined before it exists. */

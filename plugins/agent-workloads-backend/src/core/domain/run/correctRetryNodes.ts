@@ -1,7 +1,7 @@
-import type { ArgoNode, Workflow } from './argo';
-import { linkRetriedGroups } from './linkRetriedGroups';
+import type { ArgoNode, Workflow } from '../argo/types';
+import { linkRetriedGroups } from '../argo/nodes/linkRetriedGroups';
 import { isFromOlderRelease, type RunKind } from './runKind';
-import { listTries } from './tries';
+import { listTries } from '../argo/nodes/tries';
 
 /** Makes a run with Retry nodes report the same results and files as one without them. */
 export function correctRetryNodes(

@@ -4,7 +4,7 @@ import {
   MAX_EDGES,
   type StepGraphOptions,
 } from './buildStepGraph';
-import { getGateName, withoutTries } from './tries';
+import { getGateName, withoutTries } from '../argo/nodes/tries';
 
 /** Limits the work for a run whose groups have very many edges. */
 const MAX_VISITS = 500_000;

@@ -1,4 +1,4 @@
-import type { Workflow } from './argo';
+import type { Workflow } from '../argo/types';
 
 const CREATOR = 'workflows.argoproj.io/creator';
 const MAX_LABEL_LENGTH = 63;

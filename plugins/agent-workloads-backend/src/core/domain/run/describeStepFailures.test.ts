@@ -1,4 +1,4 @@
-import type { ArgoNode, ArgoTemplate, Workflow } from './argo';
+import type { ArgoNode, ArgoTemplate, Workflow } from '../argo/types';
 import {
   describeEndingSteps,
   describeToleratedSteps,

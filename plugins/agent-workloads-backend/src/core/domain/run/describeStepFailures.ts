@@ -1,6 +1,6 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { formatStepNames } from '../suspend/formatStepNames';
-import { formatNodeTitle } from './formatNodeTitle';
+import { formatStepNames } from '../formatStepNames';
+import { formatNodeTitle } from '../argo/nodes/formatNodeTitle';
 import { listStepFailures, type StepFailure } from './listStepFailures';
 import type { Run } from './readWorkflow';
 

@@ -6,7 +6,7 @@ import type {
   ArgoTask,
   ArgoTemplate,
   ArgoWorkflowSpec,
-} from './argo';
+} from '../argo/types';
 import { findRetryProblem } from './findRetryProblem';
 import { readWorkflow } from './readWorkflow';
 import { RUN_KINDS } from './runKind';

@@ -1,7 +1,7 @@
 import type { Problem } from '../pipeline/problem';
 import { truncate } from '../text';
 import type { Run } from './readWorkflow';
-import { withoutTries } from './tries';
+import { withoutTries } from '../argo/nodes/tries';
 
 const MAX_DETAIL_LENGTH = 300;
 

@@ -1,12 +1,12 @@
 import { findReachable } from '../findReachable';
-import { listTaskDependencies } from '../pipeline/depends';
+import { listTaskDependencies } from '../argo/templates/depends';
 import {
   allowsRetries,
   getRetryStrategy,
   retriesRejection,
-} from '../pipeline/retryStrategy';
+} from '../argo/templates/retryStrategy';
 import { listCalls, listHookCalls } from '../argo/templates/calls';
-import type { ArgoTask, ArgoTemplate, Workflow } from './argo';
+import type { ArgoTask, ArgoTemplate, Workflow } from '../argo/types';
 
 /** What a default `retryStrategy` does to a run. */
 export interface InheritedRetries {

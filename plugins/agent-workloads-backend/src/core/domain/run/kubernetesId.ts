@@ -1,4 +1,4 @@
-import type { Workflow, WorkflowTemplate } from './argo';
+import type { Workflow, WorkflowTemplate } from '../argo/types';
 
 const LABEL = 'backstage.io/kubernetes-id';
 

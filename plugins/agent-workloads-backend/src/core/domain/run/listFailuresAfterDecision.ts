@@ -2,7 +2,7 @@ import type {
   NodeView,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { hasFailed } from './hasFailed';
+import { hasFailed } from '../argo/nodes/hasFailed';
 import { wasInterrupted } from './listStepFailures';
 
 function isDecided({ state }: WorkloadGate): boolean {

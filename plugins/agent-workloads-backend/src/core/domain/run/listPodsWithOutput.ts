@@ -1,6 +1,6 @@
 import { isSafeKey } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ArgoNode, ArgoTemplate, Workflow } from './argo';
-import { findTemplateByName } from './findByName';
+import type { ArgoNode, ArgoTemplate, Workflow } from '../argo/types';
+import { findTemplateByName } from '../argo/templates/findByName';
 
 export interface PodOutput {
   node: ArgoNode;

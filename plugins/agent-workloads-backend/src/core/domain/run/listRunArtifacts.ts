@@ -1,5 +1,5 @@
-import type { Connection } from '../connection/Connection';
-import type { ArgoArtifact, ArgoNode, Workflow } from './argo';
+import type { Connection } from '../pipeline/connected/Connection';
+import type { ArgoArtifact, ArgoNode, Workflow } from '../argo/types';
 import {
   describeKeyProblem,
   findConnectionProblem,

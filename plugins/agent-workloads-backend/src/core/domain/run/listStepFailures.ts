@@ -2,8 +2,8 @@ import type {
   AttemptView,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { hasFailed } from './hasFailed';
-import { withoutTries } from './tries';
+import { hasFailed } from '../argo/nodes/hasFailed';
+import { withoutTries } from '../argo/nodes/tries';
 
 export type StepFailure = NonNullable<AttemptView['failures']>[number];
 

@@ -1,6 +1,6 @@
 import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { PodLabels } from '../network/networkPolicies';
-import type { Workflow } from './argo';
+import type { PodLabels } from '../pipeline/network/networkPolicies';
+import type { Workflow } from '../argo/types';
 
 /** Names of the templates whose pods may reach the internet or a model, outside the environment. */
 export interface NetworkAccess {

@@ -8,7 +8,7 @@ import type {
   ArgoTemplate,
   ArgoWorkflowSpec,
   Workflow,
-} from './argo';
+} from '../argo/types';
 import { isRecord } from '../isRecord';
 import type { RunKind } from './runKind';
 

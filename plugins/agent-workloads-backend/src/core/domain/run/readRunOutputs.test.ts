@@ -1,5 +1,5 @@
 import { aWorkflow } from '../../../testUtils';
-import type { ArgoInputsOutputs, ArgoNode } from './argo';
+import type { ArgoInputsOutputs, ArgoNode } from '../argo/types';
 import { readRunOutputs } from './readRunOutputs';
 
 const workflow = aWorkflow('waiting');

@@ -1,10 +1,10 @@
-import type { ArgoInputsOutputs, ArgoNode, Workflow } from './argo';
+import type { ArgoInputsOutputs, ArgoNode, Workflow } from '../argo/types';
 import { readLocation } from './artifactLocation';
 import type { RunArtifact } from './RunArtifact';
 import type { TracedValues } from './runTrace';
 import { isLogArtifact } from './stepLog';
-import { listTries } from './tries';
-import { listValidParameters, toText } from './valueSources';
+import { listTries } from '../argo/nodes/tries';
+import { listValidParameters, toText } from '../argo/nodes/valueSources';
 
 const MAX_VALUE_LENGTH = 16_384;
 /** Kept in addition, because reports end with their summary. */

@@ -1,9 +1,9 @@
 import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { createSecretMask } from '../masking/createSecretMask';
-import { listSecretValues } from '../masking/listSecretValues';
-import { maskAssignments } from '../masking/maskAssignments';
-import type { Workflow } from './argo';
-import { readArgoTitle } from './argoTitle';
+import { createSecretMask } from './masking/createSecretMask';
+import { listSecretValues } from './masking/listSecretValues';
+import { maskAssignments } from './masking/maskAssignments';
+import type { Workflow } from '../argo/types';
+import { readArgoTitle } from '../argo/argoTitle';
 
 const maskFormats = createSecretMask([]);
 /** A search reads all live runs. Cached objects are immutable. */

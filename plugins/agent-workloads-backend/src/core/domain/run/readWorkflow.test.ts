@@ -8,14 +8,18 @@ import suspended from '../__fixtures__/gate-2-suspended.json';
 import succeeded from '../__fixtures__/gate-4-succeeded.json';
 import large from '../__fixtures__/large-compressed-suspended.json';
 import loops from '../__fixtures__/loops-dag.json';
-import type { Workflow } from './argo';
-import { packNodes, readNodes, type NodeCompression } from './nodes';
+import type { Workflow } from '../argo/types';
+import {
+  packNodes,
+  readNodes,
+  type NodeCompression,
+} from '../argo/nodes/nodes';
 import {
   listUpstreamNodes,
   computeEvidenceDigest,
   buildEvidence,
 } from '../gate/evidence';
-import { computePipelineDigest } from '../pipeline/pipelineDigest';
+import { computePipelineDigest } from './pipelineDigest';
 import { readWorkflow } from './readWorkflow';
 import { describeRetriedStep } from './retriedStep';
 import { RUN_KINDS } from './runKind';

@@ -4,37 +4,34 @@ import {
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listMountedFiles } from '../contract/runFiles';
-import type { ArgoNode, ArgoWorkflowSpec, Workflow } from './argo';
+import type { ArgoNode, ArgoWorkflowSpec, Workflow } from '../argo/types';
 import { listPodsWithOutput, type PodOutput } from './listPodsWithOutput';
 import { readKubernetesId } from './kubernetesId';
 import {
   readInheritedRetries,
   type InheritedRetries,
 } from './inheritedRetries';
-import { readNodes } from './nodes';
-import {
-  hasSameSteps,
-  computePipelineDigest,
-} from '../pipeline/pipelineDigest';
+import { readNodes } from '../argo/nodes/nodes';
+import { hasSameSteps, computePipelineDigest } from './pipelineDigest';
 import { type PlannedStep } from '../pipeline/plannedSteps';
-import { buildRequestArtifacts, type RequestKey } from '../request/requestKey';
+import { buildRequestArtifacts, type RequestKey } from './requestKey';
 import { readNetworkAccess, type NetworkAccess } from './networkAccess';
 import { computeProgress, buildStepGraph } from './buildStepGraph';
 import type { RunArtifact } from './RunArtifact';
 import { isLogArtifact } from './stepLog';
-import type { Connection } from '../connection/Connection';
+import type { Connection } from '../pipeline/connected/Connection';
 import {
   describeSuspendNodes,
   type SuspendDetails,
-} from '../suspend/describeSuspendNodes';
-import { type GateSite, readGateSite } from '../connection/GateSite';
-import { listTimedWaits } from '../suspend/listTimedWaits';
-import { getRunDeadline } from './effectiveSpec';
+} from './suspend/describeSuspendNodes';
+import { type GateSite, readGateSite } from './GateSite';
+import { listTimedWaits } from '../argo/nodes/listTimedWaits';
+import { getRunDeadline } from '../argo/effectiveSpec';
 import { correctRetryNodes } from './correctRetryNodes';
 import { correctStepGraph } from './correctStepGraph';
-import { findEndingNodes } from './findEndingNodes';
+import { findEndingNodes } from '../argo/nodes/findEndingNodes';
 import { listFailedSteps } from './listStepFailures';
-import { createScopeReader, type GateScope } from './listGateScopes';
+import { createScopeReader, type GateScope } from '../argo/nodes/listScopes';
 import { listRunArtifacts } from './listRunArtifacts';
 import { planWorkflowSteps } from './planWorkflowSteps';
 import { listDeclaredParameters, type RunTrace, traceRun } from './runTrace';

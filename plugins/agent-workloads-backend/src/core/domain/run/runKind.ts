@@ -2,8 +2,8 @@ import {
   type AgentWorkload,
   ANNOTATIONS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Connection } from '../connection/Connection';
-import type { Workflow } from './argo';
+import type { Connection } from '../pipeline/connected/Connection';
+import type { Workflow } from '../argo/types';
 
 /** The rules that a run follows. They are fixed when it starts, so no change of the config can alter them. */
 export interface RunKind {

@@ -4,8 +4,8 @@ import {
   isBuiltInParameter,
   isPlatformParameter,
 } from '../pipeline/preflightParameters';
-import type { ArgoNode, ArgoWorkflowSpec, Workflow } from './argo';
-import { listRunValues } from './listGateScopes';
+import type { ArgoNode, ArgoWorkflowSpec, Workflow } from '../argo/types';
+import { listRunValues } from '../argo/nodes/listScopes';
 
 /** Has no value if Argo reads it from a ConfigMap. */
 export interface RunParameter {

@@ -5,8 +5,8 @@ import {
   buildEvidence,
   computeEvidenceDigest,
 } from '../gate/evidence';
-import type { ArgoNode, ArgoTask, ArgoTemplate } from './argo';
-import { formatNodeTitle } from './formatNodeTitle';
+import type { ArgoNode, ArgoTask, ArgoTemplate } from '../argo/types';
+import { formatNodeTitle } from '../argo/nodes/formatNodeTitle';
 import { readWorkflow, type Run } from './readWorkflow';
 import { RUN_KINDS } from './runKind';
 

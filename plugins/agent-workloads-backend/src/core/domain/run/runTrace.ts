@@ -1,16 +1,19 @@
 import { sha256Hex } from '../digest';
-import type { ArgoNode, ArgoParameter, Workflow } from './argo';
-import { getEffectiveSpec } from './effectiveSpec';
-import { linkExitHandlers, type ExitEdges } from './linkExitHandlers';
-import { linkRetriedGroups } from './linkRetriedGroups';
-import type { GateScope } from './listGateScopes';
+import type { ArgoNode, ArgoParameter, Workflow } from '../argo/types';
+import { getEffectiveSpec } from '../argo/effectiveSpec';
+import {
+  linkExitHandlers,
+  type ExitEdges,
+} from '../argo/nodes/linkExitHandlers';
+import { linkRetriedGroups } from '../argo/nodes/linkRetriedGroups';
+import type { GateScope } from '../argo/nodes/listScopes';
 import type { UnreadArtifact } from './RunArtifact';
-import { walkUpstream, type NodeEdges } from './upstreamNodes';
+import { walkUpstream, type NodeEdges } from '../argo/nodes/upstreamNodes';
 import {
   listValidParameters,
   toScopeValue,
   type ScopeValue,
-} from './valueSources';
+} from '../argo/nodes/valueSources';
 
 const MAX_VALUE_LENGTH = 256 * 1024;
 /** Once the values of a run have this length together, further ones are cut to `MIN_VALUE_LENGTH`. */

@@ -10,7 +10,7 @@ import {
   type ActionRecord,
 } from '../actions/actionRecords';
 import type { Budget } from '../pipeline/budget';
-import type { ArgoWorkflowSpec } from '../run/argo';
+import type { ArgoWorkflowSpec } from '../argo/types';
 import { truncate } from '../text';
 import type { StepReport } from '../contract/result';
 import type {

@@ -5,8 +5,8 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { withCondition, type NewCondition } from './conditions';
 import { isLogArtifact } from '../run/stepLog';
-import { buildGateRecords } from '../gate/gateStatus';
-import { describeInvalidProposal } from '../gate/invalidProposal';
+import { buildGateRecords } from './gates/gateStatus';
+import { describeInvalidProposal } from './gates/invalidProposal';
 import { toKubeTimestamp } from '../time';
 import { RUN_RETRIED, type ObservedWorkload } from './observed';
 import { buildStatusSummary } from './statusSummary';

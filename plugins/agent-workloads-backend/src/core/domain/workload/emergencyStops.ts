@@ -1,7 +1,7 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getCurrentDeadline } from '../gate/deadlines';
-import type { ArgoNode } from '../run/argo';
-import { listTries } from '../run/tries';
+import type { ArgoNode } from '../argo/types';
+import { listTries } from '../argo/nodes/tries';
 import { toKubeTimestamp } from '../time';
 import type { ObservedWorkload } from './observed';
 import { isSuspended } from './phase';

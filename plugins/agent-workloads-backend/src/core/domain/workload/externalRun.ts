@@ -3,12 +3,12 @@ import {
   type AgentWorkloadStatus,
   isFinalPhase,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Connection } from '../connection/Connection';
+import type { Connection } from '../pipeline/connected/Connection';
 import { sha256Hex } from '../digest';
-import type { ArgoNode, Workflow } from '../run/argo';
-import { getEffectiveSpec } from '../run/effectiveSpec';
-import { readNodes } from '../run/nodes';
-import { describeSuspendNodes } from '../suspend/describeSuspendNodes';
+import type { ArgoNode, Workflow } from '../argo/types';
+import { getEffectiveSpec } from '../argo/effectiveSpec';
+import { readNodes } from '../argo/nodes/nodes';
+import { describeSuspendNodes } from '../run/suspend/describeSuspendNodes';
 import { RUN_KINDS } from '../run/runKind';
 
 // An external run is a Workflow that started outside Backstage. Its workload only records it.

@@ -6,7 +6,7 @@ import {
   launched,
   workloadOf,
 } from '../../../testUtils/reconcilerHarness';
-import type { Workflow } from '../run/argo';
+import type { Workflow } from '../argo/types';
 import { listNothingFoundSummaries } from './nothingFound';
 import { computeStanding } from './standing';
 import type { ObservedGate } from '../gate/gateStates';

@@ -6,19 +6,19 @@ import type {
   StopRequest,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Workflow, WorkflowTemplate } from '../run/argo';
+import type { Workflow, WorkflowTemplate } from '../argo/types';
 import type { Problem } from '../pipeline/problem';
 import type { TemplateLookup } from '../argo/templates/resolveTemplate';
 import type { Run } from '../run/readWorkflow';
-import type { Requester } from '../seals/launch';
-import type { WorkloadSeals } from '../seals/WorkloadSeals';
-import type { Target } from '../target/target';
+import type { Requester } from './seals/launch';
+import type { WorkloadSeals } from './seals/WorkloadSeals';
+import type { Target } from '../pipeline/target';
 import type { DomainSettings } from './settings';
 import type { DefaultedSpec } from './spec';
 import type { Stage } from './stage';
 import type { StopIntent, StopState } from './stop';
 import type { ObservedGate } from '../gate/gateStates';
-import type { Connection } from '../connection/Connection';
+import type { Connection } from '../pipeline/connected/Connection';
 import type { Creator } from '../run/creatorLabels';
 import type { RunKind } from '../run/runKind';
 

@@ -9,15 +9,15 @@ import { listMountedFiles, type RunFile } from '../contract/runFiles';
 import { buildRequestFile } from './buildRunFiles';
 import { readBudget } from '../pipeline/budget';
 import { getWorkflowName } from '../run/attempts';
-import type { Workflow } from '../run/argo';
-import { buildWorkflow } from '../run/buildWorkflow';
+import type { Workflow } from '../argo/types';
+import { buildWorkflow } from './launch/buildWorkflow';
 import {
   findEarliestTime,
   planGateActions,
   type CancelActionsEffect,
   type ResolveGateEffect,
   type StartActionsEffect,
-} from '../gate/planGateActions';
+} from './gates/planGateActions';
 import { RUN_RETRIED, type ObservedWorkload } from './observed';
 import { MAX_GATES, walkPipeline } from '../pipeline/walkPipeline';
 import { findRetryProblem } from '../run/findRetryProblem';
@@ -34,8 +34,8 @@ import {
   listGatesWithChangedSteps,
   type ObservedGate,
 } from '../gate/gateStates';
-import { getRecordedProposalError } from '../gate/invalidProposal';
-import { isInExitHandler } from '../suspend/locateNode';
+import { getRecordedProposalError } from './gates/invalidProposal';
+import { isInExitHandler } from '../argo/nodes/locateNode';
 
 const UNWATCHED_POLL_MS = 60_000;
 

@@ -6,17 +6,17 @@ import {
   aWorkflow,
   aWorkload,
 } from '../../../testUtils';
-import { buildWorkflow } from '../run/buildWorkflow';
+import { buildWorkflow } from './launch/buildWorkflow';
 import { withCondition } from './conditions';
 import { canonicalJson } from '../digest';
 import { getCurrentAttempt } from '../run/attempts';
-import { listTaskDependencies } from '../pipeline/depends';
+import { listTaskDependencies } from '../argo/templates/depends';
 import { planSteps } from '../pipeline/plannedSteps';
-import { toLocalTime } from '../gate/buildPolicyInput';
+import { toLocalTime } from './gates/buildPolicyInput';
 import { readWorkflow } from '../run/readWorkflow';
 import { computeExecutionMs } from '../run/runTime';
 import { truncate } from '../text';
-import type { Workflow } from '../run/argo';
+import type { Workflow } from '../argo/types';
 import { RUN_KINDS } from '../run/runKind';
 
 describe('the Workflow of an attempt', () => {

@@ -1,4 +1,4 @@
-import type { ApprovalFloor } from '../gate/floor';
+import type { ApprovalFloor } from '../pipeline/floor';
 import type { WithoutPeople } from '../actions/actionRecords';
 
 /** The part of app-config that the domain needs. */

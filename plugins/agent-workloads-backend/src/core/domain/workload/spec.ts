@@ -4,7 +4,7 @@ import type {
   RunChanges,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { canonicalJson, computeDigest } from '../digest';
-import type { ApprovalDefaults } from '../gate/floor';
+import type { ApprovalDefaults } from '../pipeline/floor';
 import { isRecord } from '../isRecord';
 
 /** The fields that define a run. `attempt` and `shutdown` only start and stop runs. */

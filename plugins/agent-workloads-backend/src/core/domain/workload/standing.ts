@@ -5,7 +5,7 @@ import type {
   Standing,
   WorkloadState,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { findBlockedMessage, STEP_BLOCKED } from '../run/blockedStep';
+import { findBlockedMessage, STEP_BLOCKED } from './blockedStep';
 import { STEP_RETRIED } from '../run/retriedStep';
 import { NOTHING_FOUND } from './nothingFound';
 import { ACTIONS_FAILED } from './findResultProblems';

@@ -6,15 +6,12 @@ import type {
 import {
   describeEvidenceChange,
   buildEvidenceChangedCondition,
-} from '../gate/changedEvidence';
+} from './gates/changedEvidence';
 import type { NewCondition } from './conditions';
-import { describeBlockedStep, STEP_BLOCKED } from '../run/blockedStep';
-import { createStatusMask } from '../masking/runSecrets';
+import { describeBlockedStep, STEP_BLOCKED } from './blockedStep';
+import { createStatusMask } from '../run/masking/runSecrets';
 import { describeToleratedSteps } from '../run/describeStepFailures';
-import {
-  describeLaterFailures,
-  findFailureReason,
-} from '../run/findFailureReason';
+import { describeLaterFailures, findFailureReason } from './findFailureReason';
 import { describeRetriedStep, STEP_RETRIED } from '../run/retriedStep';
 import { NOTHING_FOUND, listNothingFoundSummaries } from './nothingFound';
 import type { ObservedWorkload } from './observed';
@@ -42,9 +39,9 @@ import {
   describeInvalidProposal,
   findProposalError,
   INVALID_PROPOSAL,
-} from '../gate/invalidProposal';
+} from './gates/invalidProposal';
 import { findQuorumWarning } from '../gate/quorumWarnings';
-import { findApproverWarning } from '../gate/terms';
+import { findApproverWarning } from './gates/terms';
 
 /** The status message and conditions that one reconcile computes. */
 export interface StatusSummary {

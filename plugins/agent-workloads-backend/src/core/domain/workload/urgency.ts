@@ -5,9 +5,9 @@ import {
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getEffectiveVotes, hasQuorum } from '../gate/evaluateGate';
-import type { Workflow } from '../run/argo';
+import type { Workflow } from '../argo/types';
 import { getCurrentAttempt } from '../run/attempts';
-import { readNodes } from '../run/nodes';
+import { readNodes } from '../argo/nodes/nodes';
 import { isExternalRun, wasRetried } from './externalRun';
 
 // These functions only schedule reconciles, so they check no seals.

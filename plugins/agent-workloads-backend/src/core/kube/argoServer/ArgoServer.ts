@@ -1,4 +1,4 @@
-import type { Workflow } from '../../domain/run/argo';
+import type { Workflow } from '../../domain/argo/types';
 import { hasErrorName } from '../../runtime/hasErrorName';
 import type { ObjectRef } from '../storedObjects';
 import { translateError } from '../errors';

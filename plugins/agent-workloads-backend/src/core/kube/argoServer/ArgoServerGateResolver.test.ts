@@ -1,6 +1,6 @@
 import type { GateResolution } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
-import type { ArgoNode, Workflow } from '../../domain/run/argo';
+import type { ArgoNode, Workflow } from '../../domain/argo/types';
 import { NODE_IDS, aWorkflow } from '../../../testUtils';
 import type { NodeValues } from './ArgoServer';
 import { ArgoServerGateResolver } from './ArgoServerGateResolver';

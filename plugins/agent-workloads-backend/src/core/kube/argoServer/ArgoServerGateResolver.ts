@@ -4,8 +4,8 @@ import type {
   GateResolver,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { ConflictError } from '@backstage/errors';
-import type { ArgoNode, Workflow } from '../../domain/run/argo';
-import { readNodes } from '../../domain/run/nodes';
+import type { ArgoNode, Workflow } from '../../domain/argo/types';
+import { readNodes } from '../../domain/argo/nodes/nodes';
 import { assertWorkflowUnchanged } from '../KubeGateResolver';
 import type { ArgoServer } from './ArgoServer';
 

@@ -1,5 +1,5 @@
-import type { Workflow } from '../../domain/run/argo';
-import { readNodes } from '../../domain/run/nodes';
+import type { Workflow } from '../../domain/argo/types';
+import { readNodes } from '../../domain/argo/nodes/nodes';
 import { FakeClock, NODE_IDS, aWorkflow } from '../../../testUtils';
 import { InMemoryCache } from '../../../testUtils/InMemoryCache';
 import { HydratedWorkflows } from './HydratedWorkflows';

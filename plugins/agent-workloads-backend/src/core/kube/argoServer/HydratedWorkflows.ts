@@ -1,7 +1,7 @@
 import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import type { Clock } from '../../runtime/Clock';
-import type { Workflow } from '../../domain/run/argo';
+import type { Workflow } from '../../domain/argo/types';
 import type { ObjectCache, ObjectRef } from '../storedObjects';
 
 /** Reads a run with its nodes. Undefined if the run is gone. */

@@ -3,7 +3,7 @@ import type { PolicyReason } from '@agent-workloads/backstage-plugin-agent-workl
 import {
   buildVerdictReport,
   isMoreLenient,
-} from '../../domain/gate/actionVerdicts';
+} from '../../domain/rules/actionVerdicts';
 import { computeFinalVerdict } from '../../domain/gate/computeFinalVerdict';
 import { requireManualReview } from '../../domain/gate/listManualReviewReasons';
 import { findRuleOrigin } from '../../domain/rules/origins';

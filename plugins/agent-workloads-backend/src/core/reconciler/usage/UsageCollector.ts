@@ -17,7 +17,7 @@ import type {
 import type { Clock } from '../../runtime/Clock';
 import type { WakeWorkloads } from '../../admission/admission';
 import { type Clusters, getClusterOrThrow } from '../../kube/Clusters';
-import type { Sealer } from '../../domain/seals/Sealer';
+import type { Sealer } from '../../domain/workload/seals/Sealer';
 import type { DomainSettings } from '../../domain/workload/settings';
 import { listStepsInCluster } from './listStepsInCluster';
 import { addDays, toLocalDay } from '../../domain/rules/days';

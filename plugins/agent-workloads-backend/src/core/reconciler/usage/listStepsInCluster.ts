@@ -4,9 +4,9 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { ObservedWorkload } from '../../domain/workload/observed';
-import type { Sealer } from '../../domain/seals/Sealer';
+import type { Sealer } from '../../domain/workload/seals/Sealer';
 import type { StepRecord } from '../../storage/usage/UsageStore';
-import { createWorkloadSeals } from '../../domain/seals/WorkloadSeals';
+import { createWorkloadSeals } from '../../domain/workload/seals/WorkloadSeals';
 import { listOwnedWorkflows, findRun, readRun } from '../findRun';
 import { applySpecDefaults } from '../../domain/workload/spec';
 import { findWorkloadTemplate, findEnvironment } from '../../kube/templates';

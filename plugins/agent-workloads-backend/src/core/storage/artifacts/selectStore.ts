@@ -4,7 +4,7 @@ import type { AgentWorkloadsConfig } from '../../config/readConfig';
 import { matchesGlob } from '../../domain/matchesGlob';
 import { findLocalS3Service } from '../../domain/pipeline/findLocalS3Service';
 import { findAwsDomain, resolveAwsEndpoint } from './awsEndpoint';
-import type { Connection } from '../../domain/connection/Connection';
+import type { Connection } from '../../domain/pipeline/connected/Connection';
 
 const SHARED_KEY = 'agentWorkloads.artifacts.s3';
 const STORES_KEY = 'agentWorkloads.artifacts.stores';

@@ -2,7 +2,7 @@ import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-
 import type { Knex } from 'knex';
 import type { HistoryColumn, HistoryFilter, HistorySearch } from './records';
 import { toExternalNamePattern } from '../../domain/workload/externalRun';
-import { MIN_EPOCH_MINUTE } from '../../domain/schedule/scheduledNames';
+import { MIN_EPOCH_MINUTE } from '../../domain/workload/launch/scheduledNames';
 import { isStorable } from './storable';
 
 /** Database column for each column of a filter. */

@@ -4,7 +4,7 @@ import {
   runAgain,
   waitingCluster,
 } from '../../../testUtils/reconcilerHarness';
-import type { Workflow } from '../../domain/run/argo';
+import type { Workflow } from '../../domain/argo/types';
 import type { AttemptRecord } from './records';
 
 it.each<[string, Partial<AttemptRecord>, boolean]>([

@@ -1,7 +1,7 @@
 import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listRunParameters } from '../../domain/run/runParameters';
-import type { WorkloadSeals } from '../../domain/seals/WorkloadSeals';
-import type { LastAttempt } from '../../domain/workload/repeatValues';
+import type { WorkloadSeals } from '../../domain/workload/seals/WorkloadSeals';
+import type { LastAttempt } from '../../domain/workload/launch/repeatValues';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import { listByLabel } from '../../kube/listByLabel';
 import type { AttemptRecord } from './records';

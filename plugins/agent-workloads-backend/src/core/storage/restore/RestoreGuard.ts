@@ -7,7 +7,7 @@ import { repeat } from '../../runtime/repeat';
 import {
   compareMarkers,
   type RestoreMarker,
-} from '../../domain/restore/marker';
+} from '../../domain/gate/restore/marker';
 import { getErrorMessage } from '../../domain/text';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { RestoreMarkerStore } from '../../kube/KubeRestoreMarker';

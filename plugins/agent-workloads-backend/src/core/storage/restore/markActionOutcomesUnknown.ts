@@ -2,7 +2,7 @@ import type { Knex } from 'knex';
 import {
   OUTCOME_LOST_MESSAGE,
   TASK_RESTORED_MESSAGE,
-} from '../../domain/restore/lostActions';
+} from '../../domain/gate/restore/lostActions';
 import { selectRecentGates } from '../selectActiveGates';
 
 /** After a restore, every action that had not started in the backup may have started since. Returns their number. Running tasks are flagged. */

@@ -10,11 +10,11 @@ import { NotFoundError } from '@backstage/errors';
 import {
   parseChunkedRequest,
   type RequestContent,
-} from '../../domain/request/requestContent';
+} from '../../domain/contract/requestContent';
 import {
   REQUEST_STEP_NAME,
   type RequestKey,
-} from '../../domain/request/requestKey';
+} from '../../domain/run/requestKey';
 import type { RequestStore } from '../RequestStore';
 
 /** Placeholder for the environment's bucket, which other runs have here. */

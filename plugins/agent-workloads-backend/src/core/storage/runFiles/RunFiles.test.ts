@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { NotFoundError } from '@backstage/errors';
-import type { ArgoTemplate, Workflow } from '../../domain/run/argo';
+import type { ArgoTemplate, Workflow } from '../../domain/argo/types';
 import { computeEvidenceDigest } from '../../domain/gate/evidence';
 import { readWorkflow } from '../../domain/run/readWorkflow';
 import { aWorkflow, NODE_IDS } from '../../../testUtils';

@@ -44,13 +44,13 @@ import {
   type WithoutPeople,
   type ActionRecord,
 } from '../../domain/actions/actionRecords';
-import type { RequestContent } from '../../domain/request/requestContent';
-import type { RequestKey } from '../../domain/request/requestKey';
+import type { RequestContent } from '../../domain/contract/requestContent';
+import type { RequestKey } from '../../domain/run/requestKey';
 import {
   findLostActions,
   buildPlaceholderDescriptors,
   mergeLostActions,
-} from '../../domain/restore/lostActions';
+} from '../../domain/gate/restore/lostActions';
 import { REQUEST_BUCKET, RequestFiles } from './RequestFiles';
 import { mapLimited } from './mapLimited';
 import { readBytes, readFile, type FileReadFailure } from './readFile';

@@ -4,7 +4,7 @@ import suspended from '../../domain/__fixtures__/gate-2-suspended.json';
 import succeeded from '../../domain/__fixtures__/gate-4-succeeded.json';
 import loops from '../../domain/__fixtures__/loops-dag.json';
 import { buildEvidence } from '../../domain/gate/evidence';
-import type { Workflow } from '../../domain/run/argo';
+import type { Workflow } from '../../domain/argo/types';
 import { readWorkflow } from '../../domain/run/readWorkflow';
 import { toStoredRun } from './storedRun';
 import { RUN_KINDS } from '../../domain/run/runKind';

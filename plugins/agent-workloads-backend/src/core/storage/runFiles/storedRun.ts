@@ -3,7 +3,7 @@ import type { RunArtifact } from '../../domain/run/RunArtifact';
 import {
   getArchivedRequestKey,
   type RequestKey,
-} from '../../domain/request/requestKey';
+} from '../../domain/run/requestKey';
 import type { AttemptRecord } from '../history/History';
 import type { StoredRun } from './RunFiles';
 import { collectOutputs } from '../../domain/run/readWorkflow';

@@ -2,7 +2,7 @@ import {
   ANNOTATIONS,
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { sealLaunch } from '../../domain/seals/launch';
+import { sealLaunch } from '../../domain/workload/seals/launch';
 import {
   aGate,
   aWorkload,

@@ -6,7 +6,7 @@ import type {
 import {
   toLocalTime,
   toPolicyActions,
-} from '../../../core/domain/gate/buildPolicyInput';
+} from '../../../core/domain/workload/gates/buildPolicyInput';
 import type { GateEvaluation } from '../../../core/policy/GateEvaluationStore';
 import type { RegoEngine } from '../../../core/policy/RegoEngine';
 import type { RuleOrigins } from '../../../core/domain/rules/origins';

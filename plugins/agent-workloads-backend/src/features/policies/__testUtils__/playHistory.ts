@@ -19,7 +19,7 @@ import {
   type SpotCheck,
 } from '../../../core/domain/rules/spotChecks';
 import type { RuleOrigin } from '../../../core/domain/rules/teamRule';
-import { WorkloadSeals } from '../../../core/domain/seals/WorkloadSeals';
+import { WorkloadSeals } from '../../../core/domain/workload/seals/WorkloadSeals';
 import {
   toGateLink,
   type GateEvaluation,

@@ -4,7 +4,7 @@ import {
   SPOT_CHECK_WINDOW,
   type SpotCheck,
 } from '../../../core/domain/rules/spotChecks';
-import { WorkloadSeals } from '../../../core/domain/seals/WorkloadSeals';
+import { WorkloadSeals } from '../../../core/domain/workload/seals/WorkloadSeals';
 import { TEST_SEALER } from '../../../testUtils';
 import { createRandom, pickGateSize } from './simulateHistory';
 

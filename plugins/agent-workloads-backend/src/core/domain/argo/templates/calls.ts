@@ -1,4 +1,4 @@
-import type { ArgoTask, ArgoTemplate } from '../../run/argo';
+import type { ArgoTask, ArgoTemplate } from '../types';
 
 /** A task or a hook, which runs a template. */
 export interface Call {

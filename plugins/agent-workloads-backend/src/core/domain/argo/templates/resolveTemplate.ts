@@ -1,4 +1,4 @@
-import type { WorkflowTemplate } from '../../run/argo';
+import type { WorkflowTemplate } from '../types';
 
 /** Finds another WorkflowTemplate that a task refers to. */
 export type TemplateLookup = (

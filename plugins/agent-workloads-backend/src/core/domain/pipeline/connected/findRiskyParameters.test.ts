@@ -1,6 +1,6 @@
 import { aTemplate } from '../../../../testUtils';
 import { aConnectedNamespace } from '../../../../testUtils/aConnectedNamespace';
-import type { ArgoParameter, ArgoTask } from '../../run/argo';
+import type { ArgoParameter, ArgoTask } from '../../argo/types';
 import { findRiskyParameters } from './findRiskyParameters';
 
 const VALUE = '{{workflow.parameters.my-tag}}';

@@ -1,5 +1,9 @@
-import type { Connection } from '../../connection/Connection';
-import type { ArgoTask, ArgoTemplate, WorkflowTemplate } from '../../run/argo';
+import type { Connection } from './Connection';
+import type {
+  ArgoTask,
+  ArgoTemplate,
+  WorkflowTemplate,
+} from '../../argo/types';
 import { findReachable } from '../../findReachable';
 import { collectStrings, parseTemplateTags } from '../lint/tags';
 import type { TemplateLookup } from '../../argo/templates/resolveTemplate';

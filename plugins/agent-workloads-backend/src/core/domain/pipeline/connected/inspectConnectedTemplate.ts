@@ -1,5 +1,5 @@
-import type { Connection } from '../../connection/Connection';
-import type { WorkflowTemplate } from '../../run/argo';
+import type { Connection } from './Connection';
+import type { WorkflowTemplate } from '../../argo/types';
 import { type LintFinding, warning } from '../lint/finding';
 import { type TemplateLookup } from '../../argo/templates/resolveTemplate';
 import { isChosenAtRunTime } from '../../argo/templates/calls';

@@ -1,6 +1,10 @@
-import type { Connection } from '../../connection/Connection';
-import { isGateStep } from '../../connection/isGateStep';
-import type { ArgoTask, ArgoTemplate, WorkflowTemplate } from '../../run/argo';
+import type { Connection } from './Connection';
+import { isGateStep } from './isGateStep';
+import type {
+  ArgoTask,
+  ArgoTemplate,
+  WorkflowTemplate,
+} from '../../argo/types';
 import { type TemplateLookup } from '../../argo/templates/resolveTemplate';
 import { listCalls, listHookCalls } from '../../argo/templates/calls';
 

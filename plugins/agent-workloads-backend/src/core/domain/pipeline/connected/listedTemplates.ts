@@ -1,6 +1,6 @@
-import type { Connection } from '../../connection/Connection';
-import { matchesPattern } from '../../connection/matchesPattern';
-import type { WorkflowTemplate } from '../../run/argo';
+import type { Connection } from './Connection';
+import { matchesPattern } from '../../matchesPattern';
+import type { WorkflowTemplate } from '../../argo/types';
 
 export type TemplateEntry = Connection['templates'][number];
 

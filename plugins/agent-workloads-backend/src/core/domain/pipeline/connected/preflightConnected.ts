@@ -1,6 +1,6 @@
 import type { AgentWorkloadSpec } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Connection } from '../../connection/Connection';
-import type { WorkflowTemplate } from '../../run/argo';
+import type { Connection } from './Connection';
+import type { WorkflowTemplate } from '../../argo/types';
 import { checkParameterValue, checkTotalSize } from '../preflightParameters';
 import type { Problem } from '../problem';
 import { isListedTemplate } from './listedTemplates';

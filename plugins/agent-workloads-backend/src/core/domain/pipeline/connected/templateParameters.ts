@@ -1,5 +1,5 @@
-import type { Connection } from '../../connection/Connection';
-import type { ArgoParameter, WorkflowTemplate } from '../../run/argo';
+import type { Connection } from './Connection';
+import type { ArgoParameter, WorkflowTemplate } from '../../argo/types';
 import { findTemplateEntries } from './listedTemplates';
 
 /** A parameter that `argo submit --from` accepts for a template. */

@@ -1,8 +1,8 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { readPipelineApproval } from '../../gate/floor';
+import { readPipelineApproval } from '../floor';
 import { parseJson } from '../../parseJson';
 import { isRecord } from '../../isRecord';
-import { getTargetParameter } from '../../target/target';
+import { getTargetParameter } from '../target';
 import { splitCommaList } from '../../text';
 import {
   MAX_GATE_SECONDS,

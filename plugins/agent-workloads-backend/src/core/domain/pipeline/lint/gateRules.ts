@@ -1,5 +1,8 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { listTaskDependencies, parseDepends } from '../depends';
+import {
+  listTaskDependencies,
+  parseDepends,
+} from '../../argo/templates/depends';
 import { type PipelineWalkResult } from '../walkPipeline';
 import { listTemplateTasks } from '../../argo/templates/calls';
 import { error, warning, type LintFinding } from './finding';

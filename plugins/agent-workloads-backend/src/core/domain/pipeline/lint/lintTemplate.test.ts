@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parse } from 'yaml';
-import type { WorkflowTemplate } from '../../run/argo';
-import { EXECUTOR_PATCH } from '../../pods/executorPatch';
+import type { WorkflowTemplate } from '../../argo/types';
+import { EXECUTOR_PATCH } from '../../argo/pods/executorPatch';
 import { lintTemplate, type LintOptions } from './lintTemplate';
 
 const ROOT = join(__dirname, '../../../../../../..');

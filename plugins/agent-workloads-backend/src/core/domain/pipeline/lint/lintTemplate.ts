@@ -1,5 +1,5 @@
 import type { LintProblem } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { WorkflowTemplate } from '../../run/argo';
+import type { WorkflowTemplate } from '../../argo/types';
 import { checkPipelineMetadata } from '../preflightPipeline';
 import { walkPipeline } from '../walkPipeline';
 import { type TemplateLookup } from '../../argo/templates/resolveTemplate';

@@ -1,6 +1,6 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findReachable } from '../../findReachable';
-import { listTaskDependencies } from '../depends';
+import { listTaskDependencies } from '../../argo/templates/depends';
 import { listTemplateTasks } from '../../argo/templates/calls';
 import {
   readCheckedPatch,

@@ -13,7 +13,7 @@ import {
   type Pipeline,
   type PipelineTemplate,
 } from './shape';
-import { runsPod, type PipelineReader } from './TemplateTracer';
+import { runsPod, type PipelineReader } from './UngatedGroupReader';
 
 /** Keys whose value names a Secret, e.g. `secretKeyRef`, `secretRef`, `secret` and `passwordSecret`. */
 const SECRET_FIELD_PATTERN = /(secret(key)?(ref)?|^azureFile)$/iu;

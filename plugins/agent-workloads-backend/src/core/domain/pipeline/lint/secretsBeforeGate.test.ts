@@ -1,4 +1,4 @@
-import type { WorkflowTemplate } from '../../run/argo';
+import type { WorkflowTemplate } from '../../argo/types';
 import { findAddedSecret, type TemplateManifest } from './findAddedSecret';
 import { lintTemplate } from './lintTemplate';
 import { listSecretUses } from './listSecretUses';

@@ -15,7 +15,7 @@ import {
   type SecretReference,
 } from './secrets';
 import type { Pipeline } from './shape';
-import { runsPod, type PipelineReader } from './TemplateTracer';
+import { runsPod, type PipelineReader } from './UngatedGroupReader';
 import {
   walkUngatedSteps,
   type UngatedCall,

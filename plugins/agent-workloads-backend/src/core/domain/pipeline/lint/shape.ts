@@ -2,8 +2,8 @@ import { ARGO_API_VERSION } from '@agent-workloads/backstage-plugin-agent-worklo
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { canonicalJson } from '../../digest';
-import { EXECUTOR_PATCH } from '../../pods/executorPatch';
-import type { WorkflowTemplate } from '../../run/argo';
+import { EXECUTOR_PATCH } from '../../argo/pods/executorPatch';
+import type { WorkflowTemplate } from '../../argo/types';
 import { MAX_TASK_NAME_LENGTH } from '../plannedSteps';
 import { error, type LintFinding } from './finding';
 

@@ -1,4 +1,4 @@
-import { parseDepends } from '../depends';
+import { parseDepends } from '../../argo/templates/depends';
 import { isLoop, listTemplateTasks } from '../../argo/templates/calls';
 import { warning, type LintFinding } from './finding';
 import { mapUpstreamTasks, listIndexedTemplates } from './parts';

@@ -1,6 +1,6 @@
 import { listHooks, type IndexedTemplate } from './parts';
 import type { Pipeline, PipelineTemplate, TemplateCall } from './shape';
-import { TemplateTracer, type PipelineReader } from './TemplateTracer';
+import { TemplateTracer, type PipelineReader } from './UngatedGroupReader';
 
 /** A template that can run although nobody has approved anything. */
 export interface UngatedStep extends IndexedTemplate {

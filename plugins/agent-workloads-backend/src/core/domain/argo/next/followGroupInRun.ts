@@ -1,0 +1,168 @@
+import { findReachable } from '../../findReachable';
+import { listTaskDependencies } from '../templates/depends';
+import type { ArgoTask, ArgoTemplate } from '../types';
+import {
+  endsIn,
+  evaluateDepends,
+  type Phases,
+  type Truth,
+} from './evaluateConditions';
+import { fillIn, resolveCondition, type Variables } from './resolveCondition';
+import { hasResult, listPassingPhases } from './followGroupInTemplate';
+
+export interface GroupState {
+  /** How each item of the tasks that have started can end. */
+  started: ReadonlyMap<string, Phases[]>;
+  /** How the other tasks can end if they run. */
+  later: Phases;
+  variables: Variables;
+  /** Lists only the tasks that wait for this one. */
+  after?: string;
+}
+
+export interface GroupForecast {
+  /** The tasks that may still start, with the conditions that are open. */
+  tasks: Array<{ task: ArgoTask; when?: string; isReached: Truth }>;
+  /** How the whole group can end. */
+  phases: Phases;
+  /** Also has the status of each task. */
+  variables: Variables;
+}
+
+const FAILURES: Phases = ['Failed', 'Error'];
+const STATUS = /^(?:steps|tasks)\.([-\w]+)\.status$/;
+
+const isFailure = (phases?: Phases) => endsIn(phases, FAILURES) === true;
+const isLoop = (task: ArgoTask) =>
+  Boolean(task.withItems ?? task.withParam ?? task.withSequence);
+
+class Walk {
+  readonly tasks: GroupForecast['tasks'] = [];
+  readonly phases = new Map<string, Phases>();
+  readonly #state: GroupState;
+
+  constructor(state: GroupState) {
+    this.#state = state;
+  }
+
+  readonly variables: Variables = name =>
+    this.phases.get(STATUS.exec(name)?.[1] ?? '') ??
+    this.#state.variables(name);
+
+  reach(task: ArgoTask, isReached: Truth, isListed: boolean): void {
+    const phases = this.#resume(task) ?? this.#start(task, isReached, isListed);
+    this.phases.set(task.name, [...new Set(phases)]);
+  }
+
+  /** True if the task certainly fails, and has no `continueOn` for that. */
+  blocks(task: ArgoTask): boolean {
+    return (
+      endsIn(this.phases.get(task.name), listPassingPhases(task)) === false
+    );
+  }
+
+  #resume(task: ArgoTask): Phases | undefined {
+    const { started, later } = this.#state;
+    const items = started.get(task.name);
+    if (!items || !isLoop(task)) return items?.flat();
+    // More items can be queued.
+    return items.some(isFailure)
+      ? items.flat().filter(phase => FAILURES.includes(phase))
+      : [...items.flat(), ...later];
+  }
+
+  #start(task: ArgoTask, isReached: Truth, isListed: boolean): Phases {
+    if (isReached === false) return ['Omitted'];
+    const when = String(task.when ?? '') || 'true';
+    // A daemon is still running when the steps after it start.
+    const { text, holds } = resolveCondition(
+      when,
+      when.includes('Running') ? this.#state.variables : this.variables,
+    );
+    if (isListed && holds !== false)
+      this.tasks.push({ task, isReached, when: holds ? undefined : text });
+    return [
+      ...(isReached ? [] : ['Omitted']),
+      ...(holds ? [] : ['Skipped']),
+      ...(holds === false ? [] : this.#state.later),
+      // An empty loop is skipped, and one whose items are all skipped succeeds.
+      ...(isLoop(task) ? ['Skipped', 'Succeeded'] : []),
+    ];
+  }
+}
+
+/** Works out what may still run in a `steps` or `dag` template, given what has happened in it so far. */
+export function forecastGroup(
+  group: ArgoTemplate,
+  state: GroupState,
+): GroupForecast {
+  const walk = new Walk(state);
+  const failure = group.dag
+    ? walkDag(group.dag, walk, state.after)
+    : walkSteps(group.steps ?? [], walk, state.after);
+  const { tasks, variables } = walk;
+  return { tasks, variables, phases: failure ?? state.later };
+}
+
+/** Returns how the group fails, if it certainly does. */
+function walkSteps(
+  rows: readonly ArgoTask[][],
+  walk: Walk,
+  after: string | undefined,
+): Phases | undefined {
+  const current = rows.findIndex(row => row.some(({ name }) => name === after));
+  for (const [index, row] of rows.entries()) {
+    row.forEach(step => walk.reach(step, true, index > current));
+    if (index >= current && row.some(step => walk.blocks(step)))
+      return ['Failed'];
+  }
+  return undefined;
+}
+
+/** Returns how the group fails, if it certainly does. A DAG's `failFast` never keeps a task from starting. */
+function walkDag(
+  { tasks, target }: { tasks: readonly ArgoTask[]; target?: string },
+  walk: Walk,
+  after: string | undefined,
+): Phases | undefined {
+  const byName = new Map(tasks.map(task => [task.name, task]));
+  const names = new Set(byName.keys());
+  const listBefore = (name: string) =>
+    listTaskDependencies(byName.get(name) ?? {}, names);
+  const inner = new Set([...names].flatMap(listBefore));
+  const named = fillIn(target ?? '', walk.variables);
+  const isOpen = named.includes('{{');
+  const targets =
+    named && !isOpen
+      ? named.split(' ')
+      : [...names].filter(name => !inner.has(name));
+
+  const pending = findReachable(targets, listBefore);
+  const following = new Set([after]);
+  const failing = new Set<string>();
+  const visit = (name: string): void => {
+    const task = byName.get(name);
+    if (!task || !pending.delete(name)) return;
+    const before = listBefore(name);
+    before.forEach(visit);
+    if (!after || before.some(each => following.has(each))) following.add(name);
+    const isReached =
+      before.length === 0 ||
+      evaluateDepends(task.depends || before.join('&&'), (other, result) =>
+        hasResult(byName.get(other), walk.phases.get(other), result),
+      );
+    walk.reach(task, isReached, following.has(name));
+    // Argo judges a DAG by its targets, and a task that doesn't run takes the phase of those before it.
+    const phases = walk.phases.get(name);
+    const inherits =
+      !phases?.includes('Succeeded') && before.some(each => failing.has(each));
+    if (inherits || isFailure(phases)) failing.add(name);
+  };
+  names.forEach(visit);
+
+  const mustFail =
+    !isOpen &&
+    targets.some(name => failing.has(name) && !byName.get(name)?.continueOn);
+  const possible = new Set([...walk.phases.values()].flat());
+  return mustFail ? FAILURES.filter(phase => possible.has(phase)) : undefined;
+}

@@ -1,0 +1,159 @@
+import type { BlockedStep } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { truncate } from '../../text';
+import { EXECUTOR_PATCH } from './executorPatch';
+import { findImageProblem } from './findImageProblem';
+import { findSchedulingProblem } from './findSchedulingProblem';
+
+const MAX_LENGTH = 400;
+
+/** Normal reasons for a pod to wait. Argo creates only so many pods in a second. */
+const NORMAL_WAIT_PATTERN =
+  /^(ContainerCreating|PodInitializing|resource creation rate-limit reached)?$/;
+
+/** A text of Kubernetes or Argo, and what it means. `$1` is the first group of the pattern. */
+type Rule = readonly [pattern: RegExp, message: string, suggestion: string];
+
+const RULES: readonly Rule[] = [
+  [
+    /exceeded quota: ([^,]+), requested: (.+?), used: .+?, limited: (.+)/,
+    'The quota $1 has no room: the pod asks for $2, and the quota allows $3 in total',
+    'Wait until other pods have ended. If it never fits, let the pod ask for less, or raise the quota',
+  ],
+  [
+    /failed quota: ([^:]+): must specify (.+)/,
+    'The quota $1 accepts only pods that specify $2',
+    'Add these resources to the template of the pod',
+  ],
+  [
+    /forbidden: \[?((?:maximum|minimum) \S+ usage per \w+ is [^,]+), but (?:(?:limit|request) is )?([^,.\]]+)/,
+    'The namespace limits its pods: $1, and this pod has $2',
+    'Change the resources of the pod, or the LimitRange of the namespace',
+  ],
+  [
+    /error looking up service account [^/\s]+\/([^:\s]+)/,
+    'The ServiceAccount $1 does not exist',
+    'Create it in the namespace, or correct its name',
+  ],
+  [
+    /no PriorityClass with name (\S+) was found/,
+    'The PriorityClass $1 does not exist',
+    'Create it, or correct its name',
+  ],
+  [
+    // If the step's own containers are refused too, the next rule shows all reasons.
+    /violates PodSecurity "[^"]+": .*\(containers "init", "wait" must set securityContext\.(?:allowPrivilegeEscalation|capabilities)/,
+    "Pod Security refuses Argo's containers init and wait",
+    `Apply “Change this environment” or “Change this pipeline” once. In a hand-written pipeline, give each container or script step podSpecPatch: '${JSON.stringify(
+      EXECUTOR_PATCH,
+    )}'`,
+  ],
+  [
+    /violates PodSecurity "([^"]+)": (.+)/,
+    'The namespace does not accept the pod, because of its Pod Security level $1: $2',
+    'Correct the security context in the template of the pod',
+  ],
+  [
+    /ValidatingAdmissionPolicy '([^']+)'.*? denied request: (.+)/,
+    'The admission policy $1 refuses the pod: $2',
+    'Change the pod as the policy says, or ask a cluster administrator',
+  ],
+  [
+    /admission webhook "([^"]+)" denied the request:? ?(.*)/s,
+    'The admission webhook $1 refuses the pod: $2',
+    'Change the pod as the webhook says, or ask a cluster administrator',
+  ],
+  [
+    /secrets? "([^"]+)" not found/i,
+    'The Secret $1 does not exist',
+    'Create it in the namespace, or correct its name',
+  ],
+  [
+    /configmaps? "([^"]+)" not found/i,
+    'The ConfigMap $1 does not exist',
+    'Create it in the namespace, or correct its name',
+  ],
+  [
+    /couldn't find key (\S+) in (Secret|ConfigMap) [^/\s]+\/(\S+)/,
+    'The $2 $3 has no key $1',
+    'Add the key, or correct its name',
+  ],
+  [
+    /references non-existent (?:secret|config) key: (\S+)/,
+    'A Secret or ConfigMap has no key $1, which a volume needs',
+    'Add the key, or correct its name',
+  ],
+  [
+    /runAsNonRoot and image (?:will run as root|has non-numeric user)/,
+    'The image may run as root, and the pod may not',
+    'Set runAsUser in the security context, or a numeric user in the image',
+  ],
+  [
+    /Multi-Attach error for volume ?"([^"]+)"/,
+    'The volume $1 is in use on another node',
+    'Wait until the other pod has ended, or use a volume that several nodes can mount',
+  ],
+  [
+    /(?:MountVolume|MapVolume|AttachVolume)\S* failed for volume "([^"]+)" ?: (.+)/s,
+    'The node can’t mount the volume $1: $2',
+    'Check the volume and its storage class',
+  ],
+  [
+    /Unable to attach or mount volumes: unmounted volumes=\[([^\]]+)\]/,
+    'The node can’t mount these volumes: $1',
+    'Check that their claims, Secrets and ConfigMaps exist',
+  ],
+  [
+    /^FailedCreatePodSandBox: (.+)/s,
+    'The node can’t create the pod: $1',
+    'Ask a cluster administrator to check the node and its network',
+  ],
+  [
+    /pods? "[^"]+" is (?:forbidden|invalid): (.+)/is,
+    'The cluster does not accept the pod: $1',
+    'Change the pod, or ask a cluster administrator',
+  ],
+];
+
+/**
+ * Explains why a pod can't start. `text` is a Kubernetes reason and message, joined by a colon, or
+ * the message on a step's Argo node. The result is stable while Kubernetes retries. Undefined if
+ * the pod is waiting normally.
+ */
+export function findPodStartProblem(text: string): BlockedStep | undefined {
+  if (NORMAL_WAIT_PATTERN.test(text)) return undefined;
+  return findKnownPodProblem(text) ?? { message: truncateMessage(text) };
+}
+
+/** Like {@link findPodStartProblem}, but undefined if the text is not recognized. */
+export function findKnownPodProblem(text: string): BlockedStep | undefined {
+  const found =
+    findImageProblem(text) ??
+    findSchedulingProblem(text) ??
+    matchProblemRule(text);
+  return found && { ...found, message: truncateMessage(found.message) };
+}
+
+/** Without a full stop, because other texts may contain it. */
+function truncateMessage(message: string): string {
+  return truncate(message.replace(/\.$/, ''), MAX_LENGTH);
+}
+
+function matchProblemRule(text: string): BlockedStep | undefined {
+  for (const [pattern, message, suggestion] of RULES) {
+    const groups = pattern.exec(text);
+    if (groups)
+      return {
+        message: message.replace(/\$(\d)/g, (_, n) => groups[n]?.trim() ?? ''),
+        suggestion,
+      };
+  }
+  return undefined;
+}
+
+/** The problem, and what to do, in one text. */
+export function formatBlockedStep({
+  message,
+  suggestion,
+}: BlockedStep): string {
+  return suggestion ? `${message}. ${suggestion}` : message;
+}

@@ -1,0 +1,130 @@
+import type { GateTerms } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  listCallsWithGate,
+  listTemplateCalls,
+} from '../../pipeline/connected/listTemplateCalls';
+import type { TemplateLookup } from '../../argo/templates/resolveTemplate';
+import type { WorkflowTemplate } from '../../argo/types';
+import { isRecord } from '../../isRecord';
+import type {
+  ApprovalRule,
+  Connection,
+} from '../../pipeline/connected/Connection';
+import { type GateSite, listCallNames } from '../../run/GateSite';
+import { findMatchingPattern } from './matchApprovalRules';
+
+/** What a template says about all its gates together. Only a run shows which value reaches which gate. */
+export interface GateOutline extends Pick<GateSite, 'templates' | 'steps'> {
+  parameters: string[];
+  values: string[];
+}
+
+/** Undefined if the template has no gate, or is malformed. */
+export function outlineGates(
+  connection: Connection,
+  template: WorkflowTemplate,
+  lookup: TemplateLookup,
+): GateOutline | undefined {
+  try {
+    const calls = listCallsWithGate(
+      listTemplateCalls(connection, template, lookup),
+    );
+    if (calls.length === 0) return undefined;
+    const tasks = calls.map(({ task }) => task);
+    const declared = [
+      template.spec.arguments,
+      ...calls.map(({ callee }) => callee?.inputs),
+    ].flatMap(each => each?.parameters ?? []);
+    const passed = tasks.flatMap(task => task.arguments?.parameters ?? []);
+    const values: unknown[] = [
+      ...[...declared, ...passed].map(each => [each.value, each.default]),
+      ...declared.map(each => each.enum),
+      ...tasks.map(task => task.withItems),
+    ].flat();
+    return {
+      ...listCallNames(template.metadata.name, tasks),
+      parameters: declared.map(({ name }) => name),
+      values: values
+        .flatMap(value =>
+          isRecord(value) ? Object.values(value) : value ?? [],
+        )
+        .map(String),
+    };
+  } catch {
+    // Argo's minimal CRDs accept fields of any type.
+    return undefined;
+  }
+}
+
+/** The rules that may apply to a template's runs, each with its condition as the reason. They are only for display. */
+export function previewApprovalRules(
+  connection: Connection,
+  template: WorkflowTemplate,
+  lookup: TemplateLookup,
+): Pick<GateTerms, 'rules'> {
+  if (connection.approvalRules.length === 0) return {};
+  const outline = outlineGates(connection, template, lookup);
+  const rules = connection.approvalRules
+    .filter(({ match }) => outline && matchesNames(match, outline))
+    .map(({ match, ...rule }) => {
+      const isKnown = Object.keys(match.parameters).every(name =>
+        outline?.parameters.includes(name),
+      );
+      const reason = `${describeMatch(match)}${
+        isKnown ? '' : ' or is missing'
+      }`;
+      return { ...rule, reason };
+    });
+  return rules.length > 0 ? { rules } : {};
+}
+
+/** Says why a rule is probably misspelled. */
+export function describeUnmatchedRule(
+  { match }: ApprovalRule,
+  outlines: readonly GateOutline[],
+): string | undefined {
+  const selected = outlines.filter(outline => matchesNames(match, outline));
+  const conditions = Object.entries(match.parameters);
+  const [missing] =
+    conditions.find(([name]) =>
+      selected.every(({ parameters }) => !parameters.includes(name)),
+    ) ?? [];
+  if (missing && selected.length > 0)
+    return `None of its gates has a parameter ${missing}, so it applies whatever their values are`;
+  const isMatched = selected.some(({ parameters, values }) =>
+    conditions.every(
+      ([name, patterns]) =>
+        parameters.includes(name) && findMatchingPattern(patterns, values),
+    ),
+  );
+  return isMatched
+    ? undefined
+    : `No template or recent run has a gate where ${describeMatch(match)}`;
+}
+
+function matchesNames(
+  { template = ['*'], step = ['*'] }: ApprovalRule['match'],
+  { templates, steps }: GateOutline,
+): boolean {
+  return Boolean(
+    findMatchingPattern(template, templates) &&
+      findMatchingPattern(step, steps),
+  );
+}
+
+function describeMatch({
+  template,
+  step,
+  parameters,
+}: ApprovalRule['match']): string {
+  const conditions = {
+    'the template': template,
+    'the step': step,
+    ...parameters,
+  };
+  return Object.entries(conditions)
+    .flatMap(([name, patterns]) =>
+      patterns ? `${name} is ${patterns.join(' or ')}` : [],
+    )
+    .join(' and ');
+}

@@ -1,0 +1,66 @@
+import { aWorkflow } from '../../../testUtils';
+import type { ArgoNode } from '../argo/types';
+import { readGateSite } from './GateSite';
+
+it('names the steps around a gate in a loop, and a template that was chosen at run time', () => {
+  const workflow = aWorkflow('waiting');
+  const templateRef = { name: '{{item}}', template: 'stage' };
+  workflow.spec = {
+    templates: [{ name: 'main', steps: [[{ name: 'each', templateRef }]] }],
+  };
+  workflow.status = {
+    storedTemplates: {
+      'namespaced/release/stage': {
+        name: 'stage',
+        dag: { tasks: [{ name: 'approve', template: 'wait' }] },
+      },
+    },
+  };
+  const node = (id: string, path: string, fields: object): ArgoNode => ({
+    id,
+    name: workflow.metadata.name + path,
+    displayName: id,
+    type: 'Steps',
+    phase: 'Running',
+    ...fields,
+  });
+  const nodes = {
+    root: node('root', '', { templateName: 'main' }),
+    group: node('group', '[0].each(0:release)', {
+      boundaryID: 'root',
+      templateRef: { ...templateRef, name: 'release' },
+    }),
+    gate: node('gate', '[0].each(0:release).approve(0)', {
+      boundaryID: 'group',
+    }),
+  };
+  const items = [{ name: 'env', value: 'production' }];
+  const trace = {
+    nodes: { pick: { id: 'pick', children: ['gate'] } },
+    steps: [
+      {
+        ...node('pick', '.pick', {}),
+        inputs: undefined,
+        outputs: { digest: '', items },
+      },
+    ],
+    unreadArtifacts: [],
+  };
+  const { templates, steps, ...rest } = readGateSite(
+    workflow,
+    nodes,
+    'gate',
+    trace,
+  );
+  expect(templates).toContain('release');
+  expect(new Set(steps)).toEqual(
+    new Set(['approve', 'wait', 'each', 'stage', 'main']),
+  );
+  expect(rest).toEqual({
+    questions: [],
+    hasTemplate: false,
+    isComplete: true,
+    startsInside: false,
+    earlierOutputs: items,
+  });
+});

@@ -1,0 +1,62 @@
+import { aTemplate, aWorkflow } from '../../../testUtils';
+import { hasPipelineChanged } from './hasPipelineChanged';
+import {
+  computeSharedFieldsDigest,
+  SHARED_FIELDS_ANNOTATION,
+} from '../pipeline/sharedFields';
+
+it.each([
+  ['an image', '{{workflow.parameters.agent_image}}', 'agent:2', true],
+  ['a removed field', ',"retryStrategy":{"limit":"2"}', '', true],
+  ['a fixed parameter', '"runs"', '"other"', true],
+  ['a field of the run', '"entrypoint"', '"onExit":"dom","entrypoint"', true],
+  ['a default that users can set', '"60"', '"5"', false],
+  [
+    'a step’s title',
+    '"suspend":{}',
+    '"suspend":{},"annotations":{"agent-workloads.io/title":"Review"}',
+    false,
+  ],
+  [
+    'what Argo stores differently',
+    '"limit":"2"}',
+    '"limit":2},"daemon":false',
+    false,
+  ],
+])('judges a change of %s', (_, before, after, expected) => {
+  const pipeline = JSON.parse(
+    JSON.stringify(aTemplate()).replace(before, after),
+  );
+  expect(pipeline).not.toEqual(aTemplate());
+  expect(hasPipelineChanged(aWorkflow('waiting'), () => pipeline)).toBe(
+    expected,
+  );
+});
+
+it.each([
+  ['agent:1', false],
+  ['agent:2', true],
+])('compares %s in a referenced template', (image, expected) => {
+  const step = { name: 'act', container: { image: 'agent:1' } };
+  const storedTemplates = { 'namespaced/library/act': step };
+  const run = aWorkflow('waiting', { status: { storedTemplates } });
+  const library = aTemplate({
+    spec: { templates: [{ ...step, container: { image } }] },
+  });
+  expect(
+    hasPipelineChanged(run, name =>
+      name === 'library' ? library : aTemplate(),
+    ),
+  ).toBe(expected);
+});
+
+it.each([
+  [{ onExit: 'dom' }, true],
+  [{}, false],
+])('notices the removal of %j', (spec, expected) => {
+  const annotations = {
+    [SHARED_FIELDS_ANNOTATION]: computeSharedFieldsDigest(aTemplate({ spec })),
+  };
+  const run = aWorkflow('waiting', { metadata: { annotations } });
+  expect(hasPipelineChanged(run, () => aTemplate())).toBe(expected);
+});

@@ -1,0 +1,126 @@
+import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ArgoWorkflowSpec, Workflow } from '../argo/types';
+import { computeDigest } from '../digest';
+import { isRecord } from '../isRecord';
+import { omitStepTitle } from '../pipeline/stepTitle';
+import type { RunKind } from './runKind';
+
+/** A digest takes milliseconds for a large pipeline. Objects in the caches never change. */
+const digestCache = new WeakMap<object, string>();
+const connectedDigestCache = new WeakMap<object, string>();
+
+/**
+ * Digest of everything that decides which steps a run executes: the pipeline that Argo stored at the start, and the
+ * run's own spec with its arguments, which Argo may merge into it again.
+ */
+export function computePipelineDigest(
+  workflow: Workflow,
+  kind: RunKind,
+): string {
+  if (!kind.hasFixedSteps) return computeConnectedDigest(workflow);
+  const cached = digestCache.get(workflow);
+  if (cached !== undefined) return cached;
+  // Argo writes the whole Workflow at each change, and its versions differ in the fields that they write as `null`.
+  const digest = computeDigest(withoutNulls(getDigestInput(workflow)));
+  digestCache.set(workflow, digest);
+  return digest;
+}
+
+/** True if the run still executes the steps that it had when a gate opened. */
+export function hasSameSteps(
+  workflow: Workflow,
+  gate: Pick<WorkloadGate, 'pipelineDigest'>,
+  kind: RunKind,
+): boolean {
+  if (gate.pipelineDigest === computePipelineDigest(workflow, kind))
+    return true;
+  // Gates of older versions counted each `null`. Argo 4.0 wrote one into each claim, and Argo 4.1 does not.
+  const steps = getDigestInput(workflow);
+  return [steps, addLegacyClaimTimestamps(withoutNulls(steps))].some(
+    variant => computeDigest(variant) === gate.pipelineDigest,
+  );
+}
+
+/** Argo stores a template that is chosen at run time only when a step reaches it. That must not disturb an open gate. */
+function computeConnectedDigest(workflow: Workflow): string {
+  const { spec, stored } = getDigestInput(workflow);
+  const digest =
+    connectedDigestCache.get(workflow) ??
+    computeDigest(withoutNulls({ spec, stored }));
+  connectedDigestCache.set(workflow, digest);
+  return digest;
+}
+
+function getDigestInput({
+  spec,
+  status,
+}: Workflow): Record<'spec' | 'stored' | 'templates', object> {
+  return {
+    spec: omitControlFields(omitTitles(spec)),
+    stored: omitControlFields(
+      omitTitles(status?.storedWorkflowTemplateSpec ?? {}),
+    ),
+    templates: Object.fromEntries(
+      Object.entries(status?.storedTemplates ?? {}).map(([key, template]) => [
+        key,
+        omitStepTitle(template),
+      ]),
+    ),
+  };
+}
+
+/** A title changes no step, so a pipeline that gains one still counts as approved before. */
+function omitTitles(spec: ArgoWorkflowSpec): ArgoWorkflowSpec {
+  return Array.isArray(spec.templates)
+    ? { ...spec, templates: spec.templates.map(omitStepTitle) }
+    : spec;
+}
+
+/** Removes the fields that pause and stop runs. Argo copies them, but they change no step. */
+function omitControlFields({
+  suspend: _suspend,
+  shutdown: _shutdown,
+  ...rest
+}: ArgoWorkflowSpec) {
+  return rest;
+}
+
+/** Without fields that are `null`, and without the metadata of a claim that had nothing else. */
+function withoutNulls(object: unknown): unknown {
+  if (Array.isArray(object)) return object.map(withoutNulls);
+  if (!isRecord(object)) return object;
+  const fields = Object.entries(object)
+    .filter(([, field]) => field !== null)
+    .map(([name, field]) => [name, withoutNulls(field)] as const);
+  return Object.fromEntries(
+    fields.filter(
+      ([name, field]) =>
+        name !== 'metadata' || Object.keys(Object(field)).length,
+    ),
+  );
+}
+
+/** Adds `creationTimestamp: null` to each claim, as Argo 4.0 did. */
+function addLegacyClaimTimestamps(object: unknown): unknown {
+  if (Array.isArray(object)) return object.map(addLegacyClaimTimestamps);
+  if (!isRecord(object)) return object;
+  return Object.fromEntries(
+    Object.entries(object).map(([name, field]) => {
+      const claims = addLegacyClaimTimestamps(field);
+      if (name === 'volumeClaimTemplates' && Array.isArray(claims))
+        return [name, claims.map(addNullCreationTimestamp)];
+      return [
+        name,
+        name === 'volumeClaimTemplate'
+          ? addNullCreationTimestamp(claims)
+          : claims,
+      ];
+    }),
+  );
+}
+
+function addNullCreationTimestamp(claim: unknown): unknown {
+  if (!isRecord(claim)) return claim;
+  const metadata = { ...Object(claim.metadata), creationTimestamp: null };
+  return { ...claim, metadata };
+}

@@ -1,0 +1,118 @@
+import type { ArgoHook, ArgoNode, Workflow } from '../../argo/types';
+import { getEffectiveSpec } from '../../argo/effectiveSpec';
+import { listGateScopes } from '../../argo/nodes/listScopes';
+import { type Call, locateNode } from '../../argo/nodes/locateNode';
+import { fillIn, type Variables } from '../../argo/next/resolveCondition';
+
+/** False for a secret. */
+export type MayShow = (name: string, value: string) => boolean;
+
+/** A group around a gate, as it is now. */
+export interface Level extends Call {
+  /** The node of the call, which is the gate or contains it. */
+  nodeName: string;
+  /** The nodes of the group's other tasks and items. */
+  siblings: Array<{ task: string; node: ArgoNode }>;
+  variables: Variables;
+}
+
+export interface GateSurroundings {
+  /** Innermost first. Undefined if the gate can't be found in the templates. */
+  levels: Level[] | undefined;
+  globals: Variables;
+  readHookInputs(hook: ArgoHook, caller: Variables): Variables;
+}
+
+type Values = ReadonlyArray<{ name: string; value?: string }>;
+
+const MAX_VALUE_LENGTH = 200;
+/** Matches a task and a loop's item, but no try or hook. */
+const TASK_SUFFIX = /^(?:\[\d+\])?\.([-\w]+)(?:\(\d+:[^()]*\))?$/;
+
+/** The groups around a gate, and the values that their conditions can use. */
+export function readGateSurroundings(
+  workflow: Workflow,
+  nodes: Readonly<Record<string, ArgoNode>>,
+  gate: ArgoNode,
+  mayShow: MayShow,
+): GateSurroundings {
+  const toVariables = (
+    byPrefix: Array<[string, Values?]>,
+    outer?: Variables,
+  ): Variables => {
+    const known = new Map<string, Values[number]>(
+      byPrefix.flatMap(([prefix, values = []]) =>
+        values.map(each => [`${prefix}.${each.name}`, each] as const),
+      ),
+    );
+    // A secret counts as unknown, because the result of a comparison would reveal it too.
+    return variable => {
+      const { name = '', value } = known.get(variable) ?? {};
+      if (typeof value !== 'string') return outer?.(variable);
+      const isPlain = value.length <= MAX_VALUE_LENGTH && !value.includes('{{');
+      return isPlain && mayShow(name, value) ? [value] : undefined;
+    };
+  };
+  const { name, namespace } = workflow.metadata;
+  const scopes = listGateScopes(workflow, nodes, gate);
+  const globals = toVariables([
+    ['workflow.parameters', scopes.at(-1)?.values],
+    [
+      'workflow',
+      toValues({ name, namespace, status: getFinalPhase(nodes[name]) }),
+    ],
+  ]);
+  let inner = gate;
+  const levels = locateNode(workflow, nodes, gate).calls?.map((call, index) => {
+    const nodeName = inner.name.replace(/\(\d+\)$/, '');
+    const parent = nodes[inner.boundaryID ?? ''] ?? inner;
+    inner = parent;
+    const siblings = Object.values(nodes).flatMap(node => {
+      if (node.boundaryID !== parent.id || node.type === 'TaskGroup') return [];
+      const [, task] =
+        TASK_SUFFIX.exec(node.name.slice(parent.name.length)) ?? [];
+      return task && node.name !== nodeName ? [{ task, node }] : [];
+    });
+    const outputs = siblings.flatMap(
+      ({ task, node }): Array<[string, Values?]> => {
+        if (!getFinalPhase(node) || node.name.endsWith(')')) return [];
+        const step = `${call.group.dag ? 'tasks' : 'steps'}.${task}`;
+        const { parameters, result, exitCode } = node.outputs ?? {};
+        return [
+          [step, toValues({ exitCode })],
+          [`${step}.outputs`, toValues({ result })],
+          [`${step}.outputs.parameters`, parameters ?? []],
+        ];
+      },
+    );
+    const variables = toVariables(
+      [['inputs.parameters', scopes[index + 1]?.values], ...outputs],
+      globals,
+    );
+    return { ...call, nodeName, siblings, variables };
+  });
+  const readHookInputs = ({ arguments: own }: ArgoHook, caller: Variables) => {
+    // An exit hook without arguments gets those of the run.
+    const passed =
+      own?.parameters || own?.artifacts
+        ? own
+        : getEffectiveSpec(workflow).arguments;
+    const inputs = passed?.parameters?.flatMap(each =>
+      each.value === undefined || each.valueFrom
+        ? []
+        : { name: each.name, value: fillIn(String(each.value), caller) },
+    );
+    return toVariables([['inputs.parameters', inputs]]);
+  };
+  return { levels, globals, readHookInputs };
+}
+
+/** Undefined until the node has ended. */
+export function getFinalPhase(node: ArgoNode | undefined): string | undefined {
+  const phase = node?.phase;
+  return phase === 'Pending' || phase === 'Running' ? undefined : phase;
+}
+
+function toValues(values: Record<string, string | undefined>): Values {
+  return Object.entries(values).map(([name, value]) => ({ name, value }));
+}

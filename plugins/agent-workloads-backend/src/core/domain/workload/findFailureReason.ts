@@ -1,0 +1,130 @@
+import type {
+  Phase,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findProposalError, INVALID_PROPOSAL } from './gates/invalidProposal';
+import { describeGateEnd } from '../gate/resolution';
+import type { ObservedWorkload } from './observed';
+import type { Problem } from '../pipeline/problem';
+import { REQUEST_LOST_MESSAGE } from '../gate/restore/lostActions';
+import { describeEndingSteps } from '../run/describeStepFailures';
+import { findRetryProblem } from '../run/findRetryProblem';
+import { hasExceededTimeout } from '../run/runTime';
+import { describeEmergencyStop } from './stop';
+import { listGatesWithChangedSteps } from '../gate/gateStates';
+import { formatStepNames } from '../formatStepNames';
+import { listFailuresAfterDecision } from '../run/listFailuresAfterDecision';
+import { wasStoppedOutside } from './phase';
+
+/** Returns why the run failed. Undefined if it did not. */
+export function findFailureReason(
+  observed: ObservedWorkload,
+  { phase, gates }: { phase: Phase; gates: readonly WorkloadGate[] },
+): Problem | undefined {
+  if (phase !== 'Failed') return undefined;
+  const problem = (code: string, message: string): Problem => ({
+    code,
+    field: '',
+    message,
+  });
+  if (observed.stage === 'lost')
+    return problem(
+      'WorkflowLost',
+      observed.lostReason ??
+        `The Workflow ${
+          observed.workload.status?.argoWorkflow?.name ?? ''
+        } was deleted during the run. It won't be restarted. Check what the run has done, and run the workload again`,
+    );
+  if (observed.workload.metadata.deletionTimestamp && !observed.run?.ended)
+    return problem(
+      'Deleted',
+      observed.removedBy
+        ? `${observed.removedBy} removed the environment during the run`
+        : 'Somebody deleted the workload during the run',
+    );
+  const proposalError = findProposalError(observed);
+  if (proposalError) return problem(INVALID_PROPOSAL, proposalError);
+  const refused = gates.find(
+    ({ state }) => state === 'Rejected' || state === 'TimedOut',
+  );
+  if (refused)
+    return problem(
+      refused.state === 'Rejected' ? 'GateRejected' : 'GateTimedOut',
+      describeGateEnd(refused),
+    );
+  if (observed.isRequestLost)
+    return problem('RequestLost', REQUEST_LOST_MESSAGE);
+  const { kind } = observed;
+  if (kind.allowsArgoCommands && wasStoppedOutside(observed))
+    return problem('Stopped', 'The run was stopped outside Backstage');
+  const [replaced] = listGatesWithChangedSteps(observed);
+  if (replaced && kind.hasFixedSteps)
+    return problem(
+      'PipelineChanged',
+      `The run was stopped because its steps changed after the approval at the gate ${replaced.name}`,
+    );
+  const changed = gates.find(
+    ({ state, evidenceChanged }) => state === 'Approved' && evidenceChanged,
+  );
+  if (changed)
+    return problem(
+      'EvidenceChanged',
+      `The run was stopped because its evidence changed after the approval at the gate ${changed.name}`,
+    );
+  const retryProblem =
+    observed.kind.enforcesLimits && observed.run?.shutdown && !observed.stop
+      ? findRetryProblem(observed.run)
+      : undefined;
+  if (retryProblem) return retryProblem;
+  const emergency = describeEmergencyStop(observed.stop, observed.stops);
+  if (observed.run?.shutdown && emergency) return problem('Stopped', emergency);
+  const limit = observed.spec.timeouts.execution;
+  if (observed.run?.shutdown && observed.stop)
+    return problem(
+      'Stopped',
+      observed.stop.by
+        ? `${
+            observed.run.shutdown === 'Terminate' ? 'Terminated' : 'Stopped'
+          } by ${observed.stop.by}`
+        : `The run stopped, because spec.shutdown is ${observed.run.shutdown}`,
+    );
+  if (
+    kind.enforcesLimits &&
+    observed.run &&
+    hasExceededTimeout(observed.run, limit, observed.now)
+  )
+    return problem(
+      'ExecutionTimeout',
+      `The run was stopped because its steps took longer than ${limit} s`,
+    );
+  return problem('RunFailed', describeRunFailure(observed));
+}
+
+function describeRunFailure({ run, kind, attempt }: ObservedWorkload): string {
+  if (!run) return 'The run failed';
+  const step = run.graph.find(({ id }) => id === run.endedBy[0]);
+  if (!kind.isLaunched && attempt > 1 && step?.suspend?.isGate)
+    return `The gate ${step.displayName} has failed, and a plain retry doesn't open it again. Run argo retry with --restart-successful --node-field-selector id=${step.id}`;
+  return (
+    describeEndingSteps(run) ??
+    run.message ??
+    (run.shutdown ? 'The run was stopped in Argo' : 'The run failed')
+  );
+}
+
+/** The failures that a rejection, a successful rollback or another waiting gate would hide from the run's message. */
+export function describeLaterFailures(
+  { run, kind }: ObservedWorkload,
+  gates: readonly WorkloadGate[],
+  failure: Problem | undefined,
+): string | undefined {
+  if (!run || !kind.allowsRollback) return undefined;
+  const steps = listFailuresAfterDecision(run.graph, gates);
+  const named = new Set(failure?.code === 'RunFailed' ? run.endedBy : []);
+  const hidden = steps.find(({ id }) => !named.has(id));
+  if (!hidden) return undefined;
+  const names = formatStepNames(steps.map(({ displayName }) => displayName));
+  return `After the decision, ${names} failed. Step ${hidden.displayName}: ${
+    hidden.message ?? hidden.phase
+  }`;
+}

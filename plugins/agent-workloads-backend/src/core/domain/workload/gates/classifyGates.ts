@@ -1,0 +1,97 @@
+import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Run } from '../../run/readWorkflow';
+import type { WorkloadSeals, VerifiedGate } from '../seals/WorkloadSeals';
+import type { ObservedGate } from '../../gate/gateStates';
+import type { ArgoNode } from '../../argo/types';
+import type { NodeResolution } from '../../gate/resolution';
+import { pickRevisedFields } from '../../gate/revision';
+
+interface Options {
+  /** Gate records of the workload, from all attempts. */
+  records: readonly WorkloadGate[];
+  run: Run | undefined;
+  attempt: number;
+  seals: WorkloadSeals;
+}
+
+/** Joins the nodes and the records of the attempt's gates, checks their seals, and decides their states. */
+export function classifyGates(options: Options): ObservedGate[] {
+  const { run, attempt } = options;
+  const records = options.records.filter(gate => gate.attempt === attempt);
+  const nodes = run?.gates ?? [];
+  const belongsTo = (record: WorkloadGate, node: ArgoNode) =>
+    record.nodeId === node.id && record.workflowUid === run?.uid;
+  return [
+    ...nodes.map((node): ObservedGate => {
+      const record = records.find(one => belongsTo(one, node));
+      if (record) return classifyRecordedGate(options, record, node);
+      const nodeResolution = readNodeResolution(options, node);
+      return {
+        state: 'opening',
+        nodeId: node.id,
+        node,
+        nodeResolution,
+        tampered: [],
+      };
+    }),
+    ...records
+      .filter(record => !nodes.some(node => belongsTo(record, node)))
+      .map(record => classifyRecordedGate(options, record, undefined)),
+  ];
+}
+
+function classifyRecordedGate(
+  options: Options,
+  stored: WorkloadGate,
+  node: ArgoNode | undefined,
+): ObservedGate {
+  const { run, seals } = options;
+  const verified = seals.readGate(stored);
+  const { record, trusted, decisions, resolution } = verified;
+  const gate = {
+    nodeId: record.nodeId,
+    record,
+    ...(record.revision && { frozen: pickRevisedFields(stored) }),
+    decisions,
+    nodeResolution: node && readNodeResolution(options, node),
+    pipelineChanged: trusted && run !== undefined && !run.hasSameSteps(record),
+    tampered: listInvalidSeals(
+      node?.displayName ?? record.name,
+      stored,
+      verified,
+    ),
+  };
+  if (!trusted) return { ...gate, state: 'forged', node, resolution };
+  if (!node) return { ...gate, state: 'missing', resolution };
+  if (node.phase !== 'Running')
+    return { ...gate, state: 'ended', node, resolution };
+  const open = { ...gate, node, actionRecords: [], otherGates: [] };
+  if (!resolution) return { ...open, state: 'waiting' };
+  return resolution.state === 'Approved' && record.state === 'Approved'
+    ? { ...open, state: 'executing', resolution }
+    : { ...open, state: 'resolving', resolution };
+}
+
+function readNodeResolution(
+  { run, attempt, seals }: Options,
+  node: ArgoNode,
+): NodeResolution | undefined {
+  const key = { workflowUid: run?.uid ?? '', nodeId: node.id, attempt };
+  return seals.readNodeMessage(key, node.message);
+}
+
+function listInvalidSeals(
+  name: string,
+  stored: WorkloadGate,
+  { record, trusted, decisions }: VerifiedGate,
+): string[] {
+  const forged = (record.decisions ?? []).filter(
+    decision => !decisions.includes(decision),
+  );
+  return [
+    ...(trusted ? [] : ['the record of']),
+    ...(stored.escalation === record.escalation ? [] : ['the escalation of']),
+    ...(stored.revision === record.revision ? [] : ['the revision of']),
+    ...forged.map(({ id, by }) => `decision ${id} by ${by} at`),
+  ].map(part => `${part} gate ${name} has an invalid seal`);
+}

@@ -1,0 +1,190 @@
+import { aConnectedNamespace } from '../../../../testUtils/aConnectedNamespace';
+import { aDecision, aGate } from '../../../../testUtils/aGate';
+import type { ApprovalRule } from '../../pipeline/connected/Connection';
+import type { GateSite } from '../../run/GateSite';
+import { RUN_KINDS } from '../../run/runKind';
+import { applySpecDefaults } from '../spec';
+import {
+  evaluateGate,
+  hasQuorum,
+  listPendingApprovers,
+} from '../../gate/evaluateGate';
+import { computeGateTerms } from './gateTerms';
+import { describeMembership } from '../../gate/requirements';
+
+const PRODUCTION: ApprovalRule = {
+  name: 'production',
+  match: { parameters: { env: ['prod*'] } },
+  approvers: ['managers'],
+  requiredApprovals: 2,
+};
+const TEST: ApprovalRule = {
+  name: 'test',
+  match: { parameters: { env: ['test'] } },
+  approvers: ['testers'],
+  requiredApprovals: 1,
+};
+
+function getTerms({
+  env = ['production'] as Array<string | undefined>,
+  rules = [PRODUCTION],
+  site = {} as Partial<GateSite>,
+  requiredApprovals = 1,
+  approvalFloor = {},
+  sealed = {},
+}) {
+  return computeGateTerms(
+    {
+      terms: aGate({ terms: sealed }).terms,
+      spec: applySpecDefaults({
+        objective: '',
+        orchestration: { workflowTemplateRef: { name: 'release' } },
+      }),
+      settings: {
+        approvalFloor,
+        defaultApprovers: [],
+        unknownRequester: 'allow',
+      },
+      connection: aConnectedNamespace({
+        approvers: ['team'],
+        approvalRules: rules,
+        requiredApprovals,
+      }),
+      run: {
+        kind: RUN_KINDS.connected,
+        listGateScopes: () =>
+          env.map(value => ({
+            name: 'stage',
+            values: [{ name: 'env', value }],
+          })),
+        readGateSite: () => ({
+          templates: ['release'],
+          steps: ['approve', 'stage'],
+          questions: [],
+          hasTemplate: true,
+          isComplete: true,
+          startsInside: false,
+          earlierOutputs: [],
+          ...site,
+        }),
+      },
+    },
+    { id: 'gate' },
+  );
+}
+
+type Options = Parameters<typeof getTerms>[0];
+
+const matching = (match: Partial<ApprovalRule['match']>) => [
+  { ...PRODUCTION, match: { parameters: {}, ...match } },
+];
+
+it.each<[string, Options, true?]>([
+  ['env is prod*', { env: [' Production\n', 'staging'] }],
+  [
+    'the template is re* and the step is stage',
+    { rules: matching({ template: ['re*'], step: ['other', 'stage'] }) },
+  ],
+  [
+    'env is prod* in an enclosing step or in the run',
+    { env: ['staging', 'production'] },
+    true,
+  ],
+  ["the value of env can't be read", { env: ['staging', undefined] }, true],
+  ['env has no value at this gate', { env: [] }, true],
+  ['env has no value at this gate', { env: [''] }, true],
+  [
+    'this gate asks for env',
+    { env: ['staging'], site: { questions: ['env'] } },
+    true,
+  ],
+  [
+    'the run references no template',
+    { rules: matching({ template: ['other'] }), site: { hasTemplate: false } },
+    true,
+  ],
+  [
+    "the gate's step is unknown",
+    { rules: matching({ step: ['other'] }), site: { isComplete: false } },
+    true,
+  ],
+  [
+    'the run starts at an inner group',
+    { rules: matching({ step: ['other'] }), site: { startsInside: true } },
+    true,
+  ],
+  [
+    'an earlier step set env to prod*',
+    {
+      env: ['staging'],
+      site: { earlierOutputs: [{ name: 'env', value: 'production' }] },
+    },
+    true,
+  ],
+])('applies a rule because %s', (...[reason, options, uncertain]) => {
+  const { match: _, ...rule } = PRODUCTION;
+  expect(getTerms(options).rules).toEqual([{ ...rule, reason, uncertain }]);
+});
+
+it.each<Options>([
+  { env: ['staging', 'test'] },
+  { rules: matching({ template: ['other'], step: ['approve'] }) },
+  { rules: matching({ template: ['release'], step: ['other'] }) },
+])('keeps the terms of the namespace for %j', options => {
+  expect(getTerms(options)).toStrictEqual(getTerms({ rules: [] }));
+});
+
+it('gives no approvers to a run without a valid start', () => {
+  const sealed = { approvers: [] };
+  expect(getTerms({ sealed })).toEqual(aGate({ terms: sealed }).terms);
+});
+
+// Each voter is written as their groups.
+it.each<[Options, string[], string[]]>([
+  [{}, [], ['2 approvals from managers']],
+  [{}, ['team', 'team', 'managers'], ['1 approval from managers']],
+  [{}, ['managers', 'managers'], []],
+  [
+    { requiredApprovals: 3 },
+    ['managers', 'managers'],
+    ['1 approval from team, managers'],
+  ],
+  [
+    { approvalFloor: { mustInclude: ['team'] } },
+    ['managers', 'managers'],
+    ['an approval from team'],
+  ],
+  [{ rules: [TEST], env: [] }, ['testers'], ['1 approval from team']],
+  [
+    { rules: [TEST, PRODUCTION], env: [] },
+    ['team managers'],
+    ['1 approval from testers', '1 approval from managers'],
+  ],
+  [
+    { rules: [TEST, PRODUCTION], env: [] },
+    ['team managers', 'testers managers'],
+    [],
+  ],
+])('counts the approvals of case %#', (options, voters, missing) => {
+  const gate = aGate({ terms: getTerms(options) });
+  const decisions = voters.map((groups, index) =>
+    aDecision(gate, {
+      by: `user:default/voter-${index}`,
+      ...describeMembership(gate.terms, ref => groups.includes(ref)),
+    }),
+  );
+  expect(hasQuorum(gate.terms, decisions)).toBe(missing.length === 0);
+  expect(
+    evaluateGate(
+      { ...gate, decisions, evidence: 'same' },
+      undefined,
+      new Date(gate.openedAt),
+    ),
+  ).toMatchObject({ missing });
+});
+
+it('waits only for those whose approval is needed', () => {
+  expect(listPendingApprovers(aGate({ terms: getTerms({}) }))).toEqual([
+    'managers',
+  ]);
+});
