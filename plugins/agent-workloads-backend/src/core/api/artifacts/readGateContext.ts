@@ -57,7 +57,7 @@ export async function readGateContext(
   const suspend = views.get(nodeId)?.suspend;
   const next =
     suspend?.next &&
-    attempt.forecastNextSteps?.({
+    attempt.previewNextSteps?.({
       nodeId,
       next: suspend.next,
       mayShow: (name, value) =>

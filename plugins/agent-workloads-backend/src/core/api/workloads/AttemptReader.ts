@@ -39,8 +39,8 @@ import {
 } from './WorkloadSnapshot';
 import { hasPipelineChanged } from '../../domain/run/hasPipelineChanged';
 import {
-  forecastNextSteps,
-  type ForecastRequest,
+  previewNextSteps,
+  type PreviewRequest,
 } from '../../domain/run/suspend/previewNextSteps';
 import type { NextSteps } from '../../domain/run/suspend/decideNextSteps';
 import type { LastAttempt } from '../../domain/workload/launch/repeatValues';
@@ -88,7 +88,7 @@ export interface AttemptSnapshot {
   /** Set while the attempt runs. */
   hasPipelineChanged?(): boolean;
   /** Set while Argo has the Workflow. The result has the run's values. */
-  forecastNextSteps?(request: ForecastRequest): NextSteps;
+  previewNextSteps?(request: PreviewRequest): NextSteps;
   /** Lazy, because few callers need the gates and verifying their seals is expensive. */
   gates(): GateSnapshot[];
   /** The workload's last stop with a valid seal. It can belong to another attempt. */
@@ -259,7 +259,7 @@ function buildLiveAttempt(
             connection,
           ),
       }),
-    forecastNextSteps: gate => forecastNextSteps(workflow, run.nodes, gate),
+    previewNextSteps: gate => previewNextSteps(workflow, run.nodes, gate),
     gates: () => live.gates(),
     stopRequest: () => live.stopRequest,
   };

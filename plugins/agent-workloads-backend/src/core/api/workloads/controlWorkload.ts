@@ -32,7 +32,7 @@ import { assertPerson, type CallerWith } from './CallerResolver';
 import { assertNoProblems, validateRunStart } from './validateRunStart';
 import { describeMissingPipeline } from './describeMissingPipeline';
 import type { LiveWorkload } from './LiveWorkloads';
-import { describeParameterChange, predictNextValues } from './nextValues';
+import { describeParameterChange, computeNextValues } from './nextValues';
 import { assertNotBeingRemoved } from './prepareLaunch';
 import {
   CONTROL_PERMISSIONS,
@@ -356,7 +356,7 @@ async function buildRunRequest(
   );
   const spec = applyRunChanges(nextSpec, requested);
   const records = await context.history.listAttempts(seals.scope);
-  const repeated = predictNextValues(live, records, spec);
+  const repeated = computeNextValues(live, records, spec);
   const workload = { metadata: { namespace, name }, spec: repeated.spec };
   await assertAdmitted(context.admit, {
     operation: 'runAgain',

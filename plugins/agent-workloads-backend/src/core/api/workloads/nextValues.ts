@@ -22,7 +22,7 @@ const EFFECTS: Record<ParameterChange['effect'], string> = {
 };
 
 /** What the controller would repeat if the next attempt started now. */
-export function predictNextValues(
+export function computeNextValues(
   live: LiveWorkload,
   records: readonly AttemptRecord[],
   spec: RunSpec = getNextAttemptSpec(live.stored, live.requests),
@@ -47,7 +47,7 @@ export function findSendBackProblem(
     !store.connections.has(stored.metadata.namespace) &&
     !spec.orchestration.parameters?.[REQUEST_PARAMETERS.digest];
   if (!template || !hasRounds) return undefined;
-  const next = predictNextValues(live, records);
+  const next = computeNextValues(live, records);
   const names = [
     ...next.problems,
     ...checkParameters({ workload: { ...stored, spec: next.spec }, template }),

@@ -29,7 +29,7 @@ import type { AttemptSnapshot } from './AttemptReader';
 import type { CallerWith } from './CallerResolver';
 import type { WorkloadSnapshot } from './WorkloadSnapshot';
 import type { LiveWorkload } from './LiveWorkloads';
-import { findSendBackProblem, predictNextValues } from './nextValues';
+import { findSendBackProblem, computeNextValues } from './nextValues';
 
 /** The longest value that a user can set. */
 const MAX_VALUE_LENGTH = 32_768;
@@ -94,7 +94,7 @@ export async function showParameterChanges(
   maySeeValues: boolean,
 ): Promise<Pick<RunControls, 'parameterChanges' | 'sendBackProblem'>> {
   if (isExternalRun(live)) return {};
-  const { changes } = predictNextValues(live, records);
+  const { changes } = computeNextValues(live, records);
   const sendBackProblem =
     live.openGates.length > 0 ? findSendBackProblem(live, records) : undefined;
   if (changes.length === 0) return { sendBackProblem };

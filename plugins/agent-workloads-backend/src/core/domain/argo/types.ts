@@ -114,7 +114,7 @@ export interface ArgoWorkflowSpec {
   templates?: ArgoTemplate[];
   /** Argo merges these into every template. */
   templateDefaults?: Partial<ArgoTemplate>;
-  /** For all templates without their own, including gates and groups. */
+  /** For all templates without their own, including suspend steps and groups. */
   retryStrategy?: Record<string, unknown>;
   workflowTemplateRef?: { name: string; clusterScope?: boolean };
   workflowMetadata?: {

@@ -4,7 +4,8 @@ import {
   MAX_EDGES,
   type StepGraphOptions,
 } from './buildStepGraph';
-import { getGateName, withoutTries } from '../argo/nodes/tries';
+import { withoutTries } from '../argo/nodes/tries';
+import { getGateName } from './getGateName';
 
 /** Limits the work for a run whose groups have very many edges. */
 const MAX_VISITS = 500_000;

@@ -31,7 +31,7 @@ import { correctRetryNodes } from './correctRetryNodes';
 import { correctStepGraph } from './correctStepGraph';
 import { findEndingNodes } from '../argo/nodes/findEndingNodes';
 import { listFailedSteps } from './listStepFailures';
-import { createScopeReader, type GateScope } from '../argo/nodes/listScopes';
+import { createScopeReader, type NodeScope } from '../argo/nodes/listScopes';
 import { listRunArtifacts } from './listRunArtifacts';
 import { planWorkflowSteps } from './planWorkflowSteps';
 import { listDeclaredParameters, type RunTrace, traceRun } from './runTrace';
@@ -93,7 +93,7 @@ export interface Run {
   artifacts: RunArtifact[];
   trace: RunTrace;
   /** The values of a gate, its groups and the run, innermost first. Empty for an unknown node. */
-  listGateScopes(nodeId: string): GateScope[];
+  listScopes(nodeId: string): NodeScope[];
   listParameters(): RunParameter[] | undefined;
   readOutputs(): RunOutputs | undefined;
   readSearchTitle(): string | undefined;
@@ -223,7 +223,7 @@ export function readWorkflow(
       ? gates.flatMap(({ id }) => buildRequestArtifacts(id, context.prefix))
       : [...artifacts.readable, ...ofTries.readable.filter(isLogArtifact)],
     trace,
-    listGateScopes: id => toNodes([{ id }]).flatMap(readScopes),
+    listScopes: id => toNodes([{ id }]).flatMap(readScopes),
     listParameters: () =>
       request ? [] : listRunParameters(workflow, template, nodes),
     readOutputs: () => readRunOutputs(workflow, nodes, artifacts.readable),

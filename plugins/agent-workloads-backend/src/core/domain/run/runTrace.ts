@@ -6,7 +6,7 @@ import {
   type ExitEdges,
 } from '../argo/nodes/linkExitHandlers';
 import { linkRetriedGroups } from '../argo/nodes/linkRetriedGroups';
-import type { GateScope } from '../argo/nodes/listScopes';
+import type { NodeScope } from '../argo/nodes/listScopes';
 import type { UnreadArtifact } from './RunArtifact';
 import { walkUpstream, type NodeEdges } from '../argo/nodes/upstreamNodes';
 import {
@@ -69,7 +69,7 @@ export function traceRun(run: {
   nodes: Readonly<Record<string, ArgoNode>>;
   steps: readonly ArgoNode[];
   parameters: readonly ArgoParameter[];
-  readScopes(gate: ArgoNode): GateScope[];
+  readScopes(gate: ArgoNode): NodeScope[];
   linksExitHandlers: boolean;
 }): Omit<RunTrace, 'unreadArtifacts'> {
   const gates = run.steps.filter(({ type }) => type === 'Suspend');
@@ -93,7 +93,7 @@ export function traceRun(run: {
   const ofRun = [...scopes.values()][0]?.at(-1);
   const parameters = trace(run.parameters, ofRun?.values);
   const groups: NonNullable<RunTrace['groups']> = {};
-  const traceGroup = ({ nodeId = '', name, values }: GateScope): string[] => {
+  const traceGroup = ({ nodeId = '', name, values }: NodeScope): string[] => {
     const node = run.nodes[nodeId];
     // The run's parameters have the inputs of the entrypoint.
     if (!node || node.name.replace(/\(\d+\)$/, '') === ofRun?.name) return [];

@@ -20,7 +20,7 @@ export interface GroupState {
   after?: string;
 }
 
-export interface GroupForecast {
+export interface RunOutcome {
   /** The tasks that may still start, with the conditions that are open. */
   tasks: Array<{ task: ArgoTask; when?: string; isReached: Truth }>;
   /** How the whole group can end. */
@@ -36,8 +36,8 @@ const isFailure = (phases?: Phases) => endsIn(phases, FAILURES) === true;
 const isLoop = (task: ArgoTask) =>
   Boolean(task.withItems ?? task.withParam ?? task.withSequence);
 
-class Walk {
-  readonly tasks: GroupForecast['tasks'] = [];
+class RunWalk {
+  readonly tasks: RunOutcome['tasks'] = [];
   readonly phases = new Map<string, Phases>();
   readonly #state: GroupState;
 
@@ -91,23 +91,23 @@ class Walk {
   }
 }
 
-/** Works out what may still run in a `steps` or `dag` template, given what has happened in it so far. */
-export function forecastGroup(
+/** What may still start in a `steps` or `dag` template, given one run's values and the steps that have ended. */
+export function followGroupInRun(
   group: ArgoTemplate,
   state: GroupState,
-): GroupForecast {
-  const walk = new Walk(state);
+): RunOutcome {
+  const walk = new RunWalk(state);
   const failure = group.dag
-    ? walkDag(group.dag, walk, state.after)
-    : walkSteps(group.steps ?? [], walk, state.after);
+    ? followDag(group.dag, walk, state.after)
+    : followSteps(group.steps ?? [], walk, state.after);
   const { tasks, variables } = walk;
   return { tasks, variables, phases: failure ?? state.later };
 }
 
 /** Returns how the group fails, if it certainly does. */
-function walkSteps(
+function followSteps(
   rows: readonly ArgoTask[][],
-  walk: Walk,
+  walk: RunWalk,
   after: string | undefined,
 ): Phases | undefined {
   const current = rows.findIndex(row => row.some(({ name }) => name === after));
@@ -120,9 +120,9 @@ function walkSteps(
 }
 
 /** Returns how the group fails, if it certainly does. A DAG's `failFast` never keeps a task from starting. */
-function walkDag(
+function followDag(
   { tasks, target }: { tasks: readonly ArgoTask[]; target?: string },
-  walk: Walk,
+  walk: RunWalk,
   after: string | undefined,
 ): Phases | undefined {
   const byName = new Map(tasks.map(task => [task.name, task]));

@@ -20,7 +20,7 @@ export interface NextStep {
   mayBeStopped?: boolean;
 }
 
-export interface GroupOutcome {
+export interface TemplateOutcome {
   /** The steps that may start because the task has ended. */
   started: NextStep[];
   /** How the whole group can end. */
@@ -34,7 +34,7 @@ export interface Scenario {
   later: Phases;
 }
 
-class Simulation {
+class TemplateWalk {
   readonly started: NextStep[] = [];
   readonly phases = new Map<string, Phases>();
   readonly #later: Phases;
@@ -69,36 +69,39 @@ class Simulation {
   }
 }
 
-/** Works out what Argo does in a `steps` or `dag` template once one of its tasks has ended. */
-export function simulateGroup(call: Call, scenario: Scenario): GroupOutcome {
-  const simulation = new Simulation(call.task, scenario);
+/** What Argo starts in a `steps` or `dag` template once one of its tasks has ended, in any run of that template. */
+export function followGroupInTemplate(
+  call: Call,
+  scenario: Scenario,
+): TemplateOutcome {
+  const walk = new TemplateWalk(call.task, scenario);
   const mustFail = call.group.dag
-    ? simulateDag(call.task, call.group.dag, simulation)
-    : simulateSteps(call.task, call.group.steps ?? [], simulation);
+    ? followDag(call.task, call.group.dag, walk)
+    : followSteps(call.task, call.group.steps ?? [], walk);
   return {
-    started: simulation.started,
+    started: walk.started,
     phases: mustFail ? ['Failed'] : scenario.later,
   };
 }
 
 /** Returns true if the group is certain to fail. */
-function simulateSteps(
+function followSteps(
   task: ArgoTask,
   rows: readonly ArgoTask[][],
-  simulation: Simulation,
+  walk: TemplateWalk,
 ): boolean {
-  const phases = simulation.phases.get(task.name);
+  const phases = walk.phases.get(task.name);
   if (endsIn(phases, listPassingPhases(task)) === false) return true;
   const later = rows.slice(rows.findIndex(row => row.includes(task)) + 1);
-  later.flat().forEach(step => simulation.reach(step, true));
+  later.flat().forEach(step => walk.reach(step, true));
   return false;
 }
 
 /** Returns true if the group is certain to fail. */
-function simulateDag(
+function followDag(
   task: ArgoTask,
   { tasks, target }: { tasks: readonly ArgoTask[]; target?: string },
-  simulation: Simulation,
+  walk: TemplateWalk,
 ): boolean {
   const byName = new Map(tasks.map(each => [each.name, each]));
   const names = new Set(byName.keys());
@@ -119,19 +122,19 @@ function simulateDag(
     const isReached = evaluateDepends(
       next.depends || before.join('&&'),
       (other, result) =>
-        hasResult(byName.get(other), simulation.phases.get(other), result),
+        hasResult(byName.get(other), walk.phases.get(other), result),
     );
-    simulation.reach(next, isReached);
+    walk.reach(next, isReached);
   };
   names.forEach(visit);
 
   // Argo judges a DAG by its last tasks, and an omitted task takes the phase of the one before it.
   const failing = findReachable([task.name], name =>
-    listDependents(name).filter(next => simulation.mustEndIn(next, 'Omitted')),
+    listDependents(name).filter(next => walk.mustEndIn(next, 'Omitted')),
   );
   return (
     !target &&
-    simulation.mustEndIn(task.name, 'Failed') &&
+    walk.mustEndIn(task.name, 'Failed') &&
     [...failing].some(
       name =>
         listDependents(name).length === 0 && !byName.get(name)?.continueOn,

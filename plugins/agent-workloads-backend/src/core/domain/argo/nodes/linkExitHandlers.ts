@@ -4,13 +4,13 @@ import type { ArgoNode } from '../types';
 /** By the ID of a node, the exit handlers that follow it. */
 export type ExitEdges = Record<string, string[]>;
 
-/** Argo has no edges to an exit handler from the last steps of its run or group. Finds them for handlers with a gate. */
+/** Argo has no edges to an exit handler from the last steps of its run or group. Finds them for the handlers of these nodes. */
 export function linkExitHandlers(
   nodes: Readonly<Record<string, ArgoNode>>,
-  gates: readonly ArgoNode[],
+  targets: readonly ArgoNode[],
 ): ExitEdges {
   const owners = new Set(
-    gates.flatMap(({ name }) =>
+    targets.flatMap(({ name }) =>
       [...name.matchAll(/\.onExit/g)].map(({ index }) => name.slice(0, index)),
     ),
   );
@@ -38,7 +38,7 @@ function isHookOf(owner: ArgoNode, { name, boundaryID }: ArgoNode): boolean {
   return boundaryID === owner.boundaryID && name.startsWith(`${owner.name}.`);
 }
 
-/** Without the owner's other hooks, which can still run while the gate waits. */
+/** Without the owner's other hooks, which can still run while the handler does. */
 function isInside(owner: ArgoNode, node: ArgoNode | undefined): boolean {
   return (
     node !== undefined &&

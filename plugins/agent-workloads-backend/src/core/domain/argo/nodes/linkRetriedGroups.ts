@@ -4,7 +4,7 @@ import { listTries } from './tries';
 
 /**
  * The missing edges from the last steps of each retried group, by node ID. Argo links what follows such a group to the
- * group's own node, so its steps wouldn't count as steps before a gate.
+ * group's own node, so its steps wouldn't count as steps before the next one.
  */
 export function linkRetriedGroups(
   nodes: Readonly<Record<string, ArgoNode>>,

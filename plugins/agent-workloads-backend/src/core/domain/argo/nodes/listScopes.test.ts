@@ -1,6 +1,6 @@
 import { aWorkflow } from '../../../../testUtils';
 import type { ArgoNode, ArgoParameter, ArgoTask } from '../types';
-import { listGateScopes } from './listScopes';
+import { listScopes } from './listScopes';
 
 const valueFrom = { configMapKeyRef: { name: 'settings', key: 'target' } };
 const SOURCE = 'the ConfigMap settings (key target)';
@@ -48,7 +48,7 @@ function read(
       { name: 'release', steps: [[{ name: 'ask', template: 'ask' }]] },
     ],
   };
-  return listGateScopes(
+  return listScopes(
     {
       ...aWorkflow('waiting', { metadata: { name: 'run' } }),
       spec,

@@ -19,7 +19,7 @@ import { findTaskByName } from '../templates/findByName';
 
 type Nodes = Readonly<Record<string, ArgoNode>>;
 
-export interface GateScope {
+export interface NodeScope {
   /** Absent for the run. */
   nodeId?: string;
   /** The step with the groups around it. The entrypoint and the run have the Workflow's name. */
@@ -32,24 +32,24 @@ const MAX_DEPTH = 100;
 const TASK_NAME = /^(?:\[\d+\])?\.([-\w]+)/;
 const HOOK_NAME = /\.(?:onExit|hooks\.([-\w]+))(?:\(\d+\))?$/;
 
-/** The values of a gate, of each group around it, and of the run, innermost first. */
-export function listGateScopes(
+/** The values of a node, of each group around it, and of the run, innermost first. */
+export function listScopes(
   workflow: Workflow,
   nodes: Nodes,
   node: ArgoNode,
-): GateScope[] {
+): NodeScope[] {
   return createScopeReader(workflow, nodes)(node);
 }
 
-/** Like `listGateScopes`, and reads each group once for all gates of a run. */
+/** Like `listScopes`, and reads each group once for all nodes of a run. */
 export function createScopeReader(
   workflow: Workflow,
   nodes: Nodes,
-): (node: ArgoNode) => GateScope[] {
+): (node: ArgoNode) => NodeScope[] {
   const { name } = workflow.metadata;
-  const known = new Map<string, GateScope[]>();
-  let run: GateScope | undefined;
-  const read = (node: ArgoNode | undefined, depth: number): GateScope[] => {
+  const known = new Map<string, NodeScope[]>();
+  let run: NodeScope | undefined;
+  const read = (node: ArgoNode | undefined, depth: number): NodeScope[] => {
     run ??= { name, values: listRunValues(workflow, nodes) };
     if (!node || depth > MAX_DEPTH) return [run];
     const cached = known.get(node.id);
@@ -117,7 +117,7 @@ function listInputs(
   workflow: Workflow,
   nodes: Nodes,
   node: ArgoNode,
-  outer: readonly GateScope[],
+  outer: readonly NodeScope[],
 ): ScopeValue[] {
   const inputs = listValidParameters(node.inputs?.parameters);
   if (inputs.length === 0) return [];

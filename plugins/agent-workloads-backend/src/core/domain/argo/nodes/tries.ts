@@ -5,13 +5,6 @@ export function withoutTries(name: string): string {
   return name.replace(/\(\d+\)/g, '');
 }
 
-/** Policies and people know a gate by this name, so a default `retryStrategy` must not change it. */
-export function getGateName({
-  displayName,
-}: Pick<ArgoNode, 'displayName'>): string {
-  return displayName.replace(/\(0\)$/, '');
-}
-
 /** Oldest first. The children of a Retry node can also be hooks, and the next steps. */
 export function listTries(
   { name, children = [] }: ArgoNode,

@@ -4,7 +4,7 @@ export type NodeEdges = Readonly<
   Record<string, Pick<ArgoNode, 'id' | 'children'>>
 >;
 
-/** Reading a gate walks the same nodes about ten times. They don't change once they are read. */
+/** One request walks the same nodes about ten times. They don't change once they are read. */
 const parentIndexes = new WeakMap<NodeEdges, Map<string, string[]>>();
 
 /** IDs of the nodes before any of these, nearest first. Doesn't look past the nodes for which `isLast` is true. */

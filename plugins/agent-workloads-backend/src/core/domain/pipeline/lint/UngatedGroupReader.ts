@@ -7,9 +7,9 @@ import {
   type TemplateCall,
 } from './shape';
 import {
-  traceDag,
-  traceSteps,
-  type GroupTrace,
+  followUngatedDag,
+  followUngatedSteps,
+  type UngatedGroup,
   type TaskInspector,
 } from './followUngatedGroup';
 
@@ -28,11 +28,11 @@ interface OwnedTemplate {
 const MAX_DEPTH = 100;
 
 /** Reads each template once, as Argo runs it. Whatever it can't follow doesn't count as a gate. */
-export class TemplateTracer {
+export class UngatedGroupReader {
   isComplete = true;
   readonly #defaults: Partial<PipelineTemplate>;
   readonly #read: PipelineReader;
-  readonly #traces = new Map<PipelineTemplate, GroupTrace>();
+  readonly #groups = new Map<PipelineTemplate, UngatedGroup>();
   readonly #inline = new Map<unknown, PipelineTemplate | undefined>();
   #taskCount = 0;
 
@@ -58,14 +58,17 @@ export class TemplateTracer {
   }
 
   /** Undefined if the template is no group. */
-  trace({ owner, template }: OwnedTemplate, depth = 0): GroupTrace | undefined {
-    const known = this.#traces.get(template);
+  readGroup(
+    { owner, template }: OwnedTemplate,
+    depth = 0,
+  ): UngatedGroup | undefined {
+    const known = this.#groups.get(template);
     if (known) return known;
-    const group = readGroup(template, this.#defaults);
+    const group = getTasks(template, this.#defaults);
     if (!group) return undefined;
     // A recursive call gets this result too.
     const unknown = { started: [], canSucceed: true };
-    this.#traces.set(template, unknown);
+    this.#groups.set(template, unknown);
     const tasks = Array.isArray(group) ? group.flat() : group.tasks;
     this.#taskCount += tasks.length;
     if (this.#taskCount > MAX_TASKS || depth > MAX_DEPTH) {
@@ -82,11 +85,11 @@ export class TemplateTracer {
         return !found || this.#canSucceed(found, depth + 1);
       },
     };
-    const trace = Array.isArray(group)
-      ? traceSteps(group, inspector)
-      : traceDag(group, inspector);
-    this.#traces.set(template, trace);
-    return trace;
+    const ungated = Array.isArray(group)
+      ? followUngatedSteps(group, inspector)
+      : followUngatedDag(group, inspector);
+    this.#groups.set(template, ungated);
+    return ungated;
   }
 
   #canSucceed(found: OwnedTemplate, depth: number): boolean {
@@ -97,7 +100,7 @@ export class TemplateTracer {
       !template.suspend.duration &&
       !this.#defaults.suspend?.duration &&
       !runsPod(template);
-    return this.trace(found, depth)?.canSucceed ?? !isGate;
+    return this.readGroup(found, depth)?.canSucceed ?? !isGate;
   }
 }
 
@@ -108,7 +111,7 @@ export function runsPod(template: PipelineTemplate): boolean {
 }
 
 /** The tasks of a template. `templateDefaults` can add tasks to every DAG, and fields to the task of the same name. */
-function readGroup(
+function getTasks(
   { container, containerSet, steps, dag, http, plugin }: PipelineTemplate,
   defaults: Partial<PipelineTemplate>,
 ): PipelineTemplate['dag' | 'steps'] {

@@ -8,7 +8,7 @@ import { listHooks } from './parts';
 import type { PipelineTask, PipelineTemplate, TemplateCall } from './shape';
 
 /** What Argo can do with a DAG or a list of steps while nobody approves anything. */
-export interface GroupTrace {
+export interface UngatedGroup {
   /** The tasks and hooks that can start, with their fields. */
   started: Array<{ name: string; call: TemplateCall; field: string }>;
   canSucceed: boolean;
@@ -39,11 +39,11 @@ const KEYWORD_PATTERN =
   /^(\d.*|true|false|nil|not|and|or|in|let|if|else|matches|contains|startsWith|endsWith)$/;
 
 /** Follows `executeSteps` of Argo's controller. */
-export function traceSteps(
+export function followUngatedSteps(
   rows: readonly PipelineTask[][],
   inspector: TaskInspector,
-): GroupTrace {
-  const started: GroupTrace['started'] = [];
+): UngatedGroup {
+  const started: UngatedGroup['started'] = [];
   const canSucceed = rows.every((row, outer) => {
     row.forEach((step, inner) =>
       started.push(...listCalls(step, `steps[${outer}][${inner}]`)),
@@ -59,17 +59,17 @@ export function traceSteps(
 }
 
 /** Follows `executeDAGTask` and `assessDAGPhase` of Argo's controller. */
-export function traceDag(
+export function followUngatedDag(
   { tasks, target }: NonNullable<PipelineTemplate['dag']>,
   inspector: TaskInspector,
-): GroupTrace {
+): UngatedGroup {
   const names = new Set(tasks.map(({ name }) => name));
   const nodes = tasks.map((task, index) => ({
     task,
     field: `dag.tasks[${index}]`,
     waits: listTaskDependencies(task, names),
   }));
-  const started: GroupTrace['started'] = [];
+  const started: UngatedGroup['started'] = [];
   const results = new Map<string, TaskResults>();
   const pending = [...nodes];
   // In a cycle no task is ready, and the last one is taken with its dependencies unknown.
@@ -115,7 +115,7 @@ export function traceDag(
 }
 
 /** The task, and then its hooks. */
-function listCalls(task: PipelineTask, field: string): GroupTrace['started'] {
+function listCalls(task: PipelineTask, field: string): UngatedGroup['started'] {
   return [{ call: task, path: '' }, ...listHooks(task, '')].map(
     ({ call, path }) => ({ name: task.name + path, call, field: field + path }),
   );

@@ -1,6 +1,6 @@
 import { listHooks, type IndexedTemplate } from './parts';
 import type { Pipeline, PipelineTemplate, TemplateCall } from './shape';
-import { TemplateTracer, type PipelineReader } from './UngatedGroupReader';
+import { UngatedGroupReader, type PipelineReader } from './UngatedGroupReader';
 
 /** A template that can run although nobody has approved anything. */
 export interface UngatedStep extends IndexedTemplate {
@@ -24,7 +24,7 @@ export function walkUngatedSteps(
   read: PipelineReader,
 ): { steps: UngatedStep[]; isComplete: boolean } {
   const { spec } = pipeline;
-  const tracer = new TemplateTracer(spec.templateDefaults ?? {}, read);
+  const reader = new UngatedGroupReader(spec.templateDefaults ?? {}, read);
   const pending: Array<UngatedCall & { scope: Pipeline }> = [
     {
       call: { template: spec.entrypoint, arguments: spec.arguments },
@@ -37,25 +37,25 @@ export function walkUngatedSteps(
   ].map(root => ({ ...root, id: root.path, scope: pipeline }));
   const steps = new Map<PipelineTemplate, UngatedStep>();
   for (const { scope, ...caller } of pending) {
-    const found = tracer.resolve(caller.call, scope);
+    const found = reader.resolve(caller.call, scope);
     if (!found) continue;
     const { owner, template } = found;
     const known = steps.get(template);
     known?.callers.push(caller);
     if (known) continue;
     const index = spec.templates?.indexOf(template) ?? -1;
-    const trace = tracer.trace(found);
+    const group = reader.readGroup(found);
     const step: UngatedStep = {
       id: caller.call.inline
         ? caller.id
         : `${owner.kind}/${owner.metadata.name}/${template.name}`,
       template,
       path: index < 0 ? caller.path : `spec.templates[${index}]`,
-      isGroup: trace !== undefined,
+      isGroup: group !== undefined,
       callers: [caller],
     };
     steps.set(template, step);
-    for (const { name, call, field } of trace?.started ?? [])
+    for (const { name, call, field } of group?.started ?? [])
       pending.push({
         id: `${step.id}/${name}`,
         call,
@@ -64,5 +64,5 @@ export function walkUngatedSteps(
         scope: owner,
       });
   }
-  return { steps: [...steps.values()], isComplete: tracer.isComplete };
+  return { steps: [...steps.values()], isComplete: reader.isComplete };
 }

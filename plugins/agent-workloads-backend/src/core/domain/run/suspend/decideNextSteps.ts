@@ -12,7 +12,7 @@ import type { Call, NodeLocation } from '../../argo/nodes/locateNode';
 import {
   type NextStep,
   type Scenario,
-  simulateGroup,
+  followGroupInTemplate,
 } from '../../argo/next/followGroupInTemplate';
 
 export type NextSteps = NonNullable<NonNullable<NodeView['suspend']>['next']>;
@@ -33,10 +33,10 @@ const REJECTION: Scenario = {
 };
 
 /**
- * Says what runs after each decision at a gate. The page and the controller both use it. It reads only the templates, so
- * the answer doesn't change between the page and the decision.
+ * Decides whether Reject stops the run, and lists what follows each decision. It reads only the templates, so the
+ * answer doesn't change between the page and the decision.
  */
-export function predictNextSteps(
+export function decideNextSteps(
   spec: ArgoWorkflowSpec,
   { template, calls }: NodeLocation,
   { allowRollback }: { allowRollback: boolean },
@@ -53,7 +53,7 @@ export function predictNextSteps(
     rejected,
     rollback,
     causes,
-  } = simulateDecisions(spec, template, calls);
+  } = compareDecisions(spec, template, calls);
   const rejectStopsRun = !allowRollback || causes.length > 0;
   const afterReject = rejectStopsRun ? [] : rejected;
   const skippedRollback = rejectStopsRun
@@ -77,7 +77,7 @@ export function predictNextSteps(
 }
 
 /** What Argo would start if a decision only ended the gate's step. `rollback` doesn't follow an approval. */
-export function simulateDecisions(
+export function compareDecisions(
   spec: ArgoWorkflowSpec,
   template: ArgoTemplate,
   calls: readonly Call[],
@@ -87,8 +87,8 @@ export function simulateDecisions(
   rollback: string[];
   causes: StopCause[];
 } {
-  const approved = simulate(calls, APPROVAL);
-  const rejected = simulate(calls, REJECTION);
+  const approved = followOutwards(calls, APPROVAL);
+  const rejected = followOutwards(calls, REJECTION);
   const shared: NextStep[] = [];
   const rollback: string[] = [];
   for (const [level, steps] of rejected.entries()) {
@@ -110,10 +110,13 @@ export function simulateDecisions(
 }
 
 /** The steps that may start in each group around the gate. */
-function simulate(calls: readonly Call[], scenario: Scenario): NextStep[][] {
+function followOutwards(
+  calls: readonly Call[],
+  scenario: Scenario,
+): NextStep[][] {
   let { phases } = scenario;
   return calls.map(call => {
-    const outcome = simulateGroup(call, { ...scenario, phases });
+    const outcome = followGroupInTemplate(call, { ...scenario, phases });
     phases = outcome.phases;
     return outcome.started;
   });

@@ -14,7 +14,7 @@ import {
   resolveDuration,
 } from '../../argo/nodes/duration';
 import { isInExitHandler, locateNode } from '../../argo/nodes/locateNode';
-import { predictNextSteps } from './decideNextSteps';
+import { decideNextSteps } from './decideNextSteps';
 import { toQuestion } from './questions';
 import type { RunKind } from '../runKind';
 
@@ -81,7 +81,7 @@ function describeSuspendNode(
         ? supplied.map(output => toQuestion(output, node))
         : undefined,
     next: isGate
-      ? predictNextSteps(remaining, location, { allowRollback })
+      ? decideNextSteps(remaining, location, { allowRollback })
       : undefined,
   });
 }

@@ -9,7 +9,7 @@ import type { WorkflowTemplate } from '../../argo/types';
 import type { Call } from '../../argo/nodes/locateNode';
 import {
   isTooLarge,
-  simulateDecisions,
+  compareDecisions,
   type StopCause,
 } from './decideNextSteps';
 
@@ -49,7 +49,7 @@ export function listStoppingGates(
   return all.flatMap(call => {
     if (!call.isGate || !call.callee) return [];
     for (const calls of listPaths(call, [])) {
-      const { rejected, causes } = simulateDecisions(
+      const { rejected, causes } = compareDecisions(
         pipeline.spec,
         call.callee,
         calls,

@@ -1,7 +1,7 @@
 import type { ArgoNode, ArgoTask, Workflow } from '../../argo/types';
-import { forecastNextSteps } from './previewNextSteps';
+import { previewNextSteps } from './previewNextSteps';
 import { locateNode } from '../../argo/nodes/locateNode';
-import { predictNextSteps } from './decideNextSteps';
+import { decideNextSteps } from './decideNextSteps';
 
 const APPROVE = { name: 'approve', template: 'gate' };
 const PROMOTE = { name: 'promote', depends: 'approve' };
@@ -51,12 +51,12 @@ function forecast(main: object, { test = {}, root = 'run' } = {}) {
       gate,
     ].map(node => [node.id, node]),
   );
-  const next = predictNextSteps(
+  const next = decideNextSteps(
     workflow.spec,
     locateNode(workflow, nodes, gate),
     { allowRollback: true },
   );
-  return forecastNextSteps(workflow, nodes, {
+  return previewNextSteps(workflow, nodes, {
     nodeId: gate.id,
     next,
     mayShow: () => true,

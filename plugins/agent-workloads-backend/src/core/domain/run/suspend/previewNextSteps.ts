@@ -9,8 +9,8 @@ import { getEffectiveSpec } from '../../argo/effectiveSpec';
 import { withoutUndefined } from '../../withoutUndefined';
 import type { Phases } from '../../argo/next/evaluateConditions';
 import {
-  forecastGroup,
-  type GroupForecast,
+  followGroupInRun,
+  type RunOutcome,
   type GroupState,
 } from '../../argo/next/followGroupInRun';
 import {
@@ -41,7 +41,7 @@ const SUCCESS: Phases = ['Succeeded'];
 const FAILURE: Phases = ['Failed'];
 const ANY: Phases = ['Succeeded', 'Failed', 'Error'];
 
-export interface ForecastRequest {
+export interface PreviewRequest {
   nodeId: string;
   /** What the templates alone say. */
   next: NextSteps;
@@ -54,7 +54,7 @@ interface Context extends GateSurroundings {
 }
 
 /** What may start in one scenario, from the gate's group outwards. */
-class Forecast {
+class Preview {
   /** By a path that is the same in each scenario. */
   readonly steps = new Map<string, NextStep>();
   isIncomplete = false;
@@ -128,8 +128,8 @@ class Forecast {
     group: ArgoTemplate,
     state: Omit<GroupState, 'later'>,
     shared: Partial<NextStep> = {},
-  ): GroupForecast {
-    const outcome = forecastGroup(group, { ...state, later: this.#later });
+  ): RunOutcome {
+    const outcome = followGroupInRun(group, { ...state, later: this.#later });
     const { workflow, nodesByName } = this.#context;
     const caller = nodesByName.get(path);
     for (const { task, when, isReached } of outcome.tasks) {
@@ -212,13 +212,13 @@ class Forecast {
 }
 
 /**
- * Refines the prediction for a waiting gate with the run's values and ended steps, and adds the steps of exit handlers.
+ * Refines the next steps of a waiting gate with the run's values and ended steps, and adds the steps of exit handlers.
  * It leaves out only what certainly can't run. It is for display: what a rejection does never depends on a value.
  */
-export function forecastNextSteps(
+export function previewNextSteps(
   workflow: Workflow,
   nodes: Readonly<Record<string, ArgoNode>>,
-  { nodeId, next, mayShow }: ForecastRequest,
+  { nodeId, next, mayShow }: PreviewRequest,
 ): NextSteps {
   const gate = nodes[nodeId];
   if (gate?.phase !== 'Running') return next;
@@ -228,14 +228,14 @@ export function forecastNextSteps(
     nodesByName: new Map(Object.values(nodes).map(node => [node.name, node])),
   };
   if (context.levels?.some(({ group }) => isTooLarge(group))) return next;
-  const forecast = (phases: Phases, isStopped = false) => ({
-    possible: new Forecast(context, { phases, later: ANY }, isStopped),
-    expected: new Forecast(context, { phases, later: SUCCESS }, isStopped),
+  const preview = (phases: Phases, isStopped = false) => ({
+    possible: new Preview(context, { phases, later: ANY }, isStopped),
+    expected: new Preview(context, { phases, later: SUCCESS }, isStopped),
   });
   const { rejectStopsRun } = next;
-  const approved = forecast(SUCCESS);
-  const failed = forecast(FAILURE);
-  const rejected = rejectStopsRun ? forecast(FAILURE, true) : failed;
+  const approved = preview(SUCCESS);
+  const failed = preview(FAILURE);
+  const rejected = rejectStopsRun ? preview(FAILURE, true) : failed;
   const isTerminated = rejectStopsRun && isInExitHandler(gate);
 
   let isIncomplete =

@@ -1,6 +1,6 @@
 import type { ArgoHook, ArgoNode, Workflow } from '../../argo/types';
 import { getEffectiveSpec } from '../../argo/effectiveSpec';
-import { listGateScopes } from '../../argo/nodes/listScopes';
+import { listScopes } from '../../argo/nodes/listScopes';
 import { type Call, locateNode } from '../../argo/nodes/locateNode';
 import { fillIn, type Variables } from '../../argo/next/resolveCondition';
 
@@ -54,7 +54,7 @@ export function readGateSurroundings(
     };
   };
   const { name, namespace } = workflow.metadata;
-  const scopes = listGateScopes(workflow, nodes, gate);
+  const scopes = listScopes(workflow, nodes, gate);
   const globals = toVariables([
     ['workflow.parameters', scopes.at(-1)?.values],
     [

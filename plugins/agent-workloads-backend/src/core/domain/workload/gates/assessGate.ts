@@ -19,7 +19,7 @@ import {
 import { describeInvalidProposal } from './invalidProposal';
 import { computeGateTerms } from './gateTerms';
 import { assertNever } from '../../assertNever';
-import { getGateName } from '../../argo/nodes/tries';
+import { getGateName } from '../../run/getGateName';
 import { truncate } from '../../text';
 
 /**

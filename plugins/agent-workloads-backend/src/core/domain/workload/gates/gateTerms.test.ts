@@ -52,7 +52,7 @@ function getTerms({
       }),
       run: {
         kind: RUN_KINDS.connected,
-        listGateScopes: () =>
+        listScopes: () =>
           env.map(value => ({
             name: 'stage',
             values: [{ name: 'env', value }],

@@ -10,7 +10,7 @@ export interface GateTermsSource
   /** The terms of the attempt, or those that the gate has so far. */
   terms: GateTerms;
   settings: TermsSettings;
-  run?: Pick<Run, 'kind' | 'listGateScopes' | 'readGateSite'>;
+  run?: Pick<Run, 'kind' | 'listScopes' | 'readGateSite'>;
 }
 
 /** The terms of one gate. In a connected namespace, they follow today's config. Elsewhere, they are the attempt's. */
@@ -32,7 +32,7 @@ export function computeGateTerms(
   const rules = matchApprovalRules(
     connection.approvalRules,
     run.readGateSite(id),
-    run.listGateScopes(id).flatMap(({ values }) => values),
+    run.listScopes(id).flatMap(({ values }) => values),
   );
   if (rules.length === 0) return terms;
   // The rules imply this number. Policies and clients that don't know rules read only that.
