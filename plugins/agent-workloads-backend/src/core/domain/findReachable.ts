@@ -1,14 +1,14 @@
-/** All names reachable from `from`, including those in `from`. */
-export function findReachable(
-  from: Iterable<string>,
-  next: (name: string) => Iterable<string>,
-): Set<string> {
-  const found = new Set<string>();
+/** All items that are reachable from `from`, including those in `from`. */
+export function findReachable<T>(
+  from: Iterable<T>,
+  next: (item: T) => Iterable<T>,
+): Set<T> {
+  const found = new Set<T>();
   const pending = [...from];
-  for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
-    if (found.has(name)) continue;
-    found.add(name);
-    pending.push(...next(name));
+  for (let item = pending.pop(); item !== undefined; item = pending.pop()) {
+    if (found.has(item)) continue;
+    found.add(item);
+    pending.push(...next(item));
   }
   return found;
 }

@@ -7,7 +7,7 @@ import type { Workflow } from '../../domain/argo/types';
 import { formatNodeTitle } from '../../domain/argo/nodes/formatNodeTitle';
 import { readNodes } from '../../domain/argo/nodes/nodes';
 import type { WorkloadSnapshot } from './WorkloadSnapshot';
-import { findTemplate } from '../../domain/run/listPodsWithOutput';
+import { findNodeTemplate } from '../../domain/argo/templates/resolveTemplate';
 
 interface GateStep {
   name: string;
@@ -57,8 +57,8 @@ function indexGateSteps(workflow: Workflow): Map<string, GateStep> {
         {
           name: node.name,
           hasQuestions:
-            listSuppliedOutputs(findTemplate(workflow, node) ?? node).length >
-            0,
+            listSuppliedOutputs(findNodeTemplate(workflow, node) ?? node)
+              .length > 0,
         },
       ]),
   );

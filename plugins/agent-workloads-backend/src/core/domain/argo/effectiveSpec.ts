@@ -2,7 +2,10 @@ import { toKubeTimestamp } from '../time';
 import type { ArgoWorkflowSpec, Workflow } from './types';
 
 /** The spec that Argo runs. If the Workflow refers to a template, Argo stores the merge of both. */
-export function getEffectiveSpec({ spec, status }: Workflow): ArgoWorkflowSpec {
+export function getEffectiveSpec({
+  spec,
+  status,
+}: Pick<Workflow, 'spec' | 'status'>): ArgoWorkflowSpec {
   return status?.storedWorkflowTemplateSpec ?? spec;
 }
 

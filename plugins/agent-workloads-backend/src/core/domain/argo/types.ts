@@ -78,6 +78,7 @@ export interface ArgoTask {
   name: string;
   template?: string;
   templateRef?: { name: string; template: string; clusterScope?: boolean };
+  inline?: unknown;
   depends?: string;
   dependencies?: string[];
   arguments?: ArgoInputsOutputs;

@@ -2,6 +2,10 @@ import type { ArgoTask, ArgoTemplate, ArgoWorkflowSpec } from '../argo/types';
 import { listTaskDependencies } from '../argo/templates/depends';
 import { readStepTitle } from './stepTitle';
 import { isLoop } from '../argo/templates/calls';
+import {
+  createRunSource,
+  LOCAL_SCOPE,
+} from '../argo/templates/resolveTemplate';
 
 /** A step or gate that a pipeline will run. It may have no node yet. */
 export interface PlannedStep {
@@ -53,11 +57,11 @@ interface StepLocation {
 const EMPTY_EXPANSION: Expansion = { steps: [], entries: [], exits: [] };
 
 /** Finds templates in the pipeline itself. */
-export function createLocalResolver(
-  spec: ArgoWorkflowSpec | undefined,
+function createLocalResolver(
+  spec: ArgoWorkflowSpec = {},
 ): TaskTemplateResolver {
-  const byName = new Map((spec?.templates ?? []).map(t => [t.name, t]));
-  return task => (task.template ? byName.get(task.template) : undefined);
+  const source = createRunSource({ spec });
+  return ({ template }) => source.findTemplate(LOCAL_SCOPE, template);
 }
 
 class Planner {

@@ -13,7 +13,12 @@ import {
 import type { PipelineProblem } from './problem';
 import { retriesRejection } from '../argo/templates/retryStrategy';
 import { checkTaskOrder } from '../argo/templates/taskOrder';
-import { type TemplateLookup } from '../argo/templates/resolveTemplate';
+import {
+  type TemplateLookup,
+  createManifestSource,
+  resolveTemplate,
+  type TemplateSource,
+} from '../argo/templates/resolveTemplate';
 
 /** Limit of the CRD's schema. */
 export const MAX_GATES = 8;
@@ -30,21 +35,15 @@ export interface PipelineWalkResult {
   lateHooks: PipelineProblem[];
 }
 
-/** A template and its field path in its WorkflowTemplate. */
-interface FoundTemplate {
-  template: ArgoTemplate;
-  path: string;
-}
-
 /** An unfinished walk. It reads each template only once, even if the pipeline repeats it. */
 interface WalkState extends PipelineWalkResult {
   spec: WorkflowTemplate['spec'];
-  lookup: TemplateLookup;
+  source: TemplateSource<WorkflowTemplate>;
   open: Step[];
   /** Number of tasks so far. */
   count: number;
   calls: Map<ArgoTemplate, Call[]>;
-  byName: Map<WorkflowTemplate, Map<string, FoundTemplate>>;
+  owners: Set<WorkflowTemplate>;
 }
 
 interface Step extends GateInPipeline {
@@ -66,11 +65,11 @@ export function walkPipeline(
     reached: new Set(),
     templates: new Set(),
     spec: pipeline.spec,
-    lookup,
+    source: createManifestSource(lookup),
     open: [],
     count: 0,
     calls: new Map(),
-    byName: new Map(),
+    owners: new Set([pipeline]),
     lateHooks: [],
   };
   const { entrypoint, onExit } = pipeline.spec;
@@ -88,12 +87,12 @@ export function walkPipeline(
     looped: false,
   };
   for (const { name, from } of roots) {
-    const found = findTemplate(walk, pipeline, name);
+    const found = walk.source.findTemplate(pipeline, name);
     if (found)
       walk.open.push({
         owner: pipeline,
-        template: found.template,
-        at: found.path,
+        template: found,
+        at: getTemplatePath(pipeline, found),
         foreign: false,
         task: name,
         path: [],
@@ -125,7 +124,7 @@ export function walkPipeline(
     enqueueCall(call, self, walk);
   for (let step = walk.open.shift(); step; step = walk.open.shift())
     visit(step, walk);
-  walk.problems.push(...checkMasterKey(walk.byName.keys()));
+  walk.problems.push(...checkMasterKey(walk.owners));
   if (walk.count > MAX_TASKS)
     walk.problems.push(
       buildTemplateProblem(
@@ -153,23 +152,11 @@ export function walkPipeline(
   return walk;
 }
 
-function findTemplate(
-  { byName: known }: WalkState,
-  owner: WorkflowTemplate,
-  name: string | undefined,
-): FoundTemplate | undefined {
-  let byName = known.get(owner);
-  if (!byName) {
-    byName = new Map();
-    for (const [index, template] of (owner.spec.templates ?? []).entries())
-      if (!byName.has(template.name))
-        byName.set(template.name, {
-          template,
-          path: `spec.templates[${index}]`,
-        });
-    known.set(owner, byName);
-  }
-  return byName.get(name ?? '');
+function getTemplatePath(
+  { spec }: WorkflowTemplate,
+  template: ArgoTemplate,
+): string {
+  return `spec.templates[${spec.templates?.indexOf(template)}]`;
 }
 
 function buildTemplateProblem(
@@ -266,6 +253,12 @@ function resolveTaskTemplate(
         20,
       )} has a name with more than ${MAX_TASK_NAME_LENGTH} characters. Argo refuses it. Use a shorter name`,
     );
+  if (task.inline)
+    return buildTemplateProblem(
+      'inline-template',
+      field,
+      `Task ${task.name} has an inline template, which can't be checked. Move it to spec.templates`,
+    );
   const ref = task.templateRef;
   if (isChosenAtRunTime(task))
     return buildTemplateProblem(
@@ -273,37 +266,24 @@ function resolveTaskTemplate(
       field,
       `Task ${task.name} chooses its template at run time, so its gates can't be checked. Use one task with a condition for each template, or run the pipeline in a connected namespace`,
     );
-  if (ref) {
-    const other = walk.lookup(ref.name, ref.clusterScope === true);
-    if (!other)
-      return buildTemplateProblem(
-        'unknown-reference',
-        field,
-        `Task ${task.name} refers to template ${ref.name}, but it does not exist. Correct the name, or create it`,
-      );
-    const found = findTemplate(walk, other, ref.template);
-    return found
-      ? { owner: other, template: found.template, at: field, foreign: true }
-      : buildTemplateProblem(
-          'unknown-reference',
-          field,
-          `Task ${task.name} refers to the template ${ref.template}, but ${ref.name} does not have it. Correct the name`,
-        );
-  }
-  if (task.template === undefined && task.inline !== undefined)
-    return buildTemplateProblem(
-      'inline-template',
-      field,
-      `Task ${task.name} has an inline template, which can't be checked. Move it to spec.templates`,
-    );
-  const found = findTemplate(walk, owner, task.template);
-  if (found)
+  const found = resolveTemplate(task, owner, walk.source);
+  if (found) {
+    const isForeign = foreign || Boolean(ref);
+    walk.owners.add(found.owner);
     return {
-      owner,
-      template: found.template,
-      at: foreign ? field : found.path,
-      foreign,
+      ...found,
+      at: isForeign ? field : getTemplatePath(owner, found.template),
+      foreign: isForeign,
     };
+  }
+  if (ref)
+    return buildTemplateProblem(
+      'unknown-reference',
+      field,
+      walk.source.findOwner(ref)
+        ? `Task ${task.name} refers to the template ${ref.template}, but ${ref.name} does not have it. Correct the name`
+        : `Task ${task.name} refers to template ${ref.name}, but it does not exist. Correct the name, or create it`,
+    );
   return buildTemplateProblem(
     'unknown-template',
     field,

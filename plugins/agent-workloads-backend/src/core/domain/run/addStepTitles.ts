@@ -2,7 +2,7 @@ import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads
 import { readStepTitle } from '../pipeline/stepTitle';
 import type { ArgoNode, Workflow } from '../argo/types';
 import { formatNodeTitle } from '../argo/nodes/formatNodeTitle';
-import { findTemplate } from './listPodsWithOutput';
+import { findNodeTemplate } from '../argo/templates/resolveTemplate';
 
 /**
  * Gives steps the titles of their templates. Steps that share a title, such as the items of a loop, add their names.
@@ -15,7 +15,7 @@ export function addStepTitles(
 ): NodeView[] {
   const titles = views.map(({ id, title }) => {
     const node = nodes[id];
-    return node ? readStepTitle(findTemplate(workflow, node)) : title;
+    return node ? readStepTitle(findNodeTemplate(workflow, node)) : title;
   });
   const counts = count(titles);
   const nameCounts = count(views.map(({ displayName }) => displayName));

@@ -1,7 +1,7 @@
 import type { Connection } from '../pipeline/connected/Connection';
 import { truncate } from '../text';
 import type { ArgoArtifact, ArgoNode, Workflow } from '../argo/types';
-import { findTemplate } from './listPodsWithOutput';
+import { findNodeTemplate } from '../argo/templates/resolveTemplate';
 import { isInFolder } from './RunArtifact';
 
 /** By Argo's field for each kind of location. */
@@ -39,7 +39,9 @@ export function locateArtifact(
   const repository = readLocation(
     workflow.status?.artifactRepositoryRef?.artifactRepository,
   );
-  const archive = readLocation(findTemplate(workflow, node)?.archiveLocation);
+  const archive = readLocation(
+    findNodeTemplate(workflow, node)?.archiveLocation,
+  );
   if (stated.store !== 's3') {
     const base = [stated, archive, repository].find(
       each => each?.store === stated.store && each.bucket,

@@ -7,6 +7,12 @@ import {
 } from '../argo/templates/retryStrategy';
 import { listCalls, listHookCalls } from '../argo/templates/calls';
 import type { ArgoTask, ArgoTemplate, Workflow } from '../argo/types';
+import {
+  createRunSource,
+  LOCAL_SCOPE,
+  resolveTemplate,
+  type TemplateChoice,
+} from '../argo/templates/resolveTemplate';
 
 /** What a default `retryStrategy` does to a run. */
 export interface InheritedRetries {
@@ -16,53 +22,55 @@ export interface InheritedRetries {
 }
 
 /** Only a run that has started shows the defaults of Argo's controller. Undefined if they retry nothing. */
-export function readInheritedRetries({
-  status,
-}: Workflow): InheritedRetries | undefined {
-  const spec = status?.storedWorkflowTemplateSpec;
+export function readInheritedRetries(
+  workflow: Workflow,
+): InheritedRetries | undefined {
+  const spec = workflow.status?.storedWorkflowTemplateSpec;
   if (!spec || !allowsRetries(getRetryStrategy({}, spec))) return undefined;
-  const templates = new Map(Object.entries(status?.storedTemplates ?? {}));
-  for (const own of spec.templates ?? []) templates.set(own.name, own);
-  // A template that can't be read has not opted out.
-  const get = (key: string): ArgoTemplate =>
-    templates.get(key) ?? { name: key };
-  const listCallees = (key: string) =>
-    listCalls(get(key)).map(({ task }) => toKey(task, key));
+  const resolve = createCalleeResolver(workflow);
+  const listCallees = (caller: ArgoTemplate) =>
+    listCalls(caller).map(({ task }) => resolve(task, caller));
   const roots = [
     spec.entrypoint,
     spec.onExit,
     ...listHookCalls(spec, '', '').map(({ task }) => task.template),
-  ].flatMap(name => name ?? []);
+  ].flatMap(template => (template ? resolve({ template }) : []));
   const reached = [...findReachable(roots, listCallees)];
   const withGate = findReachable(
-    reached.filter(key => get(key).suspend),
+    reached.filter(({ suspend }) => suspend),
     reverseEdges(reached, listCallees),
   );
-  const afterGate = [...withGate].flatMap(key =>
-    listCallsAfterGate(get(key), task => withGate.has(toKey(task, key))).map(
-      task => toKey(task, key),
+  const afterGate = [...withGate].flatMap(group =>
+    listCallsAfterGate(group, task => withGate.has(resolve(task, group))).map(
+      task => resolve(task, group),
     ),
   );
+  const acting = [...findReachable(afterGate, listCallees)].filter(
+    ({ suspend, retryStrategy }) => !suspend && !retryStrategy,
+  );
   return {
-    retriesRejection: [...withGate].some(key =>
-      retriesRejection(get(key), spec),
-    ),
-    actingTemplates: [...findReachable(afterGate, listCallees)]
-      .map(get)
-      .filter(({ suspend, retryStrategy }) => !suspend && !retryStrategy)
-      .map(({ name }) => name)
-      .sort(),
+    retriesRejection: [...withGate].some(each => retriesRejection(each, spec)),
+    actingTemplates: [...new Set(acting.map(({ name }) => name))].sort(),
   };
 }
 
-/** The name of one of the pipeline's templates, or the key of another in `storedTemplates`. */
-function toKey(
-  { template, templateRef: ref }: ArgoTask,
-  caller: string,
-): string {
-  if (!ref) return `${caller.slice(0, caller.lastIndexOf('/') + 1)}${template}`;
-  const scope = ref.clusterScope ? 'cluster' : 'namespaced';
-  return `${scope}/${ref.name}/${ref.template}`;
+function createCalleeResolver(
+  workflow: Workflow,
+): (call: TemplateChoice, caller?: ArgoTemplate) => ArgoTemplate {
+  const source = createRunSource(workflow);
+  const scopes = new Map<ArgoTemplate | undefined, string>();
+  return (call, caller) => {
+    const { templateRef: ref, template = '' } = call;
+    const found = resolveTemplate(
+      call,
+      scopes.get(caller) ?? LOCAL_SCOPE,
+      source,
+    );
+    // A template that can't be read has not opted out.
+    if (!found) return { name: ref ? `${ref.name}/${ref.template}` : template };
+    scopes.set(found.template, found.owner);
+    return found.template;
+  };
 }
 
 function listCallsAfterGate(
@@ -94,11 +102,11 @@ function listDependents(tasks: ArgoTask[], gates: ArgoTask[]): ArgoTask[] {
   return tasks.filter(({ name }) => found.has(name));
 }
 
-function reverseEdges(
-  sources: Iterable<string>,
-  listTargets: (source: string) => string[],
-): (target: string) => string[] {
-  const reversed = new Map<string, string[]>();
+function reverseEdges<T>(
+  sources: Iterable<T>,
+  listTargets: (source: T) => T[],
+): (target: T) => T[] {
+  const reversed = new Map<T, T[]>();
   for (const source of sources)
     for (const target of listTargets(source)) {
       const known = reversed.get(target) ?? [];

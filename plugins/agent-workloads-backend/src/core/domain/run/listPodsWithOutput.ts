@@ -1,6 +1,6 @@
 import { isSafeKey } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArgoNode, ArgoTemplate, Workflow } from '../argo/types';
-import { findTemplateByName } from '../argo/templates/findByName';
+import { findNodeTemplate } from '../argo/templates/resolveTemplate';
 
 export interface PodOutput {
   node: ArgoNode;
@@ -20,28 +20,11 @@ export function listPodsWithOutput(
     owner?.outputs?.artifacts?.find(artifact => artifact.name === name);
   return Object.values(nodes)
     .filter(node => node.type === 'Pod')
-    .filter(node => find(node) ?? find(findTemplate(workflow, node)))
+    .filter(node => find(node) ?? find(findNodeTemplate(workflow, node)))
     .sort((a, b) => (a.startedAt ?? '').localeCompare(b.startedAt ?? ''))
     .map(node => {
       const key = find(node)?.s3?.key;
       const isForeign = key !== undefined && !isSafeKey(key, prefix);
       return { node, isForeign, ...(!isForeign && { key }) };
     });
-}
-
-export function findTemplate(
-  { spec, status }: Workflow,
-  { templateRef: ref, templateName, templateScope }: ArgoNode,
-): ArgoTemplate | undefined {
-  const stored = status?.storedTemplates ?? {};
-  if (ref)
-    return (
-      stored[`namespaced/${ref.name}/${ref.template}`] ??
-      stored[`cluster/${ref.name}/${ref.template}`]
-    );
-  const { templates } = status?.storedWorkflowTemplateSpec ?? spec;
-  return (
-    stored[`${templateScope}/${templateName}`] ??
-    findTemplateByName(templates, templateName)
-  );
 }

@@ -1,16 +1,17 @@
-import {
-  createLocalResolver,
-  planSteps,
-  type PlannedStep,
-} from '../pipeline/plannedSteps';
+import { planSteps, type PlannedStep } from '../pipeline/plannedSteps';
 import type {
   ArgoTask,
   ArgoTemplate,
   ArgoWorkflowSpec,
   Workflow,
 } from '../argo/types';
-import { isRecord } from '../isRecord';
 import type { RunKind } from './runKind';
+import {
+  createRunSource,
+  LOCAL_SCOPE,
+  resolveTemplate,
+} from '../argo/templates/resolveTemplate';
+import { listTemplateTasks } from '../argo/templates/calls';
 
 /**
  * Uses the spec that Argo stored with the run, because later changes of the template don't change the run. Only in a
@@ -18,30 +19,33 @@ import type { RunKind } from './runKind';
  * the digests of older gates depend on the plan.
  */
 export function planWorkflowSteps(
-  { spec, status }: Workflow,
+  workflow: Workflow,
   { template, kind }: { template?: ArgoWorkflowSpec; kind: RunKind },
 ): PlannedStep[] {
+  const { spec, status } = workflow;
   const own = spec.templates?.length ? spec : undefined;
   const pipeline = status?.storedWorkflowTemplateSpec ?? own ?? template;
-  const local = createLocalResolver(pipeline);
-  const stored = status?.storedTemplates ?? {};
+  const source = createRunSource(workflow, pipeline);
+  if (kind.hasFixedSteps)
+    return planSteps(
+      pipeline,
+      task =>
+        resolveTemplate({ ...task, inline: undefined }, LOCAL_SCOPE, source)
+          ?.template,
+    );
   const scopes = new Map<ArgoTask, string>();
   const seen = new Set<ArgoTemplate>();
   return planSteps(pipeline, task => {
-    const { templateRef: ref, inline } = task;
-    const scope = ref
-      ? `${ref.clusterScope ? 'cluster' : 'namespaced'}/${ref.name}`
-      : scopes.get(task);
-    const named = scope
-      ? stored[`${scope}/${ref?.template ?? task.template}`]
-      : local(task);
-    if (kind.hasFixedSteps) return named;
-    const found = isRecord(inline) ? (inline as ArgoTemplate) : named;
-    if (scope && found && !seen.has(found)) {
-      seen.add(found);
-      for (const inner of found.dag?.tasks ?? found.steps?.flat() ?? [])
-        scopes.set(inner, scope);
+    const found = resolveTemplate(
+      task,
+      scopes.get(task) ?? LOCAL_SCOPE,
+      source,
+    );
+    if (found && !seen.has(found.template)) {
+      seen.add(found.template);
+      for (const inner of listTemplateTasks(found.template))
+        scopes.set(inner.task, found.owner);
     }
-    return found;
+    return found?.template;
   });
 }

@@ -1,14 +1,19 @@
 import type { ArgoTask, Workflow } from '../types';
-import { findNamedTemplate } from '../nodes/locateNode';
+import {
+  createRunSource,
+  LOCAL_SCOPE,
+  resolveTemplate,
+} from '../templates/resolveTemplate';
 
 /** True if a step calls a group that certainly does nothing until somebody resumes it, such as the next stage. */
 export function startsWithSuspend(
   workflow: Workflow,
   task: ArgoTask,
-  templateScope: string | undefined,
+  scope: string = LOCAL_SCOPE,
 ): boolean {
-  const resolve = ({ template: templateName, templateRef }: ArgoTask) =>
-    findNamedTemplate(workflow, { templateName, templateRef, templateScope });
+  const source = createRunSource(workflow);
+  const resolve = (call: ArgoTask) =>
+    resolveTemplate(call, scope, source)?.template;
   // The names in another WorkflowTemplate have another scope.
   const group = task.templateRef ? undefined : resolve(task);
   const first =

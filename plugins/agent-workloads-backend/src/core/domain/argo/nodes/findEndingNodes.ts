@@ -1,7 +1,7 @@
 import { findReachable } from '../../findReachable';
 import type { ArgoNode, Workflow } from '../types';
 import { hasFailed } from './hasFailed';
-import { findTemplate } from '../../run/listPodsWithOutput';
+import { findNodeTemplate } from '../templates/resolveTemplate';
 import { isRecord } from '../../isRecord';
 import { listTries } from './tries';
 
@@ -155,7 +155,7 @@ function readContinueOn(
 ): (member: ArgoNode) => boolean {
   const owner =
     group.type === 'StepGroup' ? nodes[group.boundaryID ?? ''] : group;
-  const template = owner && findTemplate(workflow, owner);
+  const template = owner && findNodeTemplate(workflow, owner);
   const index = Number(/\[(\d+)\]$/.exec(group.name)?.[1]);
   const tasks =
     group.type === 'DAG' ? template?.dag?.tasks : template?.steps?.[index];

@@ -1,6 +1,9 @@
 import type { ArgoNode, ArgoTask, ArgoTemplate, Workflow } from '../types';
-import { getEffectiveSpec } from '../effectiveSpec';
-import { findTaskByName, findTemplateByName } from '../templates/findByName';
+import { findTaskByName } from '../templates/findByName';
+import {
+  createRunSource,
+  findNodeTemplate,
+} from '../templates/resolveTemplate';
 
 /** A step or task, and the `steps` or `dag` template that has it. */
 export interface Call {
@@ -28,7 +31,7 @@ export function locateNode(
   node: ArgoNode,
   depth = 0,
 ): NodeLocation {
-  const template = findNamedTemplate(workflow, node);
+  const template = findNodeTemplate(workflow, node);
   const parent = nodes[node.boundaryID ?? ''];
   if (!parent || depth > MAX_DEPTH) {
     const isRoot = ROOT_SUFFIX.test(
@@ -45,27 +48,11 @@ export function locateNode(
   const [, name] = CALL_SUFFIX.exec(node.name.slice(parent.name.length)) ?? [];
   const task = findTaskByName(group, name);
   return {
-    template: task?.inline ? { name: '', ...task.inline } : template,
+    template: task?.inline
+      ? createRunSource(workflow).readInline(task.inline)
+      : template,
     calls: task && group && calls && [{ task, group }, ...calls],
   };
-}
-
-export function findNamedTemplate(
-  workflow: Workflow,
-  { templateRef, templateName, templateScope = 'local/' }: Partial<ArgoNode>,
-): ArgoTemplate | undefined {
-  const name = templateRef?.template ?? templateName;
-  const scope = templateRef ? toScope(templateRef) : templateScope;
-  const stored = workflow.status?.storedTemplates?.[`${scope}/${name}`];
-  if (stored) return stored;
-  const own = workflow.spec.workflowTemplateRef;
-  return scope.startsWith('local/') || (own && scope === toScope(own))
-    ? findTemplateByName(getEffectiveSpec(workflow).templates, name)
-    : undefined;
-}
-
-function toScope(ref: { name?: string; clusterScope?: boolean }): string {
-  return `${ref.clusterScope ? 'cluster' : 'namespaced'}/${ref.name}`;
 }
 
 /** Argo still runs such a node after a Stop. Only Terminate ends it. */

@@ -1,17 +1,19 @@
 import type { ArgoTask, ArgoTemplate } from '../types';
 
 /** A run looks up each of its steps, and a generated one has a template for each. Cached Workflows are immutable. */
-const templateIndexes = new WeakMap<object, Map<unknown, ArgoTemplate>>();
+const templateIndexes = new WeakMap<object, Map<unknown, { index: number }>>();
 const taskIndexes = new WeakMap<object, Map<unknown, ArgoTask>>();
 
-export function findTemplateByName(
-  templates: readonly ArgoTemplate[] | undefined,
+export function findTemplateByName<T extends { name: string }>(
+  templates: readonly T[] | undefined,
   name: string | undefined,
-): ArgoTemplate | undefined {
+): T | undefined {
   if (!templates) return undefined;
-  const index = templateIndexes.get(templates) ?? indexByName(templates);
-  templateIndexes.set(templates, index);
-  return index.get(name);
+  const positions =
+    templateIndexes.get(templates) ??
+    indexByName(templates.map((each, index) => ({ name: each.name, index })));
+  templateIndexes.set(templates, positions);
+  return templates[positions.get(name)?.index ?? -1];
 }
 
 export function findTaskByName(

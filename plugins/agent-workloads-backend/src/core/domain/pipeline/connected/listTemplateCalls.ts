@@ -5,7 +5,11 @@ import type {
   ArgoTemplate,
   WorkflowTemplate,
 } from '../../argo/types';
-import { type TemplateLookup } from '../../argo/templates/resolveTemplate';
+import {
+  type TemplateLookup,
+  createManifestSource,
+  resolveTemplate,
+} from '../../argo/templates/resolveTemplate';
 import { listCalls, listHookCalls } from '../../argo/templates/calls';
 
 /** A place where a template is run: the entrypoint, a task or a hook. */
@@ -30,17 +34,17 @@ export function listTemplateCalls(
   const { spec, metadata } = pipeline;
   const calls: ReachableCall[] = [];
   const owners = new Map<ArgoTemplate, WorkflowTemplate>();
-  const findTemplate = createTemplateFinder();
+  const source = createManifestSource(lookup);
   const add = (
     task: ArgoTask,
     from: WorkflowTemplate,
     caller?: ArgoTemplate,
   ) => {
-    const ref = task.templateRef;
-    const owner = ref ? lookup(ref.name, ref.clusterScope === true) : from;
-    const callee: ArgoTemplate | undefined = task.inline
-      ? { ...task.inline, name: task.name }
-      : owner && findTemplate(owner, ref?.template ?? task.template ?? '');
+    const found = resolveTemplate(task, from, source);
+    const callee =
+      found && task.inline
+        ? { ...found.template, name: task.name }
+        : found?.template;
     const isGate =
       callee !== undefined &&
       Boolean(callee.suspend) &&
@@ -50,7 +54,7 @@ export function listTemplateCalls(
         template: callee,
       });
     calls.push({ task, caller, callee, isGate });
-    if (callee && owner) owners.set(callee, owner);
+    if (callee && found) owners.set(callee, found.owner);
   };
   for (const name of [spec.entrypoint, spec.onExit])
     if (name) add({ name, template: name }, pipeline);
@@ -59,21 +63,6 @@ export function listTemplateCalls(
   for (const [caller, owner] of owners)
     for (const { task } of listCalls(caller)) add(task, owner, caller);
   return calls;
-}
-
-function createTemplateFinder(): (
-  owner: WorkflowTemplate,
-  name: string,
-) => ArgoTemplate | undefined {
-  const indexes = new Map<string, Map<string, ArgoTemplate>>();
-  return ({ kind, metadata, spec }, name) => {
-    const key = `${kind}/${metadata.name}`;
-    const index =
-      indexes.get(key) ??
-      new Map(spec.templates?.map(template => [template.name, template]));
-    indexes.set(key, index);
-    return index.get(name);
-  };
 }
 
 /** The calls of gates, and of the groups around them. */

@@ -1,28 +1,23 @@
 import { isRecord } from '../../isRecord';
 import { MAX_TASKS } from '../plannedSteps';
-import {
-  readInlineTemplate,
-  type Pipeline,
-  type PipelineTemplate,
-  type TemplateCall,
-} from './shape';
+import type { Pipeline, PipelineTemplate, TemplateCall } from './shape';
 import {
   followUngatedDag,
   followUngatedSteps,
   type UngatedGroup,
   type TaskInspector,
 } from './followUngatedGroup';
+import {
+  resolveTemplate,
+  type ResolvedTemplate,
+} from '../../argo/templates/resolveTemplate';
+import {
+  createPipelineSource,
+  type PipelineReader,
+  type PipelineSource,
+} from './createPipelineSource';
 
-/** Finds another WorkflowTemplate. */
-export type PipelineReader = (
-  name: string,
-  clusterScope: boolean,
-) => Pipeline | undefined;
-
-interface OwnedTemplate {
-  owner: Pipeline;
-  template: PipelineTemplate;
-}
+type OwnedTemplate = ResolvedTemplate<Pipeline, PipelineTemplate>;
 
 /** Argo's own limit. */
 const MAX_DEPTH = 100;
@@ -31,30 +26,19 @@ const MAX_DEPTH = 100;
 export class UngatedGroupReader {
   isComplete = true;
   readonly #defaults: Partial<PipelineTemplate>;
-  readonly #read: PipelineReader;
+  readonly #source: PipelineSource;
   readonly #groups = new Map<PipelineTemplate, UngatedGroup>();
-  readonly #inline = new Map<unknown, PipelineTemplate | undefined>();
   #taskCount = 0;
 
   constructor(defaults: Partial<PipelineTemplate>, read: PipelineReader) {
     this.#defaults = defaults;
-    this.#read = read;
+    this.#source = createPipelineSource(read);
   }
 
-  /** An inline template wins over a name. */
-  resolve(call: TemplateCall, scope: Pipeline): OwnedTemplate | undefined {
-    const { inline, templateRef: ref } = call;
-    if (inline) {
-      if (!this.#inline.has(inline))
-        this.#inline.set(inline, readInlineTemplate(inline));
-      const template = this.#inline.get(inline);
-      if (!template) this.isComplete = false;
-      return template && { owner: scope, template };
-    }
-    const owner = ref ? this.#read(ref.name, ref.clusterScope === true) : scope;
-    const name = ref ? ref.template : call.template;
-    const template = owner?.spec.templates?.find(item => item.name === name);
-    return owner && template && { owner, template };
+  resolve(call: TemplateCall, owner: Pipeline): OwnedTemplate | undefined {
+    const found = resolveTemplate(call, owner, this.#source);
+    if (call.inline && !found) this.isComplete = false;
+    return found;
   }
 
   /** Undefined if the template is no group. */

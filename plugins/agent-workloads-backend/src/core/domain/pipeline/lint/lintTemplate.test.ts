@@ -320,6 +320,14 @@ describe('the order of tasks', () => {
       want: `error unknown-template ${MAIN}[0].hooks.exit`,
     },
     {
+      why: 'an inline template beside a name, which Argo would ignore',
+      manifest: withTasks([
+        ...TASKS,
+        { name: 't0', template: 'gate', inline: step('x') },
+      ]),
+      want: `error inline-template ${MAIN}[3]`,
+    },
+    {
       why: 'an inline template',
       manifest: withTasks([...TASKS, { name: 't0', inline: step('x') }]),
       want: `error inline-template ${MAIN}[3]`,

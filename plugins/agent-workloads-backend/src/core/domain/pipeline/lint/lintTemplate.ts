@@ -2,7 +2,10 @@ import type { LintProblem } from '@agent-workloads/backstage-plugin-agent-worklo
 import type { WorkflowTemplate } from '../../argo/types';
 import { checkPipelineMetadata } from '../preflightPipeline';
 import { walkPipeline } from '../walkPipeline';
-import { type TemplateLookup } from '../../argo/templates/resolveTemplate';
+import {
+  type TemplateLookup,
+  resolveTemplate,
+} from '../../argo/templates/resolveTemplate';
 import { listTemplateTasks } from '../../argo/templates/calls';
 import { lintGateArtifacts } from './agentFileRules';
 import { checkAnnotations } from './annotations';
@@ -20,6 +23,7 @@ import { asWorkflowTemplate, readPipeline, type Pipeline } from './shape';
 import { checkSkippedOutputs } from './skippedOutputs';
 import { checkStructure } from './structure';
 import { checkReplacedValues } from './replacedValues';
+import { createPipelineSource } from './createPipelineSource';
 
 export interface LintOptions {
   /** Finds other templates that the pipeline refers to. Without it, the linter reports that it can't look them up. */
@@ -79,7 +83,7 @@ function lintPipeline(
   const others = createReferenceLoader(lookup);
   const template = asWorkflowTemplate(pipeline);
   const walk = walkPipeline(template, others.find);
-  const resolveTemplate = createTemplateResolver(pipeline, others);
+  const resolve = createTemplateResolver(pipeline, others);
   const walked = [...checkPipelineMetadata(template), ...walk.problems].map(
     ({ rule, path, message }) => {
       if (rule !== 'unknown-reference' || lookup)
@@ -96,15 +100,15 @@ function lintPipeline(
     ...others.problems,
     ...checkNamespaced(pipeline),
     ...checkDuplicates(pipeline.spec, 'spec'),
-    ...checkStructure(pipeline, resolveTemplate),
-    ...checkReferences(pipeline, resolveTemplate),
-    ...checkSkippedOutputs(pipeline, resolveTemplate),
-    ...checkInputs(pipeline, resolveTemplate),
-    ...checkGates(pipeline, walk, resolveTemplate),
+    ...checkStructure(pipeline, resolve),
+    ...checkReferences(pipeline, resolve),
+    ...checkSkippedOutputs(pipeline, resolve),
+    ...checkInputs(pipeline, resolve),
+    ...checkGates(pipeline, walk, resolve),
     ...checkSecrets(pipeline, { safeSecrets, read: others.read }),
     ...checkReadSecrets(pipeline, { safeSecrets, read: others.read }),
-    ...lintGateArtifacts(pipeline, walk, resolveTemplate),
-    ...checkSeveralGates(pipeline, walk, resolveTemplate),
+    ...lintGateArtifacts(pipeline, walk, resolve),
+    ...checkSeveralGates(pipeline, walk, resolve),
     ...checkContainers(pipeline),
     ...checkAnnotations(pipeline),
     ...checkReplacedValues(pipeline),
@@ -177,22 +181,10 @@ function createTemplateResolver(
   pipeline: Pipeline,
   others: ReferencedTemplates,
 ): TemplateResolver {
-  const own = new Map(
-    (pipeline.spec.templates ?? []).map(template => [template.name, template]),
-  );
-  return ({ template, templateRef }) => {
-    if (!templateRef)
-      return template === undefined ? undefined : own.get(template);
-    const other = others.read(
-      templateRef.name,
-      templateRef.clusterScope === true,
-    );
-    return (
-      other?.spec.templates?.find(
-        ({ name }) => name === templateRef.template,
-      ) ?? 'unknown'
-    );
-  };
+  const source = createPipelineSource(others.read);
+  return call =>
+    resolveTemplate(call, pipeline, source)?.template ??
+    (call.templateRef && 'unknown');
 }
 
 /** Removes duplicates. Sorts errors first, then by path. */

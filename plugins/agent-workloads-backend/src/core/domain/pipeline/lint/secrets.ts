@@ -13,7 +13,12 @@ import {
   type Pipeline,
   type PipelineTemplate,
 } from './shape';
-import { runsPod, type PipelineReader } from './UngatedGroupReader';
+import { runsPod } from './UngatedGroupReader';
+import {
+  type PipelineReader,
+  createPipelineSource,
+} from './createPipelineSource';
+import { resolveTemplate } from '../../argo/templates/resolveTemplate';
 
 /** Keys whose value names a Secret, e.g. `secretKeyRef`, `secretRef`, `secret` and `passwordSecret`. */
 const SECRET_FIELD_PATTERN = /(secret(key)?(ref)?|^azureFile)$/iu;
@@ -25,19 +30,15 @@ export function listReachableSteps(
 ): IndexedTemplate[] {
   const { entrypoint, onExit, hooks } = pipeline.spec;
   const pending: Array<IndexedTemplate & { owner: Pipeline }> = [];
+  const source = createPipelineSource(read);
   const follow = (call: TemplateCall, owner: Pipeline, fieldPath: string) => {
-    const { templateRef: ref } = call;
-    const next = ref ? read(ref.name, ref.clusterScope === true) : owner;
-    const name = ref ? ref.template : call.template;
-    const templates = next?.spec.templates ?? [];
-    const index = templates.findIndex(item => item.name === name);
-    const template = templates[index];
-    if (next && template)
-      pending.push({
-        owner: next,
-        template,
-        path: next === pipeline ? `spec.templates[${index}]` : fieldPath,
-      });
+    const found = resolveTemplate(call, owner, source);
+    if (!found) return;
+    const index = pipeline.spec.templates?.indexOf(found.template) ?? -1;
+    pending.push({
+      ...found,
+      path: index < 0 ? fieldPath : `spec.templates[${index}]`,
+    });
   };
   follow({ template: entrypoint }, pipeline, 'spec');
   for (const { call, path } of listHooks({ onExit, hooks }, 'spec'))

@@ -15,7 +15,8 @@ import {
   type SecretReference,
 } from './secrets';
 import type { Pipeline } from './shape';
-import { runsPod, type PipelineReader } from './UngatedGroupReader';
+import { runsPod } from './UngatedGroupReader';
+import { type PipelineReader } from './createPipelineSource';
 import {
   walkUngatedSteps,
   type UngatedCall,

@@ -1,6 +1,7 @@
 import { listHooks, type IndexedTemplate } from './parts';
 import type { Pipeline, PipelineTemplate, TemplateCall } from './shape';
-import { UngatedGroupReader, type PipelineReader } from './UngatedGroupReader';
+import { UngatedGroupReader } from './UngatedGroupReader';
+import { type PipelineReader } from './createPipelineSource';
 
 /** A template that can run although nobody has approved anything. */
 export interface UngatedStep extends IndexedTemplate {

@@ -13,10 +13,7 @@ import {
   type RunOutcome,
   type GroupState,
 } from '../../argo/next/followGroupInRun';
-import {
-  findNamedTemplate,
-  isInExitHandler,
-} from '../../argo/nodes/locateNode';
+import { isInExitHandler } from '../../argo/nodes/locateNode';
 import {
   getExitHook,
   isTooLarge,
@@ -36,6 +33,11 @@ import {
 } from '../../argo/next/resolveCondition';
 import type { NextStep, Scenario } from '../../argo/next/followGroupInTemplate';
 import { startsWithSuspend } from '../../argo/next/startsWithSuspend';
+import {
+  createRunSource,
+  LOCAL_SCOPE,
+  resolveTemplate,
+} from '../../argo/templates/resolveTemplate';
 
 const SUCCESS: Phases = ['Succeeded'];
 const FAILURE: Phases = ['Failed'];
@@ -193,11 +195,11 @@ class Preview {
     if (!condition) return;
     const handler = hook.template ?? hook.templateRef?.template ?? '';
     const shared = { ...condition, handler, mayBeStopped };
-    const template = findNamedTemplate(workflow, {
-      templateName: hook.template,
-      templateRef: hook.templateRef,
-      templateScope: nodesByName.get(nodeName)?.templateScope,
-    });
+    const template = resolveTemplate(
+      hook,
+      nodesByName.get(nodeName)?.templateScope ?? LOCAL_SCOPE,
+      createRunSource(workflow),
+    )?.template;
     const isKnown = template && !isTooLarge(template);
     this.isIncomplete ||= !isKnown;
     if (!isKnown || !(template.dag ?? template.steps)) {
