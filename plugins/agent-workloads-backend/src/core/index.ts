@@ -574,3 +574,4 @@ export { readArgoTitle } from './domain/argo/argoTitle';
 export { CREATOR_LABELS } from './domain/run/creatorLabels';
 export { listRunParameters } from './domain/run/runParameters';
 export { raceWithSignal } from './runtime/raceWithSignal';
+export { getArchivedKind } from './domain/run/runKind';

@@ -105,7 +105,7 @@ export async function recordGateEvaluations(
         answers: getSuppliedAnswers(record, outcome),
         title: formatNodeTitle(observed.run?.name ?? '', gate.node.name),
         byPolicy,
-        isConnected: observed.run?.trace.isConnected,
+        isConnected: observed.kind.usesConnection || undefined,
         pipelineDigest: record.pipelineDigest,
         input,
         platform,

@@ -66,7 +66,7 @@ export async function signGateRecord(
   const stop = snapshot.stopRequest();
   const { policy } = gate;
   const values =
-    stored.run.trace?.isConnected &&
+    stored.run.kind.usesConnection &&
     showGateValues(
       snapshot,
       gate.nodeId,
@@ -174,7 +174,7 @@ function getClosedGate(
   if (
     stored.state === 'Bypassed' &&
     !resolution &&
-    snapshot.files?.trace?.isConnected
+    snapshot.kind?.allowsArgoCommands
   ) {
     // This state has no seal either, so the run must confirm it.
     const node = snapshot.view.nodes.find(({ id }) => id === nodeId);

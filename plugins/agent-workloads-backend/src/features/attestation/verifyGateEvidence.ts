@@ -55,7 +55,7 @@ export async function verifyGateEvidence({
   ).find(evidence => computeEvidenceDigest(evidence) === gate.evidenceDigest);
   if (withoutFiles) return { evidence: withoutFiles };
   // The team decides how long its artifacts stay, and the record must outlive them.
-  if (run.trace?.isConnected)
+  if (run.kind.usesConnection)
     return {
       evidenceProblem:
         'Values or files were changed or deleted after the gate opened, so this record has only the digest of the evidence.',

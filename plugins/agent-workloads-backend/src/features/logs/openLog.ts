@@ -107,9 +107,9 @@ async function openRaw(
   options: LogOptions,
 ): Promise<Readable> {
   const stored = findStoredLog(services, ref, snapshot, step, options);
-  const { view, files } = snapshot;
+  const { view, kind } = snapshot;
   const pod =
-    view.archived && !files?.trace?.isConnected
+    view.archived && !kind?.usesConnection
       ? undefined
       : async () => {
           if (

@@ -16,6 +16,7 @@ import {
   readSelection,
   type AttemptRecord,
   type GateActions,
+  getArchivedKind,
 } from '../../core';
 import {
   buildGateLink,
@@ -208,14 +209,11 @@ function describeStop(
 }
 
 /** In a connected namespace, a resume in Argo is an ordinary way to pass a gate. */
-function letsRunContinue(
-  { trace }: AttemptRecord,
-  { state }: WorkloadGate,
-): boolean {
+function letsRunContinue(run: AttemptRecord, { state }: WorkloadGate): boolean {
   return (
     state === 'Approved' ||
     state === 'Answered' ||
-    (state === 'Bypassed' && trace?.isConnected === true)
+    (state === 'Bypassed' && getArchivedKind(run).allowsArgoCommands)
   );
 }
 

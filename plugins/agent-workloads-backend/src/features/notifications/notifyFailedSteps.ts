@@ -4,6 +4,7 @@ import {
   formatStepNames,
   listFailuresAfterDecision,
   POLICY_ACTOR,
+  getArchivedKind,
 } from '../../core';
 import {
   buildNotificationScope,
@@ -24,7 +25,7 @@ export async function notifyFailedSteps(
   sent: readonly SentNotification[],
   signal: AbortSignal,
 ): Promise<void> {
-  if (!run.trace?.isConnected) return;
+  if (!getArchivedKind(run).usesConnection) return;
   const failed = listFailuresAfterDecision(run.nodes, gates);
   if (failed.length === 0) return;
   const names = formatStepNames(failed.map(({ displayName }) => displayName));

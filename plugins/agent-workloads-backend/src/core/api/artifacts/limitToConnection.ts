@@ -14,8 +14,8 @@ export function limitToConnection(
   attempt: AttemptSnapshot,
   connection: Connection | undefined,
 ): AttemptSnapshot {
-  const { files, view } = attempt;
-  if (!files?.trace?.isConnected) return attempt;
+  const { kind, files, view } = attempt;
+  if (!kind?.usesConnection || !files?.trace) return attempt;
   const { bucket, prefix = '' } = connection?.artifacts ?? {};
   const isAllowed = (artifact: RunArtifact) =>
     bucket !== undefined &&

@@ -7,12 +7,12 @@ const SHARED_KEY =
 /** Argo records no checksum, so nothing says which run wrote to a fixed key last. */
 export function noteSharedKeys(
   views: readonly ArtifactView[],
-  { files, view: { workflowName, workflowUid } }: AttemptSnapshot,
+  { kind, files, view: { workflowName, workflowUid } }: AttemptSnapshot,
 ): ArtifactView[] {
   const isOwn = (key: string) =>
     [workflowName, workflowUid].some(id => id && key.includes(id));
   const shared = new Set(
-    (files?.trace?.isConnected ? files.artifacts : [])
+    (kind?.usesConnection && files ? files.artifacts : [])
       .filter(({ key }) => !isOwn(key))
       .map(({ nodeId, artifact }) => `${nodeId}/${artifact}`),
   );

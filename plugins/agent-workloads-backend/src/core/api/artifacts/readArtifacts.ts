@@ -50,6 +50,7 @@ import { addPackedFiles } from './addPackedFiles';
 import { noteSharedKeys } from './noteSharedKeys';
 import { isArchive, readArchive, type ArchiveContents } from './readArchive';
 import { toArtifactView } from './toArtifactView';
+import { RUN_KINDS } from '../../domain/run/runKind';
 
 /** Files up to this size are checked before the first byte is sent. */
 const MAX_BUFFERED_BYTES = 8 * 1024 * 1024;
@@ -119,6 +120,7 @@ export async function listArtifacts(
     return [];
   }
   const { artifacts, trace, argoUrl } = attempt.files;
+  const usesConnection = attempt.kind?.usesConnection;
   const isSelected = ({ nodeId, artifact }: StepArtifact) =>
     nodeId === (only.nodeId ?? nodeId) &&
     artifact === (only.artifact ?? artifact);
@@ -126,14 +128,14 @@ export async function listArtifacts(
   const unread = (trace?.unreadArtifacts ?? [])
     .filter(
       ({ isLog, reason }) =>
-        !isLog && (reason === 'elsewhere' || trace?.isConnected),
+        !isLog && (reason === 'elsewhere' || usesConnection),
     )
     .filter(isSelected)
     .map(artifact => ({
       ...describeUnreadArtifact(artifact, argoUrl),
       ...NO_CONTENT,
     }));
-  if (artifacts.length === 0 && (trace?.isConnected || unread.length > 0))
+  if (artifacts.length === 0 && (usesConnection || unread.length > 0))
     return unread;
   const store = getStore(context, attempt);
   const { files: all, cut } = await listStoredFiles(
@@ -295,6 +297,7 @@ export function getRunFiles(
   const run = toStoredRun({
     ...view,
     workflowUid,
+    kind: attempt.kind ?? RUN_KINDS.environment,
     artifacts: files?.artifacts ?? [],
     bucket: files?.bucket,
     request: files?.request,
@@ -380,11 +383,11 @@ function getStore(
   return store;
 }
 
-function toCacheOptions({ view, files }: AttemptSnapshot): {
+function toCacheOptions({ view, kind }: AttemptSnapshot): {
   isEnded: boolean;
 } {
   // Argo can delete a team's artifacts after the run, and a retry overwrites them.
   return {
-    isEnded: view.finishedAt !== undefined && !files?.trace?.isConnected,
+    isEnded: view.finishedAt !== undefined && !kind?.usesConnection,
   };
 }

@@ -172,12 +172,12 @@ async function readFiles(
           "It isn't shown, because it may have been changed or deleted.",
         ),
         problem:
-          gate.state === 'Waiting' && files.run.trace?.isConnected
+          gate.state === 'Waiting' && files.run.kind.asksAgain
             ? 'Values or files have changed, so nobody can approve until the gate asks again. That can take a few minutes.'
             : 'Values or files were changed or deleted after the gate opened, so this may differ from what the gate opened with.',
       };
     // The page offers Approve there as soon as it has a context.
-    if (gate.state === 'Waiting' && files.run.trace?.isConnected) throw error;
+    if (gate.state === 'Waiting' && files.run.kind.usesConnection) throw error;
     return {
       files: nameAll("It can't be read right now."),
       problem: `The files can't be read: ${mask(getErrorMessage(error))}.`,

@@ -64,10 +64,10 @@ export function isOutsideEnvironment(
 
 function isConnected(
   { clusters }: SecretSource,
-  { files, resource }: AttemptSnapshot,
+  { kind, resource }: AttemptSnapshot,
 ): boolean {
-  return files
-    ? files.trace?.isConnected === true
+  return kind
+    ? kind.usesConnection
     : isOutsideEnvironment(clusters.get(resource.cluster), resource.namespace);
 }
 

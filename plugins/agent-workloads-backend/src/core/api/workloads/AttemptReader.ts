@@ -54,7 +54,11 @@ import { withArchivedGates } from '../../domain/gate/gateWindow';
 import type { RunOutputs } from '../../domain/run/readRunOutputs';
 import type { RunTrace } from '../../domain/run/runTrace';
 import { getRunBucket } from '../../domain/workload/getRunBucket';
-import { describeConnectionChange } from '../../domain/run/runKind';
+import {
+  describeConnectionChange,
+  getArchivedKind,
+  type RunKind,
+} from '../../domain/run/runKind';
 import { POD_NAME_FORMAT_ANNOTATION } from '../../domain/run/stepLog';
 
 /** The location of a run's files. Computed by the backend, never read from the run. */
@@ -71,10 +75,11 @@ export interface RunFolder {
   argoUrl?: string;
 }
 
-/** One attempt with its graph. `files` is set once there is a run. */
+/** One attempt with its graph. `kind` and `files` are set once there is a run. */
 export interface AttemptSnapshot {
   resource: WorkloadResource;
   workloadUid: string;
+  kind?: RunKind;
   /** Set if the run started outside Backstage. */
   external?: { name: string; creator?: string };
   view: AttemptView;
@@ -148,7 +153,7 @@ export function listAllGates(
   live: LiveWorkload,
   record: AttemptRecord | undefined,
 ): GateSnapshot[] {
-  if (!record?.trace?.isConnected) return live.gates();
+  if (!record || getArchivedKind(record).enforcesLimits) return live.gates();
   const gates = withArchivedGates(live.status.gates, record.status.gates);
   return toGateSnapshots({ gates }, live.seals);
 }
@@ -222,6 +227,7 @@ function buildLiveAttempt(
   return {
     resource: live.resource,
     workloadUid: uid,
+    kind,
     external: spec.orchestration.workflowRef,
     view: {
       ...toAttemptSummary({
@@ -277,6 +283,7 @@ function buildArchivedAttempt(
   return {
     resource: toArchivedResource(record),
     workloadUid: record.workloadUid,
+    kind: workflow && getArchivedKind(record),
     external: record.spec.orchestration.workflowRef,
     view: {
       ...summarizeRecord(record),

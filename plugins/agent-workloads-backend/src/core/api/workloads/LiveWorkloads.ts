@@ -44,7 +44,7 @@ import {
   type WorkloadSnapshot,
 } from './WorkloadSnapshot';
 import { isExternalRun } from '../../domain/workload/externalRun';
-import { getRunKind } from '../../domain/run/runKind';
+import { getRunKind, getArchivedKind } from '../../domain/run/runKind';
 
 const DISCONNECTED_MESSAGE =
   'The namespace is no longer connected, so this is the last state that Backstage saw. Follow the run in Argo';
@@ -203,7 +203,7 @@ export class LiveWorkloads {
       const { spec, owner, requester } = record;
       this.#snapshots.set(stored, {
         ...live,
-        kind: getRunKind(record, { archived: record }),
+        kind: getArchivedKind(record),
         spec,
         workload: { ...live.workload, spec },
         target: () => record.target,
@@ -221,7 +221,7 @@ export class LiveWorkloads {
     const workload = { metadata: { namespace, uid } };
     const isAbandoned =
       !record.ended &&
-      record.trace?.isConnected &&
+      getArchivedKind(record).usesConnection &&
       !this.#clusters.get(record.cluster)?.watches(namespace);
     const status = { ...record.status, message: DISCONNECTED_MESSAGE };
     return toArchivedSnapshot(

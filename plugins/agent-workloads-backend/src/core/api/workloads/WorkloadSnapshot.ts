@@ -12,7 +12,7 @@ import type { AttemptRecord } from '../../storage/history/History';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { WorkloadResource } from '../permissions/resource';
 import type { Workflow } from '../../domain/argo/types';
-import { getRunKind, type RunKind } from '../../domain/run/runKind';
+import { type RunKind, getArchivedKind } from '../../domain/run/runKind';
 
 /** A gate. `trusted` has only what the backend recorded; it is missing if the gate was forged. */
 export interface GateSnapshot {
@@ -80,7 +80,7 @@ export function toArchivedSnapshot(
   return {
     resource: toArchivedResource(record),
     uid: record.workloadUid,
-    kind: getRunKind(record, { archived: record }),
+    kind: getArchivedKind(record),
     createdAt: record.createdAt,
     attempt,
     spec: record.spec,

@@ -296,7 +296,7 @@ export async function getAttemptView(
     ...snapshot.view,
     ...(snapshot.hasPipelineChanged?.() && { pipelineChanged: true }),
   };
-  if (snapshot.files?.trace?.isConnected) {
+  if (snapshot.kind?.usesConnection) {
     const { isPermitted, mask } = await getValueAccess(context, snapshot);
     const nodes = isPermitted ? view.nodes : view.nodes.map(withoutNodeValues);
     view.nodes = nodes.map(node => maskNodeValues(node, mask));

@@ -30,6 +30,7 @@ import type { CallerWith } from './CallerResolver';
 import type { WorkloadSnapshot } from './WorkloadSnapshot';
 import type { LiveWorkload } from './LiveWorkloads';
 import { findSendBackProblem, computeNextValues } from './nextValues';
+import { getArchivedKind } from '../../domain/run/runKind';
 
 /** The longest value that a user can set. */
 const MAX_VALUE_LENGTH = 32_768;
@@ -42,7 +43,7 @@ export async function showParameters(
   const values = attempt.values();
   const shown = listShownParameters(
     values,
-    attempt.files?.trace?.isConnected === true,
+    attempt.kind?.usesConnection === true,
   );
   if (shown.length === 0) return {};
   const access = await getValueAccess(context, attempt).catch(() => undefined);
@@ -157,7 +158,9 @@ function isConnectedRun(
   { kind }: WorkloadSnapshot,
   records: readonly AttemptRecord[],
 ): boolean {
-  return kind.usesConnection || records.some(({ trace }) => trace?.isConnected);
+  return [kind, ...records.map(getArchivedKind)].some(
+    each => each.usesConnection,
+  );
 }
 
 export async function getValueAccess(

@@ -21,6 +21,7 @@ import {
 import { truncate } from '../text';
 import { groupBy } from '../groupBy';
 import { PROPOSAL_ARTIFACT } from '../contract/runFiles';
+import { type RunKind } from '../run/runKind';
 
 /** Changing it needs a new digest version. */
 const MAX_QUOTED_LENGTH = 4096;
@@ -63,7 +64,7 @@ export const DIGEST_VERSIONS: readonly DigestVersion[] = [
 export interface EvidenceSource
   extends Pick<
     Run,
-    'uid' | 'attempt' | 'outputs' | 'artifacts' | 'pipelineDigest'
+    'uid' | 'kind' | 'attempt' | 'outputs' | 'artifacts' | 'pipelineDigest'
   > {
   nodes: Readonly<Record<string, Pick<ArgoNode, 'id' | 'children'>>>;
   graph: ReadonlyArray<Pick<Run['graph'][number], 'id' | 'displayName'>>;
@@ -227,10 +228,11 @@ export function listUnreadArtifacts(
 }
 
 function describeValues(
+  kind: RunKind,
   trace: RunTrace,
   nodeId: string,
 ): Pick<Evidence, 'outputs' | 'values' | 'unreadArtifacts'> {
-  const quoted = trace.isConnected ? [] : listNamedSteps(trace, nodeId);
+  const quoted = kind.usesConnection ? [] : listNamedSteps(trace, nodeId);
   const groups = listGroupsAround(trace, nodeId).map(
     ({ inputs }) => inputs.digest,
   );
@@ -321,7 +323,7 @@ export function buildEvidence(
     nodeId,
     attempt: run.attempt,
     ...(run.trace
-      ? describeValues(run.trace, nodeId)
+      ? describeValues(run.kind, run.trace, nodeId)
       : { outputs: getLegacyOutputs(run, nodeId) }),
     artifacts: listUpstreamArtifacts(run, nodeId).map(
       ({ key, nodeId: step, artifact }) => ({

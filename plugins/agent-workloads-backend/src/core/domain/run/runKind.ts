@@ -58,16 +58,23 @@ export function getRunKind(
   sources: {
     start?: { kind?: RunKind['name'] };
     workflow?: Workflow;
-    archived?: { trace?: { isConnected?: true } };
     connection?: Connection;
   },
 ): RunKind {
-  const { start, workflow, archived, connection } = sources;
+  const { start, workflow, connection } = sources;
   if (spec.orchestration.workflowRef) return RUN_KINDS.external;
   if (start?.kind) return RUN_KINDS[start.kind];
   if (workflow) return getUnsealedKind(workflow);
-  const isConnected = archived ? archived.trace?.isConnected : connection;
-  return isConnected ? RUN_KINDS.connected : RUN_KINDS.environment;
+  return connection ? RUN_KINDS.connected : RUN_KINDS.environment;
+}
+
+/** The archive has no field for the kind. It marks the trace instead. */
+export function getArchivedKind({
+  spec,
+  trace,
+}: Pick<AgentWorkload, 'spec'> & { trace?: { isConnected?: true } }): RunKind {
+  if (spec.orchestration.workflowRef) return RUN_KINDS.external;
+  return trace?.isConnected ? RUN_KINDS.connected : RUN_KINDS.environment;
 }
 
 /** Every release sets the prefix annotation only in an environment, and the admission policy protects it. */

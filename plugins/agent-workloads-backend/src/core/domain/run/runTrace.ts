@@ -62,6 +62,7 @@ export interface RunTrace {
   steps: TracedStep[];
   parameters?: TracedValues;
   unreadArtifacts: UnreadArtifact[];
+  /** Stores the run's kind. Read it with `getArchivedKind`. */
   isConnected?: true;
 }
 

@@ -317,7 +317,12 @@ export class RunFiles {
       { ...this.run, ...(pipelineDigest && { pipelineDigest }) },
       version,
     );
-    if (run.trace?.isConnected && this.store && bucket !== undefined) {
+    if (
+      run.trace &&
+      run.kind.usesConnection &&
+      this.store &&
+      bucket !== undefined
+    ) {
       const files = await listNearestFiles(this.store, {
         ...this.#options,
         bucket,
@@ -353,7 +358,7 @@ export class RunFiles {
     let hasProposal = false;
     // No older version opened gates in a connected namespace.
     const versions = DIGEST_VERSIONS.filter(
-      version => version >= 4 || !this.run.trace?.isConnected,
+      version => version >= 4 || !this.run.kind.usesConnection,
     );
     for (const version of versions) {
       const verified = await this.readEvidence(gate, version);

@@ -8,10 +8,12 @@ import type { AttemptRecord } from '../history/History';
 import type { StoredRun } from './RunFiles';
 import { collectOutputs } from '../../domain/run/readWorkflow';
 import type { RunTrace } from '../../domain/run/runTrace';
+import { getArchivedKind, type RunKind } from '../../domain/run/runKind';
 
 /** Builds a run from what the archive and the API have of it. That is enough to read what people saw at its gates. */
 export function toStoredRun({
   workflowUid,
+  kind,
   attempt,
   nodes,
   artifacts,
@@ -20,6 +22,7 @@ export function toStoredRun({
   trace,
 }: {
   workflowUid: string;
+  kind: RunKind;
   attempt: number;
   nodes: readonly NodeView[];
   artifacts: RunArtifact[];
@@ -29,6 +32,7 @@ export function toStoredRun({
 }): StoredRun {
   return {
     uid: workflowUid,
+    kind,
     attempt,
     // Each gate has its own digest.
     pipelineDigest: '',
@@ -50,5 +54,6 @@ export function toArchivedRun(
   workflowUid: string,
 ): StoredRun {
   const request = getArchivedRequestKey(record);
-  return toStoredRun({ ...record, workflowUid, request });
+  const kind = getArchivedKind(record);
+  return toStoredRun({ ...record, workflowUid, kind, request });
 }
