@@ -6,7 +6,7 @@ import {
   type KubeEvent,
 } from '../domain/argo/pods/KubeEvent';
 import { findPendingCause } from '../domain/argo/pods/findPendingCause';
-import type { Run } from '../domain/run/readWorkflow';
+import type { Run } from '../domain/run/Run';
 import { listRunPods, type StepPod } from '../domain/run/stepLog';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import type { ClusterStore } from '../kube/ClusterStore';

@@ -12,7 +12,7 @@ import {
 import { computeGateTerms } from '../domain/workload/gates/gateTerms';
 import { listTermChanges } from '../domain/gate/listTermChanges';
 import { reviseGate } from '../domain/workload/gates/reviseGate';
-import type { Run } from '../domain/run/readWorkflow';
+import type { Run } from '../domain/run/Run';
 import {
   MAX_GATE_ARTIFACTS,
   sortNearestFirst,

@@ -7,7 +7,7 @@ import {
   findIsolationProblem,
   readNetworkSettings,
 } from '../domain/pipeline/network/isolation';
-import type { Run } from '../domain/run/readWorkflow';
+import type { Run } from '../domain/run/Run';
 import { getErrorMessage } from '../domain/text';
 import type { ReconcilerPorts } from './ports';
 

@@ -11,7 +11,8 @@ import type {
 } from '../domain/workload/seals/WorkloadSeals';
 import type { ClusterStore } from '../kube/ClusterStore';
 import { listByLabel } from '../kube/listByLabel';
-import { type Run, readWorkflow } from '../domain/run/readWorkflow';
+import { readWorkflow } from '../domain/run/readWorkflow';
+import { type Run } from '../domain/run/Run';
 import { getRunScope } from '../domain/run/scope';
 import { getRequestKey } from '../domain/run/requestKey';
 import type { Connection } from '../domain/pipeline/connected/Connection';

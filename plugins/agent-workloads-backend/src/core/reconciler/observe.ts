@@ -10,7 +10,7 @@ import {
 } from '../domain/workload/gates/terms';
 import { preflight } from '../domain/workload/launch/preflight';
 import { getCurrentAttempt } from '../domain/run/attempts';
-import type { Run } from '../domain/run/readWorkflow';
+import type { Run } from '../domain/run/Run';
 import { createWorkloadSeals } from '../domain/workload/seals/WorkloadSeals';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import {
@@ -51,7 +51,7 @@ import { openRunFiles } from './runContext';
 import { findExternalRun } from './findExternalRun';
 import { computeGateTerms } from '../domain/workload/gates/gateTerms';
 import { selectTrackedGates } from '../domain/gate/gateWindow';
-import { getRunKind } from '../domain/run/runKind';
+import { getRunKind, getArchivedKind } from '../domain/run/runKind';
 
 const START_RETRY_MS = 30_000;
 
@@ -107,13 +107,11 @@ export async function observe(
     !found.workflow &&
     workload.status?.attempt === attempt &&
     workload.status.argoWorkflow;
-  const kind = getRunKind(workload, {
-    ...found,
-    connection,
-    archived: hasLostWorkflow
-      ? await history.get({ ...seals.scope, attempt })
-      : undefined,
-  });
+  const archived =
+    hasLostWorkflow && (await history.get({ ...seals.scope, attempt }));
+  const kind = archived
+    ? getArchivedKind(archived)
+    : getRunKind(workload, { ...found, connection });
   const run =
     found.workflow &&
     readRun(found.workflow, started, template, {

@@ -1,5 +1,5 @@
 import type { ObservedWorkload } from '../domain/workload/observed';
-import type { Run } from '../domain/run/readWorkflow';
+import type { Run } from '../domain/run/Run';
 import type { ReconcilerPorts } from './ports';
 import { RunFiles } from '../storage/runFiles/RunFiles';
 import type { ObservedGate } from '../domain/gate/gateStates';

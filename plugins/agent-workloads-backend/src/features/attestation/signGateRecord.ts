@@ -65,14 +65,14 @@ export async function signGateRecord(
   const { cluster, namespace, name } = snapshot.resource;
   const stop = snapshot.stopRequest();
   const { policy } = gate;
-  const values =
-    stored.run.kind.usesConnection &&
-    showGateValues(
-      snapshot,
-      gate.nodeId,
-      await getAttemptMask(services, snapshot),
-      verified.evidence?.values,
-    );
+  const values = stored.run.kind.usesConnection
+    ? showGateValues(
+        snapshot,
+        gate.nodeId,
+        await getAttemptMask(services, snapshot),
+        verified.evidence?.values,
+      )
+    : undefined;
   return signer.sign(
     buildGateStatement({
       workload: { cluster, namespace, name, uid: snapshot.workloadUid },

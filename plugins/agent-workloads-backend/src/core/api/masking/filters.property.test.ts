@@ -14,6 +14,7 @@ import { keepBothEnds } from '../artifacts/keepBothEnds';
 import { showValue } from '../artifacts/showGateValues';
 import { LogMask } from './LogMask';
 import { createTextMask } from './maskValues';
+import { RUN_KINDS } from '../../domain/run/runKind';
 
 type Filter = (text: string) => string | Promise<string>;
 
@@ -186,6 +187,7 @@ it('keeps the evidence digest of 0.4.0, so that open gates can be decided after 
     artifacts: [],
     graph: [],
     gates: [],
+    kind: RUN_KINDS.connected,
     nodes: trace.nodes,
     trace,
   };

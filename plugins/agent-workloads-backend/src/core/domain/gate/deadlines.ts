@@ -6,7 +6,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArgoNode } from '../argo/types';
 import { toKubeTimestamp } from '../time';
-import type { Run } from '../run/readWorkflow';
+import type { Run } from '../run/Run';
 
 type GateTiming = Pick<WorkloadGate, 'terms' | 'deadline' | 'openedAt'> & {
   escalation?: Pick<NonNullable<WorkloadGate['escalation']>, 'at' | 'deadline'>;

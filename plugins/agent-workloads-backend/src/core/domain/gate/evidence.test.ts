@@ -1,6 +1,7 @@
 import { aWorkflow, NODE_IDS } from '../../../testUtils';
 import type { ArgoNode } from '../argo/types';
-import { readWorkflow, type Run } from '../run/readWorkflow';
+import { readWorkflow } from '../run/readWorkflow';
+import { type Run } from '../run/Run';
 import { canModelReadInternet } from './evidence';
 import { RUN_KINDS } from '../run/runKind';
 

@@ -8,7 +8,8 @@ import {
   type RunArtifact,
   type UnreadArtifact,
 } from '../run/RunArtifact';
-import { collectOutputs, type Run } from '../run/readWorkflow';
+import { collectOutputs } from '../run/readWorkflow';
+import { type Run } from '../run/Run';
 import { isLogArtifact } from '../run/stepLog';
 import { walkUpstream } from '../argo/nodes/upstreamNodes';
 import {

@@ -13,7 +13,7 @@ import {
   type PolicyEvaluationResult,
 } from './evaluateGate';
 import type { RevisedFields } from './revision';
-import type { Run } from '../run/readWorkflow';
+import type { Run } from '../run/Run';
 
 /**
  * A gate of the current attempt, from Argo's node and the record in the status. `classifyGates` decides its state once in

@@ -1,6 +1,6 @@
 import { canonicalJson } from '../digest';
 import type { IndexedAction } from '../actions/actionRecords';
-import type { Run } from '../run/readWorkflow';
+import type { Run } from '../run/Run';
 import { buildDossier } from './dossier';
 import type { OtherGate } from './sharedActions';
 import { findUnreachedGate } from './unopenedGates';

@@ -1,5 +1,5 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Run } from '../run/readWorkflow';
+import type { Run } from '../run/Run';
 import { withoutTries } from '../argo/nodes/tries';
 import {
   listUpstreamNodes,

@@ -2,7 +2,7 @@ import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads
 import { formatStepNames } from '../formatStepNames';
 import { formatNodeTitle } from '../argo/nodes/formatNodeTitle';
 import { listStepFailures, type StepFailure } from './listStepFailures';
-import type { Run } from './readWorkflow';
+import type { Run } from './Run';
 
 /** Items can be whole objects. A longer list would fill a phone's screen, and the page below it names them too. */
 const MAX_NAMES_LENGTH = 200;

@@ -1,6 +1,6 @@
 import type { Problem } from '../pipeline/problem';
 import { truncate } from '../text';
-import type { Run } from './readWorkflow';
+import type { Run } from './Run';
 import { withoutTries } from '../argo/nodes/tries';
 
 const MAX_DETAIL_LENGTH = 300;

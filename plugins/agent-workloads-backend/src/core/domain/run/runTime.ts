@@ -1,4 +1,4 @@
-import type { Run } from './readWorkflow';
+import type { Run } from './Run';
 
 /** How long a run has been executing, in milliseconds, without the time at its gates. */
 export function computeExecutionMs(run: Run, now: Date): number {

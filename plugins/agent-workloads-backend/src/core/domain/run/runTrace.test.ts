@@ -7,7 +7,8 @@ import {
 } from '../gate/evidence';
 import type { ArgoNode, ArgoTask, ArgoTemplate } from '../argo/types';
 import { formatNodeTitle } from '../argo/nodes/formatNodeTitle';
-import { readWorkflow, type Run } from './readWorkflow';
+import { readWorkflow } from './readWorkflow';
+import { type Run } from './Run';
 import { RUN_KINDS } from './runKind';
 
 const node = (

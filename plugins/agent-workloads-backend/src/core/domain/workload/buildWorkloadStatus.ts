@@ -11,7 +11,7 @@ import { toKubeTimestamp } from '../time';
 import { RUN_RETRIED, type ObservedWorkload } from './observed';
 import { buildStatusSummary } from './statusSummary';
 import { isSuspended, computePhase } from './phase';
-import type { Run } from '../run/readWorkflow';
+import type { Run } from '../run/Run';
 import { getRunScope } from '../run/scope';
 import { truncate } from '../text';
 import { requestNextRound } from './sentBack';

@@ -9,7 +9,7 @@ import type {
 import type { Workflow, WorkflowTemplate } from '../argo/types';
 import type { Problem } from '../pipeline/problem';
 import type { TemplateLookup } from '../argo/templates/resolveTemplate';
-import type { Run } from '../run/readWorkflow';
+import type { Run } from '../run/Run';
 import type { Requester } from './seals/launch';
 import type { WorkloadSeals } from './seals/WorkloadSeals';
 import type { Target } from '../pipeline/target';

@@ -1,5 +1,5 @@
 import type { Phase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Run } from '../run/readWorkflow';
+import type { Run } from '../run/Run';
 import type { ObservedWorkload } from './observed';
 import {
   isApprovalFinal,

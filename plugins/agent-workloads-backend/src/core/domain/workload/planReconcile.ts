@@ -21,7 +21,7 @@ import {
 import { RUN_RETRIED, type ObservedWorkload } from './observed';
 import { MAX_GATES, walkPipeline } from '../pipeline/walkPipeline';
 import { findRetryProblem } from '../run/findRetryProblem';
-import type { Run } from '../run/readWorkflow';
+import type { Run } from '../run/Run';
 import {
   getStartDeadline,
   hasExceededTimeout,

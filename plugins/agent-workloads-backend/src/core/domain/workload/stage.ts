@@ -2,7 +2,7 @@ import {
   type AgentWorkload,
   isFinalPhase,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Run } from '../run/readWorkflow';
+import type { Run } from '../run/Run';
 import { isExternalRun } from './externalRun';
 
 /** The state of the attempt at the start of the reconcile. */

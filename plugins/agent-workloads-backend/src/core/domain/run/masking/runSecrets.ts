@@ -3,7 +3,7 @@ import {
   isSecretValue,
   type NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Run } from '../readWorkflow';
+import type { Run } from '../Run';
 import type { RunParameter } from '../runParameters';
 import { createSecretMask } from './createSecretMask';
 import { maskAssignments } from './maskAssignments';

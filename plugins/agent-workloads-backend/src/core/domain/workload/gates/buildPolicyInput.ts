@@ -11,8 +11,6 @@ import {
   type Evidence,
   listNamedSteps,
   type StoredFile,
-} from '../../gate/evidence';
-import {
   listUpstreamArtifacts,
   canModelReadInternet,
 } from '../../gate/evidence';
@@ -24,7 +22,8 @@ import {
 import type { RequestContent } from '../../contract/requestContent';
 import { REQUEST_STEP_NAME } from '../../run/requestKey';
 import type { ObservedWorkload } from '../observed';
-import { collectOutputs, type Run } from '../../run/readWorkflow';
+import { collectOutputs } from '../../run/readWorkflow';
+import { type Run } from '../../run/Run';
 import { getRunBucket } from '../getRunBucket';
 
 type WorkloadFacts = Pick<

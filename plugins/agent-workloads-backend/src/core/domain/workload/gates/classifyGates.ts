@@ -1,5 +1,5 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Run } from '../../run/readWorkflow';
+import type { Run } from '../../run/Run';
 import type { WorkloadSeals, VerifiedGate } from '../seals/WorkloadSeals';
 import type { ObservedGate } from '../../gate/gateStates';
 import type { ArgoNode } from '../../argo/types';

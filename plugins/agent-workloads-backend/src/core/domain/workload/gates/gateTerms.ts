@@ -1,7 +1,7 @@
 import type { GateTerms } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { matchApprovalRules } from '../../rules/approval/matchApprovalRules';
 import type { ArgoNode } from '../../argo/types';
-import type { Run } from '../../run/readWorkflow';
+import type { Run } from '../../run/Run';
 import type { ObservedWorkload } from '../observed';
 import { computeEffectiveTerms, type TermsSettings } from './terms';
 

@@ -1,6 +1,6 @@
 import type { AgentWorkloadStatus } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findReachable } from '../../findReachable';
-import type { Run } from '../../run/readWorkflow';
+import type { Run } from '../../run/Run';
 import type { ObservedWorkload } from '../observed';
 import { computeGateDeadline, getClosingTime } from '../../gate/deadlines';
 import { listUpstreamNodes } from '../../gate/evidence';

@@ -31,7 +31,7 @@ import {
 import { toKubeTimestamp } from '../../time';
 import type { ObservedWorkload } from '../observed';
 import { getWorkflowName } from '../../run/attempts';
-import type { Run } from '../../run/readWorkflow';
+import type { Run } from '../../run/Run';
 import { type ShownResolution, toShownResolution } from '../../gate/resolution';
 import {
   doesRejectionStopRun,
