@@ -7,6 +7,10 @@ const CORE_LAYERS =
   'domain runtime config kube admission storage policy execution reconciler api wiring'.split(
     ' ',
   );
+const DOMAIN = `${CORE}/domain`;
+// The folders of the domain. Each may import those before it, and the files beside them.
+const DOMAIN_LAYERS =
+  'argo contract pipeline run actions rules gate workload'.split(' ');
 // The features. Each may import the index.ts of those before it.
 const FEATURE_ORDER =
   'cost pullRequests batches notifications schedules requests budgets policies provisioning network cleanup setup attestation logs mcp emergencyStop externalRuns insights'.split(
@@ -157,6 +161,28 @@ module.exports = {
         ],
       },
     })),
+    ...DOMAIN_LAYERS.map((layer, index) => ({
+      name: `domain-layer-${layer}`,
+      comment:
+        'The folders of the domain have one direction: DOMAIN_LAYERS has their order. Move a shared type down.',
+      severity: 'error',
+      from: { path: `${DOMAIN}/${layer}/`, pathNot: TESTS },
+      to: {
+        path: `${DOMAIN}/[^/]+/`,
+        pathNot: `${DOMAIN}/(${DOMAIN_LAYERS.slice(0, index + 1).join('|')})/`,
+      },
+    })),
+    {
+      name: 'domain-helpers-know-no-layer',
+      comment:
+        'What is in no folder of DOMAIN_LAYERS knows nothing of the product.',
+      severity: 'error',
+      from: {
+        path: `${DOMAIN}/`,
+        pathNot: [`${DOMAIN}/(${DOMAIN_LAYERS.join('|')})/`, TESTS],
+      },
+      to: { path: `${DOMAIN}/[^/]+/` },
+    },
     {
       name: 'features-use-the-core-index',
       comment: "core/index.ts is the core's API.",
