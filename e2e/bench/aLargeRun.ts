@@ -8,11 +8,12 @@ import {
 } from './backend';
 
 /** How the steps before the gate come about. */
-export type Shape = 'loop' | 'retried groups' | 'tasks' | 'sequence';
+export type Shape = 'loop' | 'retried groups' | 'tasks' | 'gates' | 'sequence';
 
 export const GATE = 'review';
 export const PACKED_FILE = 'part.csv';
 const TIME = '2026-11-23T12:00:00Z';
+const LATER = '2026-11-23T12:00:01Z';
 const ARCHIVE = aTarball({ [PACKED_FILE]: 'region,revenue\nemea,804001\n' });
 const FILE_LIST = JSON.stringify({
   version: 1,
@@ -31,6 +32,10 @@ const container = { image: 'agent' };
 
 /** The entrypoint, the group, the proposal, the gate and the step after it also count as planned tasks. */
 const OTHER_TASKS = 5;
+
+/** In the shape `gates`, every tenth task is a gate of its own, which waits too. */
+const isGateTask = (shape: Shape, index: number) =>
+  shape === 'gates' && index % 10 === 0;
 
 const range = (length: number) => Array.from({ length }, (_, index) => index);
 
@@ -51,14 +56,14 @@ function planWork(shape: Shape, steps: number): ArgoTemplate[] {
   const tasks = range(steps).map(
     (index): ArgoTask => ({
       name: `t${index}`,
-      template: `item-${index}`,
+      template: isGateTask(shape, index) ? 'gate' : `item-${index}`,
       ...(index % 2 === 1 && { withItems: [0] }),
     }),
   );
   return [
-    shape === 'tasks'
-      ? { name: 'work', dag: { tasks } }
-      : { name: 'work', steps: tasks.map(task => [task]) },
+    shape === 'sequence'
+      ? { name: 'work', steps: tasks.map(task => [task]) }
+      : { name: 'work', dag: { tasks } },
     ...range(steps).map(index => ({ name: `item-${index}`, container })),
   ];
 }
@@ -150,6 +155,12 @@ export function buildLargeRun(
   const addStep = (index: number): ArgoNode => {
     const item = `.fan(${index}:${index})`;
     const task = `.t${index}${index % 2 === 1 ? '(0:0)' : ''}`;
+    if (isGateTask(shape, index))
+      return add(work, task, 'Suspend', [work], {
+        ...running,
+        templateName: 'gate',
+        startedAt: LATER,
+      });
     const fields = describeStep(index, isLoop ? 'item' : `item-${index}`);
     if (shape === 'retried groups') {
       const group = add(work, item, 'DAG', [before], { templateName: 'group' });
@@ -159,7 +170,7 @@ export function buildLargeRun(
     }
     const row = shape === 'sequence' ? `[${index}]` : '';
     let parent = row ? add(work, row, 'StepGroup', [before]) : before;
-    if (shape === 'tasks' && index % 2 === 1)
+    if (!isLoop && !row && index % 2 === 1)
       parent = add(work, `.t${index}`, 'TaskGroup', [work]);
     const pod = add(work, isLoop ? item : row + task, 'Pod', [parent], fields);
     if (row) before = pod;
@@ -167,7 +178,8 @@ export function buildLargeRun(
     return pod;
   };
   const pods = range(count - OTHER_TASKS).map(addStep);
-  const last = shape === 'sequence' ? [before] : pods;
+  const last =
+    shape === 'sequence' ? [before] : pods.filter(pod => pod.type === 'Pod');
   const propose = add(root, '.propose', 'Pod', last, {
     templateName: 'step',
     outputs: { artifacts: [store('proposal', 'proposal.json', PROPOSAL)] },

@@ -41,6 +41,7 @@ const CASES: Case[] = [
   { shape: 'loop', isConnected: false },
   { shape: 'retried groups', isConnected: true },
   { shape: 'tasks', isConnected: true },
+  { shape: 'gates', isConnected: true },
   { shape: 'sequence', isConnected: true },
 ];
 

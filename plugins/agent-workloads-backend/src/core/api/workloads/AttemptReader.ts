@@ -127,7 +127,7 @@ export class AttemptReader {
       });
       return { ...snapshot, gates: () => listAllGates(live, record) };
     }
-    const archived = await this.getArchived(
+    const archived = await this.#getArchived(
       { clusterUid, workloadUid },
       attempt,
     );
@@ -135,7 +135,17 @@ export class AttemptReader {
     return isCurrent ? buildPlannedAttempt(live, attempt) : undefined;
   }
 
-  async getArchived(
+  /** `newest` is the last attempt of a workload that has left the cluster. */
+  async getRemoved(
+    newest: AttemptRecord,
+    attempt: number,
+  ): Promise<AttemptSnapshot | undefined> {
+    return attempt === newest.attempt
+      ? buildArchivedAttempt(newest, this.#sealer)
+      : this.#getArchived(newest, attempt);
+  }
+
+  async #getArchived(
     { clusterUid, workloadUid }: Omit<AttemptKey, 'attempt'>,
     attempt: number,
   ): Promise<AttemptSnapshot | undefined> {

@@ -281,7 +281,7 @@ export async function loadAttempt(
   const snapshot =
     found.kind === 'live'
       ? await attempts.getLive(found.live, ref.attempt)
-      : await attempts.getArchived(found.record, ref.attempt);
+      : await attempts.getRemoved(found.record, ref.attempt);
   if (!snapshot) throw attemptNotFoundError(ref.name, ref.attempt);
   return limitToConnection(snapshot, findConnection(context, ref));
 }

@@ -23,6 +23,7 @@ import { truncate } from '../text';
 import { groupBy } from '../groupBy';
 import { PROPOSAL_ARTIFACT } from '../contract/runFiles';
 import { type RunKind } from '../run/runKind';
+import { toDictionary } from '../toDictionary';
 
 /** Changing it needs a new digest version. */
 const MAX_QUOTED_LENGTH = 4096;
@@ -251,7 +252,7 @@ function describeValues(
       parameters: trace.parameters?.digest,
       inputs: trace.steps.find(({ id }) => id === nodeId)?.inputs?.digest,
       ...(groups.length > 0 && { groups }),
-      steps: Object.fromEntries(
+      steps: toDictionary(
         listStepsBefore(trace, nodeId)
           .filter(({ outputs, result }) => outputs ?? result)
           .map(({ id, outputs, result }) => [
@@ -271,7 +272,7 @@ function getLegacyOutputs(run: EvidenceSource, nodeId: string): Run['outputs'] {
   const steps = new Set(
     run.graph.filter(view => before.has(view.id)).map(view => view.displayName),
   );
-  return Object.fromEntries(
+  return toDictionary(
     Object.entries(run.outputs).filter(([step]) => steps.has(step)),
   );
 }

@@ -6,6 +6,7 @@ import {
   listGateProposals,
   type EvidenceSource,
 } from './evidence';
+import { toDictionary } from '../toDictionary';
 
 type GraphSource = Omit<EvidenceSource, 'graph'> & {
   graph: readonly NodeView[];
@@ -78,5 +79,5 @@ function isInFailedGroup({ nodes }: Run, name: string): boolean {
 }
 
 function indexPlannedNodes({ graph }: GraphSource): Record<string, NodeView> {
-  return Object.fromEntries(graph.map(view => [view.id, view]));
+  return toDictionary(graph.map(view => [view.id, view]));
 }

@@ -2,6 +2,7 @@ import type { ArgoNode, Workflow } from '../argo/types';
 import { linkRetriedGroups } from '../argo/nodes/linkRetriedGroups';
 import { isFromOlderRelease, type RunKind } from './runKind';
 import { listTries } from '../argo/nodes/tries';
+import { toDictionary } from '../toDictionary';
 
 /** Makes a run with Retry nodes report the same results and files as one without them. */
 export function correctRetryNodes(
@@ -31,7 +32,7 @@ export function correctRetryNodes(
       ? { ...node, phase, finishedAt, outputs }
       : node;
   };
-  return Object.fromEntries(
+  return toDictionary(
     Object.entries(nodes).map(([id, node]) => [id, correct(node)]),
   );
 }

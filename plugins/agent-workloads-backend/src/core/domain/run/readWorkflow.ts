@@ -31,6 +31,7 @@ import { readSearchTitle } from './readSearchTitle';
 import { isFromOlderRelease, type RunKind } from './runKind';
 import type { Run, RunState } from './Run';
 import { readRunSteps } from './readRunSteps';
+import { toDictionary } from '../toDictionary';
 
 /**
  * Reads a Workflow. Uses `template` until Argo has stored the pipeline's spec in the run. `prefix` is where this run's
@@ -182,7 +183,7 @@ function countPhases(
 export function collectOutputs(
   steps: ReadonlyArray<Pick<NodeView, 'displayName' | 'outputs'>>,
 ): Run['outputs'] {
-  return Object.fromEntries(
+  return toDictionary(
     steps.map(({ displayName, outputs = [] }) => {
       const values = outputs.flatMap(({ name, value }) =>
         value === undefined ? [] : [[name, value]],

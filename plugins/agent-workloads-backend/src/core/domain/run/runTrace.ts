@@ -14,6 +14,7 @@ import {
   toScopeValue,
   type ScopeValue,
 } from '../argo/nodes/valueSources';
+import { toDictionary } from '../toDictionary';
 
 const MAX_VALUE_LENGTH = 256 * 1024;
 /** Once the values of a run have this length together, further ones are cut to `MIN_VALUE_LENGTH`. */
@@ -82,7 +83,9 @@ export function traceRun(run: {
   if (run.linksExitHandlers)
     for (const [id, next] of Object.entries(linkRetriedGroups(run.nodes)))
       exitEdges[id] = [...(exitEdges[id] ?? []), ...next];
-  const edges: Record<string, NodeEdges[string]> = { ...run.nodes };
+  const edges: Record<string, NodeEdges[string]> = toDictionary(
+    Object.entries(run.nodes),
+  );
   for (const [id, handlers] of Object.entries(exitEdges))
     edges[id] = { id, children: [...(edges[id]?.children ?? []), ...handlers] };
   const scopes = new Map(gates.map(gate => [gate.id, run.readScopes(gate)]));
@@ -122,7 +125,7 @@ export function traceRun(run: {
     };
   };
   return {
-    nodes: Object.fromEntries(
+    nodes: toDictionary(
       [...ids].map(id => [id, { id, children: edges[id]?.children }]),
     ),
     exitEdges,
@@ -143,7 +146,7 @@ export function omitSurroundings({
   exitEdges = {},
   ...trace
 }: RunTrace): RunTrace {
-  const nodes = { ...trace.nodes };
+  const nodes = toDictionary(Object.entries(trace.nodes));
   for (const [id, handlers] of Object.entries(exitEdges))
     nodes[id] = {
       id,

@@ -9,6 +9,7 @@ import type { StoredRun } from './RunFiles';
 import { collectOutputs } from '../../domain/run/readWorkflow';
 import type { RunTrace } from '../../domain/run/runTrace';
 import { getArchivedKind, type RunKind } from '../../domain/run/runKind';
+import { toDictionary } from '../../domain/toDictionary';
 
 /** Builds a run from what the archive and the API have of it. That is enough to read what people saw at its gates. */
 export function toStoredRun({
@@ -37,8 +38,7 @@ export function toStoredRun({
     // Each gate has its own digest.
     pipelineDigest: '',
     trace,
-    nodes:
-      trace?.nodes ?? Object.fromEntries(nodes.map(node => [node.id, node])),
+    nodes: trace?.nodes ?? toDictionary(nodes.map(node => [node.id, node])),
     graph: nodes,
     gates: nodes.filter(({ type }) => type === 'Suspend'),
     artifacts,

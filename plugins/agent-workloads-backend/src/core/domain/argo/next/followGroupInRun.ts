@@ -1,5 +1,4 @@
 import { findReachable } from '../../findReachable';
-import { listTaskDependencies } from '../templates/depends';
 import type { ArgoTask, ArgoTemplate } from '../types';
 import {
   endsIn,
@@ -9,6 +8,7 @@ import {
 } from './evaluateConditions';
 import { fillIn, resolveCondition, type Variables } from './resolveCondition';
 import { hasResult, listPassingPhases } from './followGroupInTemplate';
+import { indexDag } from '../templates/indexDag';
 
 export interface GroupState {
   /** How each item of the tasks that have started can end. */
@@ -125,10 +125,8 @@ function followDag(
   walk: RunWalk,
   after: string | undefined,
 ): Phases | undefined {
-  const byName = new Map(tasks.map(task => [task.name, task]));
+  const { byName, listBefore } = indexDag(tasks);
   const names = new Set(byName.keys());
-  const listBefore = (name: string) =>
-    listTaskDependencies(byName.get(name) ?? {}, names);
   const inner = new Set([...names].flatMap(listBefore));
   const named = fillIn(target ?? '', walk.variables);
   const isOpen = named.includes('{{');

@@ -1,4 +1,3 @@
-import { listTaskDependencies } from '../templates/depends';
 import { findReachable } from '../../findReachable';
 import type { ArgoTask } from '../types';
 import { isRecord } from '../../isRecord';
@@ -10,6 +9,7 @@ import {
   type Truth,
 } from './evaluateConditions';
 import type { Call } from '../nodes/locateNode';
+import { indexDag } from '../templates/indexDag';
 
 export interface NextStep {
   name: string;
@@ -103,21 +103,12 @@ function followDag(
   { tasks, target }: { tasks: readonly ArgoTask[]; target?: string },
   walk: TemplateWalk,
 ): boolean {
-  const byName = new Map(tasks.map(each => [each.name, each]));
-  const names = new Set(byName.keys());
-  const dependents = new Map(
-    tasks.map((each): [string, string[]] => [each.name, []]),
-  );
-  for (const each of tasks)
-    for (const before of listTaskDependencies(each, names))
-      dependents.get(before)?.push(each.name);
-  const listDependents = (name: string) => dependents.get(name) ?? [];
-
+  const { byName, positions, listBefore, listDependents } = indexDag(tasks);
   const pending = findReachable(listDependents(task.name), listDependents);
   const visit = (name: string): void => {
     const next = byName.get(name);
     if (!next || !pending.delete(name)) return;
-    const before = listTaskDependencies(next, names);
+    const before = listBefore(name);
     before.forEach(visit);
     const isReached = evaluateDepends(
       next.depends || before.join('&&'),
@@ -126,7 +117,9 @@ function followDag(
     );
     walk.reach(next, isReached);
   };
-  names.forEach(visit);
+  [...pending]
+    .sort((a, b) => (positions.get(a) ?? 0) - (positions.get(b) ?? 0))
+    .forEach(visit);
 
   // Argo judges a DAG by its last tasks, and an omitted task takes the phase of the one before it.
   const failing = findReachable([task.name], name =>

@@ -1,5 +1,6 @@
 import type { ArgoNode } from '../types';
 import { isRecord } from '../../isRecord';
+import { toDictionary } from '../../toDictionary';
 
 const isAbsent = (value: unknown) => value === undefined || value === null;
 const isTime = (value: unknown) =>
@@ -25,10 +26,9 @@ function isNode(node: unknown): boolean {
 }
 
 /**
- * Drops invalid nodes. Many clients write Workflows, and one invalid entry must not hide the others. The result has no
- * prototype, so no id finds a built-in property such as `constructor`.
+ * Drops invalid nodes. Many clients write Workflows, and one invalid entry must not hide the others.
  */
 export function filterValidNodes(nodes: unknown): Record<string, ArgoNode> {
   const valid = Object.entries(nodes ?? {}).filter(([, node]) => isNode(node));
-  return Object.assign(Object.create(null), Object.fromEntries(valid));
+  return toDictionary(valid);
 }
