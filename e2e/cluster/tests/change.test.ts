@@ -17,7 +17,7 @@ import { ROOT } from './support/portalAccount';
 import { PortalApi, USERS } from './support/portalApi';
 import { PortalProcess } from './support/portalProcess';
 import { CLUSTER, portalFolder } from './support/portalSettings';
-import { catalogEntity, runTemplate } from './support/scaffold';
+import { getCatalogEntity, runTemplate } from './support/scaffold';
 import { teamValues } from './support/teamValues';
 import { until } from './support/until';
 import {
@@ -242,7 +242,7 @@ it(
         const { items } = (await rita.get('/pipelines')).body;
         return (
           items.length > 0 &&
-          catalogEntity(portal.url, USERS.rita, 'component/default/shop')
+          getCatalogEntity(portal.url, USERS.rita, 'component/default/shop')
         );
       },
     );

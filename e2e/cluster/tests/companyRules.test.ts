@@ -20,7 +20,7 @@ import { type EndedTask, runTemplate } from './support/scaffold';
 import {
   IMAGES,
   scaffoldEnvironment,
-  secretOf,
+  readSecret,
 } from './support/scaffoldedEnvironment';
 import { startSecondController } from './support/secondController';
 import { teamValues } from './support/teamValues';
@@ -213,8 +213,10 @@ describe("under a company's admission rules", { timeout: TIMEOUT_MS }, () => {
     expectPassedTrial(
       await scaffoldEnvironment(portal.url, namespace, { s3: 'shared' }),
     );
-    expect(await secretOf(admin, namespace, 'registry')).toEqual(PULL_SECRET);
-    expect(await secretOf(admin, namespace, 'agent-workloads-s3')).toEqual({});
+    expect(await readSecret(admin, namespace, 'registry')).toEqual(PULL_SECRET);
+    expect(await readSecret(admin, namespace, 'agent-workloads-s3')).toEqual(
+      {},
+    );
     const petra = await PortalApi.signIn(portal.url, USERS.petra);
     const { body } = await petra.get(`/environments/${CLUSTER}/${namespace}`);
     expect(body.checks).toContainEqual({

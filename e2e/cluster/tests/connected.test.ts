@@ -18,7 +18,7 @@ import { PORTAL, PROVISIONER, ROOT } from './support/portalAccount';
 import { PortalProcess } from './support/portalProcess';
 import { CLUSTER } from './support/portalSettings';
 import { until } from './support/until';
-import { workflowsOf, type Live } from './support/workloads';
+import { listWorkflows, type Live } from './support/workloads';
 
 const PORT = 25_181;
 const WAIT_MS = 180_000;
@@ -61,7 +61,7 @@ async function launch(
   const ref = { ...place, name: workload.name };
   const { metadata } = await until(
     `${ref.name} has a Workflow`,
-    async () => (await workflowsOf(admin, ref))[0],
+    async () => (await listWorkflows(admin, ref))[0],
   );
   return { ref, workflow: metadata.name };
 }

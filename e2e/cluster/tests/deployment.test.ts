@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { companyCertificate } from './support/companyCertificate';
 import { openCompanyDatabase } from './support/companyDatabase';
-import { Door } from './support/faults/Door';
+import { TcpProxy } from './support/faults/TcpProxy';
 import { credentialsOf, nodeAddress } from './support/faults/FaultEnvironment';
 import { gatePipeline, PIPELINE } from './support/gatePipeline';
 import { KubeApi } from './support/KubeApi';
@@ -35,7 +35,7 @@ const at = { namespace, name: 'launched' };
 const admin = KubeApi.asAdmin();
 const company = new OAuth2Server();
 let database: Awaited<ReturnType<typeof openCompanyDatabase>>;
-let door: Door;
+let proxy: TcpProxy;
 let url: string;
 let browser: Browser | undefined;
 
@@ -147,8 +147,11 @@ beforeAll(async () => {
     `/api/v1/namespaces/${PORTAL.namespace}/services/${NAME}`,
   );
   // Backstage's pages need https or localhost.
-  door = await Door.open('localhost', { host: body.spec.clusterIP, port: 80 });
-  url = `http://${door.host}`;
+  proxy = await TcpProxy.open('localhost', {
+    host: body.spec.clusterIP,
+    port: 80,
+  });
+  url = `http://${proxy.host}`;
   await done([...IN_PORTAL, 'apply', '-f', '-'], {
     apiVersion: 'v1',
     kind: 'Secret',
@@ -159,7 +162,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await browser?.close();
-  await door?.close();
+  await proxy?.close();
   await company.stop();
   await removeWorkloads(admin, [at]);
   await kubectl(['delete', '-k', BASE, '--wait=false']);

@@ -14,7 +14,7 @@ import {
   removeWorkloads,
   untilPhase,
   untilWorkload,
-  workflowsOf,
+  listWorkflows,
   workflowsPath,
   workloadsPath,
   type Live,
@@ -172,7 +172,7 @@ it(
     expect(ended.body.items.map(({ name }: Live) => name)).toEqual(
       expect.arrayContaining([...runs, applied].map(({ name }) => name)),
     );
-    expect(await workflowsOf(admin, applied)).toEqual([]);
+    expect(await listWorkflows(admin, applied)).toEqual([]);
     expect((await petra.decide(waiting, 'approve', 'Fine')).status).toBe(201);
   },
   TIMEOUT_MS,

@@ -9,7 +9,7 @@ import { until } from './support/until';
 import {
   aWorkload,
   type WorkloadRef,
-  workflowsOf,
+  listWorkflows,
   workflowsPath,
   workloadsPath,
 } from './support/workloads';
@@ -70,7 +70,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await admin.delete(`${workloadsPath(at.namespace)}/${at.name}`);
   await until('the workload is archived and gone', async () => {
-    return (await workflowsOf(admin, at)).length === 0;
+    return (await listWorkflows(admin, at)).length === 0;
   }).catch(() => {});
   await portal?.stop();
   await own.delete(PLANTED);
@@ -84,7 +84,7 @@ interface Artifact {
 }
 
 async function artifactsOf(id: string): Promise<Artifact[]> {
-  const [workflow] = await workflowsOf(admin, at);
+  const [workflow] = await listWorkflows(admin, at);
   return workflow?.status.nodes[id].outputs.artifacts;
 }
 
@@ -97,7 +97,7 @@ async function artifactOf(id: string): Promise<Artifact> {
 
 /** Changes the status like a person who may write Workflows. */
 async function pretend(s3: { bucket?: string; key: string }): Promise<void> {
-  const [workflow] = await workflowsOf(admin, at);
+  const [workflow] = await listWorkflows(admin, at);
   const index = (await artifactsOf(nodeId)).findIndex(
     ({ name }) => name === 'pages',
   );

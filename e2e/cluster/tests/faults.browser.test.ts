@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { Door } from './support/faults/Door';
+import { TcpProxy } from './support/faults/TcpProxy';
 import {
   addressOf,
   addTemplate,
@@ -23,7 +23,7 @@ const OPEN_MS = 10_000;
 
 let world: World;
 let site: HeldSite;
-let door: Door;
+let proxy: TcpProxy;
 let run: PipelineRun | undefined;
 const guests = new Guests();
 
@@ -42,12 +42,12 @@ const addPatience = (name: string, env: Record<string, string>) =>
 
 beforeAll(async () => {
   const admin = KubeApi.asAdmin();
-  door = await Door.open(
+  proxy = await TcpProxy.open(
     await nodeAddress(admin),
     await addressOf(admin, 'browserless'),
   );
-  world = await World.open('browser', { browserlessUrl: `ws://${door.host}` });
-  world.keep(door);
+  world = await World.open('browser', { browserlessUrl: `ws://${proxy.host}` });
+  world.keep(proxy);
   site = await world.site(PAGES);
   await addPatience('impatient-template', { BROWSER_PATIENCE_SECONDS: '30' });
   // Long enough for the circuit breaker to open and close again.
@@ -60,7 +60,7 @@ afterEach(async () => {
   await service('browserless', 'resume');
   await run?.remove();
   run = undefined;
-  door.knocks.length = 0;
+  proxy.connectionTimes.length = 0;
 }, 150_000);
 
 afterAll(() => world?.close());
@@ -89,8 +89,8 @@ async function logOf(step: string) {
 
 /** Returns the pauses between calls, longest first. */
 function gaps(): number[] {
-  return door.knocks
-    .map((at, index) => at - (door.knocks[index - 1] ?? at))
+  return proxy.connectionTimes
+    .map((at, index) => at - (proxy.connectionTimes[index - 1] ?? at))
     .sort((a, b) => b - a);
 }
 
@@ -111,7 +111,7 @@ describe('a browser service that hangs', () => {
       workflowMessage: ended?.message,
       reason,
       gate: gate?.phase,
-      calls: door.knocks.length,
+      calls: proxy.connectionTimes.length,
       gaps: gaps(),
       leftAlone: leftAlone.length,
     });
@@ -137,7 +137,7 @@ describe('a browser service that is gone', () => {
       60_000,
     );
     const whileGone = gaps();
-    const callsWhileGone = door.knocks.length;
+    const callsWhileGone = proxy.connectionTimes.length;
     await service('browserless', 'start');
     const step = await run?.untilStep('screenshot', undefined, 180_000);
     report('browser dies and comes back', {
@@ -162,7 +162,7 @@ describe('a browser service that is gone', () => {
       workflow: name,
       workflowUid: uid,
       phase: step?.phase,
-      calls: door.knocks.length,
+      calls: proxy.connectionTimes.length,
     });
     expect(step?.phase).toBe('Succeeded');
   }, 300_000);
@@ -181,7 +181,7 @@ describe('a browser service without room', () => {
       60_000,
     );
     const { letIn } = guests;
-    const calls = door.knocks.length;
+    const calls = proxy.connectionTimes.length;
     guests.leave();
     const step = await run?.untilStep('screenshot', undefined, 180_000);
     const reasons = [

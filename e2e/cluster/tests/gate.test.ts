@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { USERS as PEOPLE, openTab } from '../../browser/portal';
 import { report } from './support/faults/report';
 import { GateRun, installGatePipeline } from './support/GateRun';
-import { statesOf } from './support/gateWrites';
+import { listNodeStates } from './support/gateWrites';
 import { KubeApi } from './support/KubeApi';
 import { PortalApi, USERS } from './support/portalApi';
 import { openRun, picture, startChrome } from './support/portalBrowser';
@@ -122,7 +122,7 @@ describe.each([
       expect(status.gates[0].decisions).toEqual([
         expect.objectContaining({ by: USERS.adam, decision: 'approve' }),
       ]);
-      const states = statesOf(writes.events, 'suspend-gate');
+      const states = listNodeStates(writes.events, 'suspend-gate');
       writes.stop();
       expect(states.map(({ phase }) => phase)).toEqual([
         'Running',

@@ -22,7 +22,7 @@ import { adminKubeconfig, KubeApi } from './support/KubeApi';
 import { kubectl } from './support/kubectl';
 import { ROOT } from './support/portalAccount';
 import { podTemplate, reachWorkflow } from './support/reachWorkflow';
-import { IMAGES, serviceOf } from './support/scaffoldedEnvironment';
+import { IMAGES, getServiceAddress } from './support/scaffoldedEnvironment';
 import { teamValues } from './support/teamValues';
 import { until } from './support/until';
 
@@ -145,7 +145,11 @@ async function runFile(name: string, oldKey?: string) {
 }
 
 const bucketAt = async (server: string) =>
-  new Bucket(VALUES.bucket, await serviceOf(admin, NAMESPACE, server), keys);
+  new Bucket(
+    VALUES.bucket,
+    await getServiceAddress(admin, NAMESPACE, server),
+    keys,
+  );
 
 // The first build can take over 20 minutes on a busy machine.
 beforeAll(async () => {

@@ -11,7 +11,7 @@ import { report } from './support/faults/report';
 import { service } from './support/faults/service';
 import { GateRun, installGatePipeline } from './support/GateRun';
 import { KubeApi } from './support/KubeApi';
-import { opaDecisionsOn } from './support/opaDecisions';
+import { listOpaDecisions } from './support/opaDecisions';
 import { PORTAL } from './support/portalAccount';
 import { PortalApi, USERS } from './support/portalApi';
 import { PortalProcess } from './support/portalProcess';
@@ -117,7 +117,7 @@ describe('a portal that is killed with -9', () => {
         state: 'Approved',
         policy: { engine: 'opa', verdict: 'allow' },
       });
-      const asked = await opaDecisionsOn(run.at.name);
+      const asked = await listOpaDecisions(run.at.name);
       expect(asked.map(one => one.decision_id)).toContain(
         status.gates[0].policy.decisionId,
       );

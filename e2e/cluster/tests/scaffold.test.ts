@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Door } from './support/faults/Door';
+import type { TcpProxy } from './support/faults/TcpProxy';
 import { report } from './support/faults/report';
 import { KubeApi } from './support/KubeApi';
 import { PortalApi, USERS } from './support/portalApi';
 import { PortalProcess } from './support/portalProcess';
 import { CLUSTER } from './support/portalSettings';
 import {
-  forwardOwnStore,
-  provisioningPortal,
+  proxyEnvironmentS3,
+  getProvisioningSettings,
   removeEnvironment,
   scaffoldEnvironment,
   startEnvironment,
@@ -15,34 +15,35 @@ import {
 import { until } from './support/until';
 
 const PORT = 25_031;
-const STAMP = Date.now().toString(36);
-const SMALL = `scaffolded-small-${STAMP}`;
+const SUFFIX = Date.now().toString(36);
+const SMALL_QUOTA_NAMESPACE = `scaffolded-small-${SUFFIX}`;
 
 const admin = KubeApi.asAdmin();
-let door: Door;
+let s3Proxy: TcpProxy;
 let portal: PortalProcess;
-const made: string[] = [];
+const namespacesToDelete: string[] = [];
 
-const statusOf = async (namespace: string) =>
+const getNamespaceHttpStatus = async (namespace: string) =>
   (await admin.get(`/api/v1/namespaces/${namespace}`)).status;
 
 beforeAll(async () => {
-  door = await forwardOwnStore(admin, SMALL);
+  s3Proxy = await proxyEnvironmentS3(admin, SMALL_QUOTA_NAMESPACE);
   portal = await PortalProcess.start(admin, PORT, {
-    ...(await provisioningPortal(admin)),
-    environmentEndpoint: `http://${door.host}`,
+    ...(await getProvisioningSettings(admin)),
+    environmentEndpoint: `http://${s3Proxy.host}`,
   });
 }, 240_000);
 
 afterAll(async () => {
   await portal?.stop();
-  await door?.close();
-  for (const name of made) await admin.delete(`/api/v1/namespaces/${name}`);
+  await s3Proxy?.close();
+  for (const name of namespacesToDelete)
+    await admin.delete(`/api/v1/namespaces/${name}`);
 }, 60_000);
 
-describe('an environment that can’t be made', () => {
-  it('is refused to whoever lacks the permission, and nothing is made', async () => {
-    const namespace = `scaffolded-rita-${STAMP}`;
+describe('creating an environment', () => {
+  it('fails for a user without the permission, and creates no namespace', async () => {
+    const namespace = `scaffolded-rita-${SUFFIX}`;
     const task = await scaffoldEnvironment(
       portal.url,
       namespace,
@@ -51,21 +52,21 @@ describe('an environment that can’t be made', () => {
     );
     expect(task.status).toBe('failed');
     expect(task.log.join('\n')).toMatch(/NotAllowedError: .*permission/);
-    expect(await statusOf(namespace)).toBe(404);
+    expect(await getNamespaceHttpStatus(namespace)).toBe(404);
   }, 120_000);
 
-  it('is refused in a namespace that config does not open', async () => {
-    const namespace = `elsewhere-${STAMP}`;
+  it('fails for a namespace that provisioning.namespaces does not allow', async () => {
+    const namespace = `elsewhere-${SUFFIX}`;
     const task = await scaffoldEnvironment(portal.url, namespace);
     expect(task.status).toBe('failed');
     expect(task.log.join('\n')).toContain(namespace);
     expect(task.log.join('\n')).toContain('provisioning.namespaces');
-    expect(await statusOf(namespace)).toBe(404);
+    expect(await getNamespaceHttpStatus(namespace)).toBe(404);
   }, 120_000);
 
-  it('is refused in a namespace that somebody else has, which stays as it was', async () => {
-    const name = `scaffolded-taken-${STAMP}`;
-    made.push(name);
+  it('fails for a namespace of another team, and leaves it unchanged', async () => {
+    const name = `scaffolded-taken-${SUFFIX}`;
+    namespacesToDelete.push(name);
     const { body: before } = await admin.post('/api/v1/namespaces', {
       metadata: { name, labels: { team: 'other' } },
     });
@@ -82,16 +83,16 @@ describe('an environment that can’t be made', () => {
 });
 
 describe('an environment whose quota is too small for its services', () => {
-  const namespace = SMALL;
+  const namespace = SMALL_QUOTA_NAMESPACE;
 
-  it('says what keeps it, until somebody cancels, and what stays', async () => {
-    made.push(namespace);
+  it('logs that the quota blocks PostgreSQL, and keeps the namespace when the task is cancelled', async () => {
+    namespacesToDelete.push(namespace);
     const task = await startEnvironment(portal.url, namespace, {
       pods: 5,
       storage: '1Gi',
     });
     const reason = await until(
-      'the task says what keeps the database',
+      'the task logs that the quota is exceeded',
       async () =>
         (await task.log()).find(line => /quota .* has no room/.test(line)),
       120_000,
@@ -106,15 +107,15 @@ describe('an environment whose quota is too small for its services', () => {
     expect(ended.log.join('\n')).toContain(
       'The task was cancelled. What was applied until then stays',
     );
-    expect(await statusOf(namespace)).toBe(200);
+    expect(await getNamespaceHttpStatus(namespace)).toBe(200);
   }, 240_000);
 
-  it('is made when it is asked for again with more', async () => {
+  it('is created when the template runs again with the default quota', async () => {
     const task = await scaffoldEnvironment(portal.url, namespace);
     expect(task.status, task.log.join('\n')).toBe('completed');
   }, 300_000);
 
-  it('opens its pipeline for a change, with the shipped roles', async () => {
+  it('lets a platform engineer open the form that edits its pipeline, with the shipped roles', async () => {
     const petra = await PortalApi.signIn(portal.url, USERS.petra);
     const form = await petra.get(
       `/pipelines/${CLUSTER}/${namespace}/visual-analysis-template/form`,
@@ -122,9 +123,9 @@ describe('an environment whose quota is too small for its services', () => {
     expect(form).toMatchObject({ status: 200 });
   });
 
-  it('is removed, with everything that was made', async () => {
+  it('is removed together with its namespace', async () => {
     const task = await removeEnvironment(portal.url, namespace);
     expect(task.status, task.log.join('\n')).toBe('completed');
-    expect(await statusOf(namespace)).toBe(404);
+    expect(await getNamespaceHttpStatus(namespace)).toBe(404);
   }, 240_000);
 });

@@ -1,71 +1,77 @@
+/**
+ * The main scenario, from start to end: scaffold an environment, run the shipped pipeline in it, delete the workload,
+ * and remove the environment. The tests share that state, and run in order.
+ */
 import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Bucket } from './support/faults/Bucket';
 import { Checkpoints } from './support/faults/Checkpoints';
-import type { Door } from './support/faults/Door';
+import type { TcpProxy } from './support/faults/TcpProxy';
 import type { Node } from './support/faults/PipelineRun';
 import { report } from './support/faults/report';
-import { statesOf } from './support/gateWrites';
+import { listNodeStates } from './support/gateWrites';
 import { KubeApi } from './support/KubeApi';
 import { kubectl } from './support/kubectl';
-import { opaDecisionsOn } from './support/opaDecisions';
-import { breaches } from './support/podRules';
+import { listOpaDecisions } from './support/opaDecisions';
+import { listPodViolations } from './support/podRules';
 import { PortalApi, USERS } from './support/portalApi';
 import { PortalProcess } from './support/portalProcess';
 import { Recorder } from './support/Recorder';
-import { catalogEntity, type EndedTask } from './support/scaffold';
+import { getCatalogEntity, type EndedTask } from './support/scaffold';
 import {
-  forwardOwnStore,
-  provisioningPortal,
+  proxyEnvironmentS3,
+  getProvisioningSettings,
   removeEnvironment,
   scaffoldEnvironment,
-  secretOf,
-  serviceOf,
+  readSecret,
+  getServiceAddress,
 } from './support/scaffoldedEnvironment';
 import { until } from './support/until';
 import {
   aWorkload,
   readWorkload,
   untilPhase,
-  workflowsOf,
+  listWorkflows,
   type Live,
 } from './support/workloads';
 
 const PORT = 25_001;
 const RUN_TIMEOUT_MS = 300_000;
-const STAMP = Date.now().toString(36);
-const at = { namespace: `scaffolded-${STAMP}`, name: `seed-${STAMP}` };
+const SUFFIX = Date.now().toString(36);
+const NAMESPACE = `scaffolded-${SUFFIX}`;
+const WORKLOAD_NAME = `seed-${SUFFIX}`;
+const WORKLOAD_REF = { namespace: NAMESPACE, name: WORKLOAD_NAME };
 const SHOP = 'http://shop.agent-workloads-services:8080';
-/** May only apply workloads. */
-const LENA = 'lena';
+/** A Kubernetes user who has only the role agent-workloads-launcher. */
+const KUBECTL_USER = 'lena';
 
 const admin = KubeApi.asAdmin();
-let door: Door;
-let scaffolded: EndedTask;
+let s3Proxy: TcpProxy;
+let scaffolderTask: EndedTask;
 let portal: PortalProcess;
 let adam: PortalApi;
 let bucket: Bucket;
 let checkpoints: Checkpoints;
 let workloadWrites: Recorder;
 let workflowWrites: Recorder;
-let applied = 0;
+let appliedAt = 0;
 let workload: Live;
 let workflow: Live;
 let nodes: Node[];
 
-const pods = async (): Promise<Live[]> => {
+async function listPods(): Promise<Live[]> {
   const selector = encodeURIComponent(
     `workflows.argoproj.io/workflow=${workflow.metadata.name}`,
   );
   const { body } = await admin.get(
-    `/api/v1/namespaces/${at.namespace}/pods?labelSelector=${selector}`,
+    `/api/v1/namespaces/${NAMESPACE}/pods?labelSelector=${selector}`,
   );
   return body.items;
-};
+}
 
-function podNode(template: string): Node {
+function getPodNode(template: string): Node {
   const node = nodes.find(
-    one => one.templateName === template && one.type === 'Pod',
+    ({ templateName, type }) => templateName === template && type === 'Pod',
   );
   if (!node) throw new Error(`the run has no pod of ${template}`);
   return node;
@@ -74,46 +80,65 @@ function podNode(template: string): Node {
 const sha256 = (bytes: Buffer) =>
   createHash('sha256').update(bytes).digest('hex');
 
-beforeAll(async () => {
-  door = await forwardOwnStore(admin, at.namespace);
-  portal = await PortalProcess.start(admin, PORT, {
-    ...(await provisioningPortal(admin)),
-    environmentEndpoint: `http://${door.host}`,
-  });
-  const since = Date.now();
-  scaffolded = await scaffoldEnvironment(portal.url, at.namespace);
-  if (scaffolded.status !== 'completed')
-    throw new Error(scaffolded.log.join('\n'));
-  report('seed: scaffolded environment', {
-    namespace: at.namespace,
-    ms: Date.now() - since,
-  });
-  bucket = new Bucket(
-    `${at.namespace}-artifacts`,
-    await serviceOf(admin, at.namespace, 'versitygw'),
-    await secretOf(admin, at.namespace, 'agent-workloads-s3'),
+function getTimeSpan(node: Node): { start: number; end: number } {
+  return {
+    start: Date.parse(node.startedAt ?? ''),
+    end: Date.parse(node.finishedAt ?? ''),
+  };
+}
+
+/** Downloads through the backend's API, from the first attempt. */
+function downloadArtifact(nodeId: string, artifact: string, file?: string) {
+  const query = file ? `?file=${encodeURIComponent(file)}` : '';
+  return adam.download(
+    `/workloads/cluster/${NAMESPACE}/${WORKLOAD_NAME}/attempts/1/nodes/${nodeId}/artifacts/${artifact}${query}`,
   );
-  checkpoints = new Checkpoints(
-    await serviceOf(admin, at.namespace, 'postgres'),
-    await secretOf(admin, at.namespace, 'agent-workloads-postgres'),
-  );
+}
+
+async function bindLauncherRole(user: string): Promise<void> {
   await admin.post(
-    `/apis/rbac.authorization.k8s.io/v1/namespaces/${at.namespace}/rolebindings`,
+    `/apis/rbac.authorization.k8s.io/v1/namespaces/${NAMESPACE}/rolebindings`,
     {
-      metadata: { name: LENA },
+      metadata: { name: user },
       roleRef: {
         apiGroup: 'rbac.authorization.k8s.io',
         kind: 'ClusterRole',
         name: 'agent-workloads-launcher',
       },
       subjects: [
-        { apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name: LENA },
+        { apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name: user },
       ],
     },
   );
+}
+
+beforeAll(async () => {
+  s3Proxy = await proxyEnvironmentS3(admin, NAMESPACE);
+  portal = await PortalProcess.start(admin, PORT, {
+    ...(await getProvisioningSettings(admin)),
+    environmentEndpoint: `http://${s3Proxy.host}`,
+  });
+  const startedAt = Date.now();
+  scaffolderTask = await scaffoldEnvironment(portal.url, NAMESPACE);
+  if (scaffolderTask.status !== 'completed')
+    throw new Error(scaffolderTask.log.join('\n'));
+  report('seed: scaffolded environment', {
+    namespace: NAMESPACE,
+    ms: Date.now() - startedAt,
+  });
+  bucket = new Bucket(
+    `${NAMESPACE}-artifacts`,
+    await getServiceAddress(admin, NAMESPACE, 'versitygw'),
+    await readSecret(admin, NAMESPACE, 'agent-workloads-s3'),
+  );
+  checkpoints = new Checkpoints(
+    await getServiceAddress(admin, NAMESPACE, 'postgres'),
+    await readSecret(admin, NAMESPACE, 'agent-workloads-postgres'),
+  );
+  await bindLauncherRole(KUBECTL_USER);
   adam = await PortalApi.signIn(portal.url, USERS.adam);
-  workloadWrites = await Recorder.workload(at);
-  workflowWrites = await Recorder.workflows(at);
+  workloadWrites = await Recorder.workload(WORKLOAD_REF);
+  workflowWrites = await Recorder.workflows(WORKLOAD_REF);
 }, 600_000);
 
 afterAll(async () => {
@@ -121,65 +146,70 @@ afterAll(async () => {
   workflowWrites?.stop();
   await portal?.stop();
   await checkpoints?.close();
-  await door?.close();
-  await admin.delete(`/api/v1/namespaces/${at.namespace}`);
+  await s3Proxy?.close();
+  await admin.delete(`/api/v1/namespaces/${NAMESPACE}`);
 }, 60_000);
 
-describe('the environment that the portal has made', () => {
-  it('passes its trial run with the services that it installed, and is isolated', () => {
-    const [text] = scaffolded.output.text as Array<{ content: string }>;
+describe('a scaffolded environment', () => {
+  it('passes its trial run with its own services, including the isolation check', () => {
+    const [text] = scaffolderTask.output.text as Array<{ content: string }>;
     expect(text?.content).toMatch(/^\*\*The trial run passed/);
     expect(text?.content).toContain(
       'Passed: Steps without internet access are isolated',
     );
   });
 
-  it('never shows a value of its Secrets', async () => {
+  it('leaks no Secret value into the logs of the task or the backend', async () => {
     const values = Object.values({
-      ...(await secretOf(admin, at.namespace, 'agent-workloads-postgres')),
-      ...(await secretOf(admin, at.namespace, 'agent-workloads-s3')),
-      ...(await secretOf(admin, at.namespace, 'agent-workloads-litellm')),
+      ...(await readSecret(admin, NAMESPACE, 'agent-workloads-postgres')),
+      ...(await readSecret(admin, NAMESPACE, 'agent-workloads-s3')),
+      ...(await readSecret(admin, NAMESPACE, 'agent-workloads-litellm')),
     });
     expect(values.length).toBeGreaterThanOrEqual(5);
-    const shown = [scaffolded.log.join('\n'), portal.log].join('\n');
-    const told = values.filter(
-      value => value.length >= 12 && shown.includes(value),
+    const logs = [scaffolderTask.log.join('\n'), portal.log].join('\n');
+    const leaked = values.filter(
+      value => value.length >= 12 && logs.includes(value),
     );
-    expect(told).toEqual([]);
+    expect(leaked).toEqual([]);
   });
 
   it.each([
-    ['environment', `cluster.${at.namespace}`],
-    ['pipeline', `cluster.${at.namespace}.visual-analysis-template`],
-  ])('is in the catalog: its %s', async (_, name) => {
+    ['environment', `cluster.${NAMESPACE}`],
+    ['pipeline', `cluster.${NAMESPACE}.visual-analysis-template`],
+  ])('has a catalog entity for the %s', async (_, name) => {
     const entity = await until(`${name} is in the catalog`, () =>
-      catalogEntity(portal.url, USERS.adam, `resource/default/${name}`),
+      getCatalogEntity(portal.url, USERS.adam, `resource/default/${name}`),
     );
     expect(entity.spec.owner).toBe('group:default/market-research');
   });
 });
 
-describe('a workload that somebody applies with kubectl', () => {
+describe('a workload applied with kubectl', () => {
   beforeAll(async () => {
-    const manifest = aWorkload(at, {
+    const manifest = aWorkload(WORKLOAD_REF, {
       targetUrls: [`${SHOP}/harbor-goods/`],
       orchestration: {
         workflowTemplateRef: { name: 'visual-analysis-template' },
         parameters: { max_captures: '2' },
       },
     });
-    applied = Date.now();
+    appliedAt = Date.now();
     const { code, output } = await kubectl(
-      ['--as', LENA, 'apply', '-f', '-'],
+      ['--as', KUBECTL_USER, 'apply', '-f', '-'],
       manifest,
     );
     if (code !== 0) throw new Error(output);
-    workload = await untilPhase(admin, at, 'Completed', RUN_TIMEOUT_MS);
-    [workflow] = (await workflowsOf(admin, at)) as [Live];
+    workload = await untilPhase(
+      admin,
+      WORKLOAD_REF,
+      'Completed',
+      RUN_TIMEOUT_MS,
+    );
+    [workflow] = (await listWorkflows(admin, WORKLOAD_REF)) as [Live];
     nodes = Object.values(workflow.status.nodes);
   }, RUN_TIMEOUT_MS + 60_000);
 
-  it('runs to its end without anybody, through a gate', () => {
+  it('passes its gate and completes without a human approval', () => {
     expect(workload.status).toMatchObject({
       phase: 'Completed',
       argoPhase: 'Succeeded',
@@ -191,15 +221,15 @@ describe('a workload that somebody applies with kubectl', () => {
     expect(phases).toContain('Suspended');
   });
 
-  it('has a status that who applied it may not write', async () => {
+  it('has a status that the user who applied it is forbidden to patch', async () => {
     const { code, output } = await kubectl([
       '--as',
-      LENA,
+      KUBECTL_USER,
       '-n',
-      at.namespace,
+      NAMESPACE,
       'patch',
       'agentworkload',
-      at.name,
+      WORKLOAD_NAME,
       '--subresource=status',
       '--type=merge',
       '--patch',
@@ -209,12 +239,12 @@ describe('a workload that somebody applies with kubectl', () => {
     expect(output).toContain('Forbidden');
   });
 
-  it('owns its Workflow as controller', () => {
+  it('is the controlling owner of exactly one Workflow', () => {
     expect(workflowWrites.uids).toHaveLength(1);
     expect(workflow.metadata.ownerReferences).toEqual([
       expect.objectContaining({
         kind: 'AgentWorkload',
-        name: at.name,
+        name: WORKLOAD_NAME,
         uid: workload.metadata.uid,
         controller: true,
         blockOwnerDeletion: true,
@@ -222,48 +252,46 @@ describe('a workload that somebody applies with kubectl', () => {
     ]);
   });
 
-  it('left checkpoints in PostgreSQL', async () => {
+  it('stores checkpoints in PostgreSQL', async () => {
     const count = await checkpoints.count({
-      namespace: at.namespace,
+      namespace: NAMESPACE,
       workloadUid: workload.metadata.uid,
-      jobId: at.name,
+      jobId: WORKLOAD_NAME,
     });
     expect(count).toBeGreaterThan(2);
     report('seed: checkpoints', {
-      workload: at.name,
+      workload: WORKLOAD_NAME,
       uid: workload.metadata.uid,
       rows: count,
     });
   });
 
-  it('had screenshots and DOM made at the same time', () => {
-    const [a, b] = [podNode('screenshot'), podNode('dom')].map(node => ({
-      from: Date.parse(node.startedAt ?? ''),
-      to: Date.parse(node.finishedAt ?? ''),
-    })) as [{ from: number; to: number }, { from: number; to: number }];
-    const overlap = Math.min(a.to, b.to) - Math.max(a.from, b.from);
+  it('runs the screenshot and DOM steps in parallel', () => {
+    const screenshot = getPodNode('screenshot');
+    const dom = getPodNode('dom');
+    const times = [screenshot, dom].map(getTimeSpan);
+    const overlap =
+      Math.min(...times.map(({ end }) => end)) -
+      Math.max(...times.map(({ start }) => start));
     expect(overlap).toBeGreaterThan(0);
     report('seed: screenshot and dom', {
-      screenshot: [
-        podNode('screenshot').startedAt,
-        podNode('screenshot').finishedAt,
-      ],
-      dom: [podNode('dom').startedAt, podNode('dom').finishedAt],
+      screenshot: [screenshot.startedAt, screenshot.finishedAt],
+      dom: [dom.startedAt, dom.finishedAt],
       overlapSeconds: overlap / 1000,
     });
   });
 
-  it('was let through by the OPA server, once', async () => {
-    const states = statesOf(workflowWrites.events, 'suspend-gate');
+  it('is auto-approved by the OPA server, and resumed once', async () => {
+    const states = listNodeStates(workflowWrites.events, 'suspend-gate');
     expect(states.map(({ phase }) => phase)).toEqual(['Running', 'Succeeded']);
     const [gate] = workload.status.gates;
     expect(gate).toMatchObject({
       state: 'Approved',
       policy: { engine: 'opa', verdict: 'allow' },
     });
-    const known = await opaDecisionsOn(at.name);
-    const decision = known.find(
-      one => one.decision_id === gate.policy.decisionId,
+    const decisions = await listOpaDecisions(WORKLOAD_NAME);
+    const decision = decisions.find(
+      ({ decision_id: id }) => id === gate.policy.decisionId,
     );
     expect(decision?.result.verdict).toBe('allow');
     const confidence = Number(decision?.input.confidence);
@@ -276,12 +304,12 @@ describe('a workload that somebody applies with kubectl', () => {
       threshold: gate.terms.threshold,
       decisionId: gate.policy.decisionId,
       revision: gate.policy.revision,
-      evaluations: known.length,
+      evaluations: decisions.length,
       gateWrites: states.length - 1,
     });
   });
 
-  it('shows what it stored, every byte as its manifests say', async () => {
+  it('serves its artifacts with the recorded sizes and checksums', async () => {
     const { workflowArtifacts } = workload.status;
     expect(Object.keys(workflowArtifacts).sort()).toEqual([
       'dom',
@@ -289,28 +317,26 @@ describe('a workload that somebody applies with kubectl', () => {
       'screenshot',
       'synthesis',
     ]);
-    const stored = await bucket.list();
-    for (const address of Object.values<string>(workflowArtifacts)) {
-      const [name, ...key] = address.replace('s3://', '').split('/');
-      expect(name).toBe(bucket.name);
-      const below = Object.keys(stored).filter(one =>
-        one.startsWith(key.join('/')),
-      );
-      expect(below, address).not.toHaveLength(0);
+    const objectKeys = Object.keys(await bucket.list());
+    for (const url of Object.values<string>(workflowArtifacts)) {
+      const [bucketName, ...path] = url.replace('s3://', '').split('/');
+      expect(bucketName).toBe(bucket.name);
+      const matches = objectKeys.filter(key => key.startsWith(path.join('/')));
+      expect(matches, url).not.toHaveLength(0);
     }
-    const below = '/attempts/1/artifacts';
-    const { body } = await adam.workload(at.namespace, at.name, below);
+    const { body } = await adam.workload(
+      NAMESPACE,
+      WORKLOAD_NAME,
+      '/attempts/1/artifacts',
+    );
     const files: Live[] = body.items.filter(
       ({ sha256: digest }: Live) => digest !== undefined,
     );
     for (const { nodeId, artifact, file, sha256: digest, bytes } of files) {
-      const query = file ? `?file=${encodeURIComponent(file)}` : '';
-      const got = await adam.download(
-        `/workloads/cluster/${at.namespace}/${at.name}/attempts/1/nodes/${nodeId}/artifacts/${artifact}${query}`,
-      );
-      expect(got.status, `${artifact} ${file ?? ''}`).toBe(200);
-      expect(got.bytes).toHaveLength(bytes);
-      expect(sha256(got.bytes)).toBe(digest);
+      const download = await downloadArtifact(nodeId, artifact, file);
+      expect(download.status, `${artifact} ${file ?? ''}`).toBe(200);
+      expect(download.bytes).toHaveLength(bytes);
+      expect(sha256(download.bytes)).toBe(digest);
     }
     const names = files.map(({ step, artifact }) => `${step}/${artifact}`);
     expect(names).toEqual(
@@ -325,29 +351,29 @@ describe('a workload that somebody applies with kubectl', () => {
     report('seed: artifacts', {
       workflowArtifacts,
       filesVerified: files.length,
-      bytes: files.reduce((sum, one) => sum + one.bytes, 0),
-      objectsInBucket: Object.keys(stored).filter(key =>
+      bytes: files.reduce((sum, file) => sum + file.bytes, 0),
+      objectsInBucket: objectKeys.filter(key =>
         key.includes(`/${workload.metadata.uid}/`),
       ).length,
     });
   });
 
-  it('has its report, which names the shop, in the object store', async () => {
-    const prefix = `runs/${at.namespace}/${workload.metadata.uid}/${at.name}/${workflow.metadata.uid}`;
+  it('stores a report about the shop in the S3 bucket', async () => {
+    const prefix = `runs/${NAMESPACE}/${workload.metadata.uid}/${WORKLOAD_NAME}/${workflow.metadata.uid}`;
     const text = await bucket.text(`${prefix}/synthesis/report.md`);
     expect(text).toMatch(/harbor/i);
   });
 
-  it('ran in pods that are restricted, limited, read-only and without a token', async () => {
-    const { body } = await admin.get(`/api/v1/namespaces/${at.namespace}`);
+  it('runs in restricted pods with resource limits, a read-only root and no service account token', async () => {
+    const { body } = await admin.get(`/api/v1/namespaces/${NAMESPACE}`);
     const level = body.metadata.labels['pod-security.kubernetes.io/enforce'];
     expect(level).toBe('restricted');
-    const all = await pods();
-    expect(all.length).toBeGreaterThanOrEqual(4);
-    expect(all.flatMap(breaches)).toEqual([]);
+    const pods = await listPods();
+    expect(pods.length).toBeGreaterThanOrEqual(4);
+    expect(pods.flatMap(listPodViolations)).toEqual([]);
     report('seed: pods', {
-      pods: all.map(({ metadata }) => metadata.name),
-      containers: all.flatMap(({ spec }) => [
+      pods: pods.map(({ metadata }) => metadata.name),
+      containers: pods.flatMap(({ spec }) => [
         ...(spec.initContainers ?? []),
         ...spec.containers,
       ]).length,
@@ -355,56 +381,64 @@ describe('a workload that somebody applies with kubectl', () => {
     });
   });
 
-  it('took so long', () => {
-    const [opened, resolved] = statesOf(workflowWrites.events, 'suspend-gate');
-    const completed = workloadWrites.firstAt(
+  it('completes after its gate is resolved, and reports the durations', () => {
+    const [opened, resolved] = listNodeStates(
+      workflowWrites.events,
+      'suspend-gate',
+    );
+    const completedAt = workloadWrites.firstAt(
       ({ status }) => status?.phase === 'Completed',
     );
-    if (!opened || !resolved || !completed) throw new Error('no gate was seen');
+    if (!opened || !resolved || !completedAt)
+      throw new Error('no gate was seen');
     report('seed: times', {
       portalStartMs: portal.startMs,
-      submitToGateMs: opened.at - applied,
+      submitToGateMs: opened.at - appliedAt,
       gateToResolvedMs: resolved.at - opened.at,
-      gateToCompletedMs: completed - opened.at,
-      submitToCompletedMs: completed - applied,
+      gateToCompletedMs: completedAt - opened.at,
+      submitToCompletedMs: completedAt - appliedAt,
       workflowWrites: workflowWrites.events.length,
       statusWrites: workloadWrites.events.length,
     });
-    expect(completed).toBeGreaterThan(resolved.at);
+    expect(completedAt).toBeGreaterThan(resolved.at);
   });
 });
 
-describe('the workload, once it is deleted', () => {
-  it('leaves no Workflow and no pod, but its record and its artifacts', async () => {
+describe('deleting the workload', () => {
+  it('removes its Workflow and pods, and keeps its archived record and artifacts', async () => {
     const { code, output } = await kubectl([
       '--as',
-      LENA,
+      KUBECTL_USER,
       '-n',
-      at.namespace,
+      NAMESPACE,
       'delete',
       'agentworkload',
-      at.name,
+      WORKLOAD_NAME,
       '--wait=false',
     ]);
     expect(code, output).toBe(0);
-    const since = Date.now();
+    const startedAt = Date.now();
     await until(
       'workload, Workflow and pods are gone',
       async () =>
-        (await readWorkload(admin, at)) === undefined &&
-        (await workflowsOf(admin, at)).length === 0 &&
-        (await pods()).length === 0,
+        (await readWorkload(admin, WORKLOAD_REF)) === undefined &&
+        (await listWorkflows(admin, WORKLOAD_REF)).length === 0 &&
+        (await listPods()).length === 0,
       60_000,
     );
-    const goneMs = Date.now() - since;
-    const { status, body } = await adam.workload(at.namespace, at.name);
+    const goneMs = Date.now() - startedAt;
+    const { status, body } = await adam.workload(NAMESPACE, WORKLOAD_NAME);
     expect(status).toBe(200);
     expect(body).toMatchObject({
       uid: workload.metadata.uid,
       archived: true,
       phase: 'Completed',
     });
-    const attempt = await adam.workload(at.namespace, at.name, '/attempts/1');
+    const attempt = await adam.workload(
+      NAMESPACE,
+      WORKLOAD_NAME,
+      '/attempts/1',
+    );
     expect(attempt.body).toMatchObject({
       archived: true,
       workflowUid: workflow.metadata.uid,
@@ -414,31 +448,31 @@ describe('the workload, once it is deleted', () => {
     const synthesis = attempt.body.nodes.find(
       (node: Live) => node.displayName === 'synthesis',
     );
-    const kept = await adam.download(
-      `/workloads/cluster/${at.namespace}/${at.name}/attempts/1/nodes/${synthesis.id}/artifacts/report`,
-    );
-    expect(kept.status).toBe(200);
+    const download = await downloadArtifact(synthesis.id, 'report');
+    expect(download.status).toBe(200);
     report('seed: deleted', {
       goneMs,
       archivedAttempt: attempt.body.attempt,
-      reportBytes: kept.bytes.length,
+      reportBytes: download.bytes.length,
     });
   }, 90_000);
 });
 
-describe('the environment, once Petra has it removed', () => {
-  it('leaves nothing in the cluster and the catalog, and its runs in the archive', async () => {
-    const since = Date.now();
-    const removed = await removeEnvironment(portal.url, at.namespace);
+describe('removing the environment', () => {
+  it('deletes its namespace and catalog entity, and keeps its runs in the archive', async () => {
+    const startedAt = Date.now();
+    const removed = await removeEnvironment(portal.url, NAMESPACE);
     expect(removed.status, removed.log.join('\n')).toBe('completed');
-    const { status } = await admin.get(`/api/v1/namespaces/${at.namespace}`);
+    const { status } = await admin.get(`/api/v1/namespaces/${NAMESPACE}`);
     expect(status).toBe(404);
-    report('seed: environment removed', { ms: Date.now() - since });
-    await until('the catalog has forgotten it', async () => {
-      const name = `resource/default/cluster.${at.namespace}`;
-      return (await catalogEntity(portal.url, USERS.adam, name)) === undefined;
+    report('seed: environment removed', { ms: Date.now() - startedAt });
+    await until('the environment is removed from the catalog', async () => {
+      const name = `resource/default/cluster.${NAMESPACE}`;
+      return (
+        (await getCatalogEntity(portal.url, USERS.adam, name)) === undefined
+      );
     });
-    const archived = await adam.workload(at.namespace, at.name);
+    const archived = await adam.workload(NAMESPACE, WORKLOAD_NAME);
     expect(archived.status).toBe(200);
     expect(archived.body).toMatchObject({ archived: true, phase: 'Completed' });
   }, 240_000);

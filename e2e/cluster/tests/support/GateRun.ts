@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
-import { statesOf, type NodeState } from './gateWrites';
+import { listNodeStates, type NodeState } from './gateWrites';
 import type { KubeApi } from './KubeApi';
 import type { PortalApi } from './portalApi';
 import { ROOT } from './portalAccount';
@@ -12,7 +12,7 @@ import {
   readWorkload,
   untilPhase,
   untilWorkload,
-  workflowsOf,
+  listWorkflows,
   type Live,
   type WorkloadRef,
 } from './workloads';
@@ -86,7 +86,7 @@ export class GateRun {
 
   /** Each write to the gate's node. The first one opened the gate. */
   get gateStates(): NodeState[] {
-    return statesOf(this.#writes.events, 'gate');
+    return listNodeStates(this.#writes.events, 'gate');
   }
 
   /** Each write to the gate's node after the gate opened. */
@@ -122,7 +122,7 @@ export class GateRun {
   }
 
   async workflow(): Promise<Live | undefined> {
-    const [found] = await workflowsOf(this.#admin, this.at);
+    const [found] = await listWorkflows(this.#admin, this.at);
     return found;
   }
 

@@ -8,7 +8,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startPostgres } from '@agent-workloads/dev-cluster/src/services/postgres/startPostgres';
-import { Door } from './faults/Door';
+import { TcpProxy } from './faults/TcpProxy';
 import { freePort } from './faults/ports';
 
 const PASSWORD = 'of the company';
@@ -37,14 +37,14 @@ export async function openCompanyDatabase(
     chownSync(join(dataDir, name), uid, gid);
   }
   const server = await startPostgres(options);
-  const door = await Door.open(node, { host: '127.0.0.1', port });
+  const proxy = await TcpProxy.open(node, { host: '127.0.0.1', port });
   return {
-    port: Number(door.host.split(':')[1]),
+    port: Number(proxy.host.split(':')[1]),
     user: 'postgres',
     password: PASSWORD,
     name: 'portal',
     async close() {
-      await door.close();
+      await proxy.close();
       await server.stop();
       rmSync(folder, { recursive: true });
     },

@@ -12,7 +12,7 @@ export interface NodeState {
  * Returns each write that changed the state of the node with this display name. The first one opened the node. It
  * ignores later links to the next steps.
  */
-export function statesOf(
+export function listNodeStates(
   events: readonly Seen[],
   displayName: string,
 ): NodeState[] {

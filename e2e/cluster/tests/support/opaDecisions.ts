@@ -11,7 +11,7 @@ export interface OpaDecision {
 }
 
 /** Returns the OPA server's decisions about a workload, oldest first. */
-export async function opaDecisionsOn(name: string): Promise<OpaDecision[]> {
+export async function listOpaDecisions(name: string): Promise<OpaDecision[]> {
   const { code, output } = await kubectl([
     '--namespace',
     'agent-workloads-services',

@@ -1,48 +1,54 @@
 import type { Live } from './workloads';
 
-const TOKENS = '/var/run/secrets/kubernetes.io/serviceaccount';
+const TOKEN_PATH = '/var/run/secrets/kubernetes.io/serviceaccount';
 /** Only Argo's own settings make the root of these read-only. */
 const ARGO_CONTAINERS = ['init', 'wait'];
 
-/** Returns the rules that a run's pod breaks. */
-export function breaches({ metadata, spec }: Live): string[] {
+/** Returns the security and resource requirements that a run's pod violates. */
+export function listPodViolations({ metadata, spec }: Live): string[] {
   const containers: Live[] = [
     ...(spec.initContainers ?? []),
     ...spec.containers,
   ];
   return containers
-    .flatMap(container => breachesOf(container, spec))
+    .flatMap(container => listContainerViolations(container, spec))
     .concat(
       spec.automountServiceAccountToken === false ? [] : ['mounts a token'],
     )
-    .map(breach => `${metadata.name} ${breach}`);
+    .map(violation => `${metadata.name} ${violation}`);
 }
 
-function breachesOf(container: Live, spec: Live): string[] {
+function listContainerViolations(container: Live, spec: Live): string[] {
   const { name, resources, securityContext, volumeMounts } = container;
-  const user = { ...spec.securityContext, ...securityContext };
-  const held = [
+  const security = { ...spec.securityContext, ...securityContext };
+  const checks = [
     ['requests cpu', resources?.requests?.cpu],
     ['requests memory', resources?.requests?.memory],
     ['limits cpu', resources?.limits?.cpu],
     ['limits memory', resources?.limits?.memory],
     [
       'has a read-only root',
-      user.readOnlyRootFilesystem || ARGO_CONTAINERS.includes(name),
+      security.readOnlyRootFilesystem || ARGO_CONTAINERS.includes(name),
     ],
-    ['runs as non-root', user.runAsNonRoot && user.runAsUser !== 0],
-    ['gains no privileges', user.allowPrivilegeEscalation === false],
-    ['drops all capabilities', user.capabilities?.drop?.includes('ALL')],
-    ['has a seccomp profile', user.seccompProfile?.type === 'RuntimeDefault'],
+    ['runs as non-root', security.runAsNonRoot && security.runAsUser !== 0],
     [
-      'sees no token of Kubernetes',
+      'disallows privilege escalation',
+      security.allowPrivilegeEscalation === false,
+    ],
+    ['drops all capabilities', security.capabilities?.drop?.includes('ALL')],
+    [
+      'has a seccomp profile',
+      security.seccompProfile?.type === 'RuntimeDefault',
+    ],
+    [
+      'mounts no service account token',
       name !== 'main' ||
         !(volumeMounts ?? []).some(({ mountPath }: Live) =>
-          mountPath.startsWith(TOKENS),
+          mountPath.startsWith(TOKEN_PATH),
         ),
     ],
   ];
-  return held
-    .filter(([, holds]) => !holds)
+  return checks
+    .filter(([, isMet]) => !isMet)
     .map(([rule]) => `container ${name}: not "${rule}"`);
 }

@@ -22,7 +22,7 @@ const ENDED: readonly string[] = ['completed', 'failed', 'cancelled'];
 const COLOUR = /\u001b\[[0-9;]*m/g;
 
 /** Returns an entity as this person sees it, or undefined. */
-export async function catalogEntity(
+export async function getCatalogEntity(
   url: string,
   user: string,
   path: string,
@@ -70,7 +70,7 @@ export async function startTemplate(
   };
   // The catalog reads its templates shortly after the portal starts.
   await until(`the portal has the template ${template}`, () =>
-    catalogEntity(url, user, `template/default/${template}`),
+    getCatalogEntity(url, user, `template/default/${template}`),
   );
   const { id } = await ask('/v2/tasks', {
     templateRef: `template:default/${template}`,

@@ -1,4 +1,4 @@
-import { Door } from './faults/Door';
+import { TcpProxy } from './faults/TcpProxy';
 import { credentialsOf } from './faults/FaultEnvironment';
 import type { KubeApi } from './KubeApi';
 import { USERS } from './portalApi';
@@ -23,8 +23,8 @@ export const IMAGES = {
 /** The namespaces that templates may change. */
 const NAMESPACES = 'scaffolded-*';
 
-/** A portal on which platform engineers create environments. The platform shares the browser and the models. */
-export async function provisioningPortal(
+/** The settings of a portal on which platform engineers create environments. The platform shares the browser and the models. */
+export async function getProvisioningSettings(
   admin: KubeApi,
 ): Promise<PortalChanges> {
   const [browserless, litellm] = await Promise.all([
@@ -97,7 +97,7 @@ export const removeEnvironment = (
   });
 
 /** Returns the address of a Service, as seen from this machine. */
-export async function serviceOf(
+export async function getServiceAddress(
   admin: KubeApi,
   namespace: string,
   name: string,
@@ -109,14 +109,16 @@ export async function serviceOf(
 }
 
 /** Forwards a local port to the S3 server that an environment installs, for a backend outside the cluster. */
-export const forwardOwnStore = (
+export const proxyEnvironmentS3 = (
   admin: KubeApi,
   namespace: string,
-): Promise<Door> =>
-  Door.open('127.0.0.1', () => serviceOf(admin, namespace, 'versitygw'));
+): Promise<TcpProxy> =>
+  TcpProxy.open('127.0.0.1', () =>
+    getServiceAddress(admin, namespace, 'versitygw'),
+  );
 
 /** Returns the values of a Secret as plain text. */
-export async function secretOf(
+export async function readSecret(
   admin: KubeApi,
   namespace: string,
   name: string,

@@ -48,7 +48,7 @@ export async function readWorkload(
   return body;
 }
 
-export async function workflowsOf(
+export async function listWorkflows(
   api: KubeApi,
   { namespace, name }: WorkloadRef,
 ): Promise<Live[]> {
@@ -62,7 +62,7 @@ export async function workflowsOf(
 
 /** Returns the nodes of a workload's only Workflow. */
 export async function nodesOf(api: KubeApi, at: WorkloadRef): Promise<Node[]> {
-  const [workflow] = await workflowsOf(api, at);
+  const [workflow] = await listWorkflows(api, at);
   return Object.values(workflow?.status?.nodes ?? {});
 }
 

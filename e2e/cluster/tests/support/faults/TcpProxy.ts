@@ -6,12 +6,12 @@ interface Address {
   port: number;
 }
 
-/** A proxy in front of a service. Pods connect through it, and it records when. */
-export class Door {
+/** Forwards TCP connections to a service, and records when each one was made. */
+export class TcpProxy {
   /** `address:port` */
   readonly host: string;
   /** The time of each connection, by the test's clock. */
-  readonly knocks: number[] = [];
+  readonly connectionTimes: number[] = [];
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
 
@@ -23,22 +23,22 @@ export class Door {
   static async open(
     address: string,
     target: Address | (() => Promise<Address>),
-  ): Promise<Door> {
+  ): Promise<TcpProxy> {
     const port = await freePort(address);
     const server = createServer();
-    const door = new Door(server, `${address}:${port}`);
+    const proxy = new TcpProxy(server, `${address}:${port}`);
     const findTarget =
       typeof target === 'function' ? target : async () => target;
     server.on('connection', incoming => {
       const drop = () => incoming.destroy();
       incoming.on('error', drop);
-      findTarget().then(found => door.#passOn(incoming, found), drop);
+      findTarget().then(found => proxy.#forward(incoming, found), drop);
     });
     await new Promise<void>((resolve, reject) => {
       server.once('error', reject);
       server.listen(port, address, resolve);
     });
-    return door;
+    return proxy;
   }
 
   close(): Promise<void> {
@@ -48,12 +48,12 @@ export class Door {
     });
   }
 
-  #passOn(incoming: Socket, target: Address): void {
-    this.knocks.push(Date.now());
-    const onward = connect(target.port, target.host);
+  #forward(incoming: Socket, target: Address): void {
+    this.connectionTimes.push(Date.now());
+    const outgoing = connect(target.port, target.host);
     for (const [socket, other] of [
-      [incoming, onward],
-      [onward, incoming],
+      [incoming, outgoing],
+      [outgoing, incoming],
     ] as const) {
       this.#sockets.add(socket);
       socket.on('error', () => other.destroy());
@@ -62,6 +62,6 @@ export class Door {
         other.destroy();
       });
     }
-    incoming.pipe(onward).pipe(incoming);
+    incoming.pipe(outgoing).pipe(incoming);
   }
 }
