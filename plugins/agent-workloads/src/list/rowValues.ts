@@ -5,33 +5,50 @@ const MAX_COMPARED = 64;
 const MAX_LENGTH = 41;
 const MASK = '***';
 
-/** Values by their names. */
+/** The parameter values that a row of a list can show, by name. */
 export type RowValues = ReadonlyMap<string, string>;
 
-/** The innermost value of each name at a gate. A row has no room to explain doubts, so it leaves such names out. */
+type Parameter = NonNullable<GateDossier['context']>['parameters'][number];
+
+/**
+ * The value of each parameter at a gate. An inner group overrides an outer one and the run. A row has no room for an
+ * explanation, so it leaves out values that are uncertain.
+ */
 export function listRowValues({
   context,
   questions,
 }: Pick<GateDossier, 'context' | 'questions'>): RowValues {
   const { inputs = [], groups = [], parameters = [] } = context ?? {};
+  // Innermost first.
+  const inherited = [
+    ...groups.flatMap(group => group.parameters),
+    ...parameters,
+  ];
   const values = new Map<string, string | undefined>();
-  const around = [...groups.flatMap(group => group.parameters), ...parameters];
-  for (const { name, value, source } of around)
-    if (!values.has(name)) values.set(name, source ? undefined : value);
-  for (const { name, value, source } of inputs) {
+  for (const parameter of inherited) {
+    const { name } = parameter;
+    if (!values.has(name)) values.set(name, getFixedValue(parameter));
+  }
+  for (const input of inputs) {
+    const { name, value } = input;
     // The input of a question only prefills its answer.
     if (questions.some(({ id }) => id === name)) continue;
-    // No other step gets the gate's own inputs, so they don't overrule its group.
-    const isContradicted = values.has(name) && values.get(name) !== value;
-    values.set(name, source || isContradicted ? undefined : value);
+    // No other step gets the gate's own inputs, so they don't override its group.
+    const hasConflict = values.has(name) && values.get(name) !== value;
+    values.set(name, hasConflict ? undefined : getFixedValue(input));
   }
-  const names = new Set([...inputs, ...around].map(({ name }) => name));
+  const names = new Set([...inputs, ...inherited].map(({ name }) => name));
   return toRowValues(
     [...names].map(name => ({ name, value: values.get(name) })),
   );
 }
 
-/** Shortens the values, and leaves out those that say nothing. */
+/** Undefined if Argo reads the value from a source that can change during the run, such as a ConfigMap. */
+function getFixedValue({ value, source }: Parameter): string | undefined {
+  return source ? undefined : value;
+}
+
+/** Shortens the values, and leaves out empty and masked ones. */
 export function toRowValues(
   parameters: ReadonlyArray<{ name: string; value?: string }>,
 ): RowValues {
@@ -54,21 +71,26 @@ function shorten(value: string): string {
   return ends.replace(/\p{Surrogate}/gu, '');
 }
 
-/** The few values that fit a row: those it needs to stand out from the other rows, then others that differ, then the first. */
+/** The few values that fit a row, in their original order. */
 export function pickRowValues(
   values: RowValues,
   rows: readonly RowValues[],
 ): RowValues {
-  const needed: string[] = [];
-  const differing: string[] = [];
-  let alike = rows;
-  for (const [name, value] of values) {
-    const isSame = (row: RowValues) => row.get(name) === value;
-    if (!alike.every(isSame)) needed.push(name);
-    else if (!rows.every(isSame)) differing.push(name);
-    alike = alike.filter(isSame);
-  }
-  const ranked = new Set([...needed, ...differing, ...values.keys()]);
-  const shown = [...ranked].slice(0, MAX_SHOWN);
+  const shown = rankNames(values, rows).slice(0, MAX_SHOWN);
   return new Map([...values].filter(([name]) => shown.includes(name)));
+}
+
+/** First the names that are needed to tell this row from the others, then others whose values vary, then the rest. */
+function rankNames(values: RowValues, rows: readonly RowValues[]): string[] {
+  const distinguishing: string[] = [];
+  const varying: string[] = [];
+  // The rows that have the same values as this one for all names so far.
+  let matchingRows = rows;
+  for (const [name, value] of values) {
+    const hasSameValue = (row: RowValues) => row.get(name) === value;
+    if (!matchingRows.every(hasSameValue)) distinguishing.push(name);
+    else if (!rows.every(hasSameValue)) varying.push(name);
+    matchingRows = matchingRows.filter(hasSameValue);
+  }
+  return [...new Set([...distinguishing, ...varying, ...values.keys()])];
 }

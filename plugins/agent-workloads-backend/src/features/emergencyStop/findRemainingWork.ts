@@ -19,13 +19,15 @@ import {
 } from '../../core';
 import { isProgressing } from './isProgressing';
 
+const MAX_CONCURRENT_POD_LISTS = 8;
+
 export type RemainingWorkOptions = Pick<
   CoreServices,
   'connections' | 'execution' | 'liveWorkloads'
 > & { registry: StopRegistry };
 
-/** Only those who may read its workload see an item that has one. */
-type Item = EmergencyStop['notStopped'][number] & {
+/** Something that may still run. If it has a `resource`, only those who may read that workload see it. */
+type NotStopped = EmergencyStop['notStopped'][number] & {
   resource?: WorkloadResource;
 };
 
@@ -33,7 +35,40 @@ export interface RemainingWork {
   isDraining: boolean;
   /** The workload of each pod that hasn't ended. Absent if unknown. */
   pods?: WorkloadResource[];
-  notStopped: Item[];
+  notStopped: NotStopped[];
+}
+
+/** What still runs under a stop. */
+export async function findRemainingWork(
+  options: RemainingWorkOptions,
+  stop: StoredStop,
+): Promise<RemainingWork> {
+  const unconfirmedClusters = listUnconfirmedClusters(options, stop);
+  // A stop holds the approvals of external runs, and doesn't end them.
+  const workloads = listCoveredWorkloads(options, stop).filter(
+    workload => !isExternalRun(workload),
+  );
+  const { pods, unreadableNamespaces } = await findUnfinishedPods(
+    options,
+    workloads,
+  );
+  const actions = await listRunningActions(options, stop).catch(error => {
+    const reason = getErrorMessage(error);
+    return [{ message: `Can't tell whether actions are running: ${reason}` }];
+  });
+  const notStopped = [
+    ...unconfirmedClusters,
+    ...unreadableNamespaces,
+    ...actions,
+  ];
+  const areAllPodsKnown =
+    unconfirmedClusters.length === 0 && unreadableNamespaces.length === 0;
+  return {
+    isDraining:
+      workloads.some(hasActiveRun) || pods.length > 0 || notStopped.length > 0,
+    ...(areAllPodsKnown && { pods }),
+    notStopped,
+  };
 }
 
 export function listCoveredWorkloads(
@@ -52,90 +87,101 @@ export function listCoveredWorkloads(
 
 /** The actions that began before the stop. Backstage can't interrupt an action, and only users can cancel a task. */
 export async function listRunningActions(
-  options: RemainingWorkOptions,
+  { execution, liveWorkloads }: RemainingWorkOptions,
   stop: StoredStop,
-): Promise<Item[]> {
-  const running = await options.execution.actionStore.listRunning();
+): Promise<NotStopped[]> {
+  const running = await execution.actionStore.listRunning();
   return running.flatMap(({ title, task, ...ref }) => {
-    const { liveWorkloads } = options;
-    const live = liveWorkloads.hasCluster(ref.cluster)
+    const snapshot = liveWorkloads.hasCluster(ref.cluster)
       ? liveWorkloads.find(ref)
       : undefined;
-    const target = live ? toStopTarget(ref.cluster, live.workload) : ref;
+    const target = snapshot
+      ? toStopTarget(ref.cluster, snapshot.workload)
+      : ref;
     // The pipeline of a deleted workload is unknown.
     if (!covers(stop, { pipeline: stop.scope.pipeline, ...target })) return [];
-    const what = `“${truncate(title, 120)}” of the workload ${ref.name}`;
-    const resource = live?.resource ?? ref;
+    const action = `“${truncate(title, 120)}” of the workload ${ref.name}`;
+    const resource = snapshot?.resource ?? ref;
     return task
       ? {
           resource,
           taskId: task,
-          message: `The scaffolder task for ${what} is still running. Cancel it on its page`,
+          message: `The scaffolder task for ${action} is still running. Cancel it on its page`,
         }
-      : { resource, message: `The action ${what} had already started` };
+      : { resource, message: `The action ${action} had already started` };
   });
 }
 
-/** What still runs under a stop. Argo shows a step as failed while its pod is still running, so this lists the pods. */
-export async function findRemainingWork(
-  options: RemainingWorkOptions,
-  stop: StoredStop,
-): Promise<RemainingWork> {
-  const unknown: Item[] = options.registry.leases
-    .filter(({ store }) => [undefined, store.name].includes(stop.scope.cluster))
-    .flatMap(({ store, copy, error = copy?.problem }) => {
-      const isStored = copy?.stops.some(({ id }) => id === stop.id);
-      if (isStored && !error && isReachable(store)) return [];
-      const why = error ?? store.writeProblem ?? "It hasn't answered";
-      const message = `Runs in cluster "${store.name}" may continue until it confirms the stop. ${why}`;
+/** The clusters in the stop's scope that are unreachable, or whose Lease doesn't have the stop yet. */
+function listUnconfirmedClusters(
+  { registry }: RemainingWorkOptions,
+  { id, scope }: StoredStop,
+): NotStopped[] {
+  return registry.leases
+    .filter(
+      ({ store }) =>
+        scope.cluster === undefined || scope.cluster === store.name,
+    )
+    .flatMap(lease => {
+      const { store } = lease;
+      const hasStop = lease.copy?.stops.some(stored => stored.id === id);
+      const leaseError = lease.error ?? lease.copy?.problem;
+      if (hasStop && !leaseError && isReachable(store)) return [];
+      const reason = leaseError ?? store.writeProblem ?? "It hasn't answered";
+      const message = `Runs in cluster "${store.name}" may continue until it confirms the stop. ${reason}`;
       return [{ message }];
     });
-  // A stop holds the approvals of external runs, and doesn't end them.
-  const workloads = listCoveredWorkloads(options, stop).filter(
-    live => !isExternalRun(live),
-  );
+}
+
+/** True if Argo may still run steps, or hasn't yet ended a run that was told to stop at its gate. */
+function hasActiveRun(workload: LiveWorkload): boolean {
+  const { state, stopping, workflow } = workload;
+  if (isProgressing(workload)) return true;
+  return stopping
+    ? state === 'Suspended'
+    : state === 'Pending' && workflow !== undefined;
+}
+
+/** Argo shows a step as failed while its pod is still running, so this lists the pods, once for each namespace. */
+async function findUnfinishedPods(
+  options: RemainingWorkOptions,
+  workloads: readonly LiveWorkload[],
+): Promise<{ pods: WorkloadResource[]; unreadableNamespaces: NotStopped[] }> {
   const started = workloads.filter(
     ({ store, attempt, workflow }) =>
       isReachable(store) && (workflow || attempt > 1),
   );
+  const unreadableNamespaces: NotStopped[] = [];
+  const podWorkloads = await mapLimited(
+    pickOnePerNamespace(started),
+    MAX_CONCURRENT_POD_LISTS,
+    workload =>
+      listPodWorkloads(options, workload).catch(error => {
+        const { resource } = workload;
+        const reason = getErrorMessage(error);
+        const message = `Can't tell whether the pods in ${resource.namespace} have ended: ${reason}`;
+        unreadableNamespaces.push({ resource, message });
+        return [];
+      }),
+  );
+  const uids = new Set(workloads.map(({ uid }) => uid));
+  const pods = podWorkloads
+    .flat()
+    .filter(({ uid }) => uids.has(uid))
+    .map(({ resource }) => resource);
+  return { pods, unreadableNamespaces };
+}
+
+function pickOnePerNamespace(
+  workloads: readonly LiveWorkload[],
+): LiveWorkload[] {
   const byNamespace = new Map(
-    started.map(live => [
-      `${live.store.name}/${live.resource.namespace}`,
-      live,
+    workloads.map(workload => [
+      `${workload.store.name}/${workload.resource.namespace}`,
+      workload,
     ]),
   );
-  const pods = await mapLimited([...byNamespace.values()], 8, live =>
-    listPodWorkloads(options, live).catch(error => {
-      const { resource } = live;
-      const message = `Can't tell whether the pods in ${
-        resource.namespace
-      } have ended: ${getErrorMessage(error)}`;
-      unknown.push({ resource, message });
-      return [];
-    }),
-  );
-  const covered = new Set(workloads.map(({ uid }) => uid));
-  const remaining = pods.flat().filter(({ uid }) => covered.has(uid));
-  const actions = await listRunningActions(options, stop).catch(error => [
-    {
-      message: `Can't tell whether actions are running: ${getErrorMessage(
-        error,
-      )}`,
-    },
-  ]);
-  const notStopped = [...unknown, ...actions];
-  const hasRuns =
-    workloads.some(isProgressing) ||
-    workloads.some(({ state, stopping, workflow }) =>
-      stopping ? state === 'Suspended' : state === 'Pending' && workflow,
-    );
-  return {
-    isDraining: hasRuns || remaining.length + notStopped.length > 0,
-    ...(unknown.length === 0 && {
-      pods: remaining.map(({ resource }) => resource),
-    }),
-    notStopped,
-  };
+  return [...byNamespace.values()];
 }
 
 /** The workload of each unfinished pod in the namespace of the given one. */
