@@ -1,35 +1,24 @@
 import { Fragment } from 'react';
 import { Link } from '@backstage/core-components';
-import type {
-  GateView,
-  NodeView,
-  WorkloadDetail,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { LeftOverPolicyNotice } from './rules/LeftOverPolicyNotice';
 import { getStepTitle } from '../shared/format/stepTitle';
+import type { GateReview } from './useGateReview';
 
 const MAX_NAMED = 5;
 const ENGINE_UNAVAILABLE = 'engine-unavailable';
 const LEFT_OVER = 'policy-left-over';
 
 /** What people must know before they decide, and can't see in the evidence. */
-export const GateNotices = (props: {
-  workload: WorkloadDetail;
-  gate: GateView;
-  steps: readonly NodeView[];
-  isPipelineChanged?: boolean;
-  warnings?: readonly string[];
-  /** What the agent says is missing from its proposal. */
-  incomplete?: string;
-}) => {
-  const { workload, gate, steps, warnings = [], incomplete } = props;
+export const GateNotices = ({ review }: { review: GateReview }) => {
+  const { workload, gate, attempt, dossier } = review;
+  const { warnings = [], incomplete } = dossier.data ?? {};
   const t = useText();
   const links = useLinks();
-  const failed = steps.filter(
+  const failed = (attempt.data?.nodes ?? []).filter(
     ({ phase }) => phase === 'Failed' || phase === 'Error',
   );
   return (
@@ -50,7 +39,7 @@ export const GateNotices = (props: {
           </Link>
         </Notice>
       )}
-      {props.isPipelineChanged && (
+      {attempt.data?.pipelineChanged && (
         <Notice
           severity="warning"
           title={t('gate.notice.pipelineChanged')}

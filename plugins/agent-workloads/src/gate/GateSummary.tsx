@@ -1,10 +1,5 @@
 import type { ReactNode } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
-import type {
-  AgentQuestion,
-  GateView,
-  WorkloadDetail,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { BulletList } from '../shared/components/BulletList';
 import { Muted } from '../shared/components/Muted';
 import { QuotingText } from '../shared/components/RefText';
@@ -12,10 +7,10 @@ import { RelativeTime } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
 import { explainGate, isSpotCheck } from './explainGate';
 import { formatGateEnd } from './gates';
-import type { EvaluatedAction } from './proposal/proposal';
 import { GateStateLabel } from '../shared/components/PhaseLabel';
 import { AnswerList } from './decision/AnswerList';
 import { getSuppliedAnswers } from './decision/suppliedAnswers';
+import type { GateReview } from './useGateReview';
 
 const useStyles = makeStyles(theme => ({
   root: {
@@ -34,31 +29,31 @@ const useStyles = makeStyles(theme => ({
 
 /** Why the gate waits or how it ended, and what the last attempt was sent back with. */
 export const GateSummary = (props: {
-  gate: GateView;
-  /** Undefined while they load, because the reason depends on them. */
-  actions?: readonly EvaluatedAction[];
-  usage?: WorkloadDetail['usage'];
-  questions: readonly AgentQuestion[];
-  isConnected: boolean;
-  feedback?: string;
+  review: GateReview;
+  /** Leaves out the sentence about why the gate waits. */
+  hidesReason?: boolean;
+  /** Labels a closed gate with its state. */
+  showsState?: boolean;
   /** Changes that were sent back with the feedback. */
   requested?: ReactNode;
 }) => {
-  const { gate, actions, feedback } = props;
+  const { workload, gate, isOpen, dossier, shownActions, questions } =
+    props.review;
+  const { feedback } = workload;
   const t = useText();
   const classes = useStyles();
-  const isOpen = gate.state === 'Waiting';
+  const usage = gate.attempt === workload.attempt ? workload.usage : undefined;
+  // The reason depends on the actions, so it waits for the dossier.
   const explanation =
-    isOpen && actions ? explainGate(t, gate, actions, props.usage) : undefined;
+    isOpen && (dossier.data || dossier.error)
+      ? explainGate(t, gate, shownActions, usage)
+      : undefined;
   const answers = getSuppliedAnswers(gate, gate.outcome);
-  // Every gate in a connected namespace is manual, so that needs no explanation.
-  const isObvious = props.isConnected && gate.policy?.verdict !== 'deny';
-  const isEndedElsewhere = props.isConnected && !gate.outcome;
   return (
     <div className={classes.root}>
       {!isOpen && (
         <p>
-          {isEndedElsewhere && (
+          {props.showsState && (
             <>
               <GateStateLabel state={gate.state} />{' '}
             </>
@@ -69,8 +64,8 @@ export const GateSummary = (props: {
           </Muted>
         </p>
       )}
-      {answers && <AnswerList answers={answers} questions={props.questions} />}
-      {explanation && !isObvious && (
+      {answers && <AnswerList answers={answers} questions={questions} />}
+      {explanation && !props.hidesReason && (
         <p>
           {' '}
           {isSpotCheck(gate.policy) || gate.policy?.verdict === 'deny' ? (

@@ -9,6 +9,7 @@ import {
 import { EmptyState } from '../shared/components/EmptyState';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useText } from '../shared/hooks/useText';
+import { ConnectedGatePanel } from './ConnectedGatePanel';
 import { GatePanel } from './GatePanel';
 import { chooseGate } from './gates';
 
@@ -25,6 +26,7 @@ export const GateTab = ({ workload }: { workload: WorkloadDetail }) => {
       <EmptyState title={t('gate.none')} text={t('gate.noneText')} />
     );
   }
+  const Panel = workload.connection ? ConnectedGatePanel : GatePanel;
   return (
     <>
       {workload.gateHistory.length > 1 && (
@@ -34,7 +36,7 @@ export const GateTab = ({ workload }: { workload: WorkloadDetail }) => {
           onChange={setGateInUrl}
         />
       )}
-      <GatePanel
+      <Panel
         key={`${gate.workflowUid}/${gate.nodeId}`}
         workload={workload}
         gate={gate}

@@ -59,7 +59,7 @@ export function usePreviousProposal(
         requested,
       };
     },
-    { enabled: attempt > 0 && !workload.connection },
+    { enabled: attempt > 0 },
   );
   return data ?? undefined;
 }

@@ -1,24 +1,18 @@
 import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
-import {
-  type AgentQuestion,
-  ApiError,
-  type GateDossier,
-  type GateView,
-  type WorkloadDetail,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ApiError } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Artifact } from '../../files/artifacts';
 import { Await } from '../../shared/components/Await';
 import { ButtonRow } from '../../shared/components/ButtonRow';
 import { Notice } from '../../shared/components/Notice';
 import { useLinks } from '../../shared/hooks/useLinks';
-import type { ServerQuery } from '../../shared/hooks/useServerQuery';
 import { useShowMore } from '../../shared/hooks/useShowMore';
 import { useText } from '../../shared/hooks/useText';
+import type { GateReview } from '../useGateReview';
 import { OmittedFiles, TextFiles } from './ContextFiles';
 import { ContextPart } from './ContextPart';
 import { NextSteps } from './NextSteps';
-import type { GateContext, SuspendDetails } from './plainGate';
+import type { GateContext } from './plainGate';
 import { SHOWN_RUN_VALUES, ValueList } from './ValueList';
 
 const SHOWN_STEPS = 3;
@@ -37,23 +31,16 @@ const useStyles = makeStyles(theme => ({
 }));
 
 type Props = {
-  workload: WorkloadDetail;
-  gate: GateView;
-  questions: readonly AgentQuestion[];
+  review: GateReview;
   /** The files that the Evidence section already shows. */
-  evidence: readonly Artifact[];
+  evidence?: readonly Artifact[];
 };
 
 /** What a gate without a proposal asks about, or why that can't be shown. */
-export const ContextSection = ({
-  dossier,
-  next,
-  ...props
-}: Props & {
-  dossier: ServerQuery<GateDossier>;
-  /** From the gate's step, so that people without the context still know what Reject does. */
-  next?: SuspendDetails['next'];
-}) => {
+export const ContextSection = (props: Props) => {
+  const { isOpen, dossier, suspend } = props.review;
+  // From the gate's step, so that people without the context still know what Reject does.
+  const next = isOpen ? suspend?.next : undefined;
   const t = useText();
   const classes = useStyles();
   const isForbidden =
@@ -85,7 +72,8 @@ export const ContextSection = ({
 };
 
 function Content(props: Props & { context: GateContext }) {
-  const { workload, gate, context, questions, evidence } = props;
+  const { context, evidence = [] } = props;
+  const { workload, gate, questions } = props.review;
   const { suspend, parameters, problem } = context;
   const t = useText();
   const classes = useStyles();

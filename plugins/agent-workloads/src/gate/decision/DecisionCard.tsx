@@ -44,14 +44,19 @@ export const DecisionCard = (props: {
   decision: Decision;
   /** Names of evidence that the page could not show. Undefined while the evidence loads. */
   unseen?: readonly string[];
-  diffProblems: readonly string[];
-  isDiffLarge: boolean;
+  diffProblems?: readonly string[];
+  isDiffLarge?: boolean;
   suspend?: SuspendDetails;
-  lacksContext: boolean;
+  lacksContext?: boolean;
   headingRef: Ref<HTMLHeadingElement>;
-  offer: ReactNode;
+  offer?: ReactNode;
 }) => {
   const { workload, gate, proposal, decision } = props;
+  const {
+    diffProblems = [],
+    isDiffLarge = false,
+    lacksContext = false,
+  } = props;
   const { name, decide, saved, mayDecide } = decision;
   const t = useText();
   const classes = useStyles();
@@ -127,11 +132,11 @@ export const DecisionCard = (props: {
             proposal={proposal}
             decision={decision}
             unseen={props.unseen}
-            diffProblems={props.diffProblems}
-            isDiffLarge={props.isDiffLarge}
+            diffProblems={diffProblems}
+            isDiffLarge={isDiffLarge}
             workload={workload}
             suspend={props.suspend}
-            lacksContext={props.lacksContext}
+            lacksContext={lacksContext}
             isStopped={isStopped}
           />
         )}

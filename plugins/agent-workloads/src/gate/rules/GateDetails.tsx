@@ -2,7 +2,6 @@ import { type ComponentProps, Fragment } from 'react';
 import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
 import type {
-  GateDossier,
   GateView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -20,14 +19,13 @@ import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
 import { getPipelineRef } from '../../shared/getPipelineRef';
 import { listRelevantReasons } from '../explainGate';
 import { TermsList } from '../decision/TermsList';
-import type { EvaluatedAction } from '../proposal/proposal';
 import { formatPercent } from '../proposal/sharedFacts';
 import { listDetailParameters } from '../evidence/boundEvidence';
 import { ParameterList } from '../proposal/ParameterList';
 import { pairParameters } from '../proposal/parameters';
 import { formatStopped, withGateReasons } from './formatStopped';
 import { hasDeadline } from '../../shared/format/time';
-import { isPlainGate } from '../context/plainGate';
+import type { GateReview } from '../useGateReview';
 
 const useStyles = makeStyles(theme => ({
   fold: {
@@ -43,13 +41,7 @@ const useStyles = makeStyles(theme => ({
   },
 }));
 
-type Props = {
-  workload: WorkloadDetail;
-  gate: GateView;
-  dossier?: GateDossier;
-  artifactsLink: string;
-  actions: readonly EvaluatedAction[];
-};
+type Props = { review: GateReview };
 
 /** What few approvers need: the gate's terms, the policy's result and rules, exact times and digests. */
 export const GateDetails = (props: Props) => (
@@ -58,14 +50,15 @@ export const GateDetails = (props: Props) => (
   </LazyDetails>
 );
 
-function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
+function Content({ review }: Props) {
+  const { workload, gate, isPlain, dossier, shownActions, artifactsLink } =
+    review;
   const t = useText();
   const classes = useStyles();
   const { exact } = useTimeFormat();
   const { policy } = gate;
-  const { confidence, confidenceBasis = 'confidence' } = dossier ?? {};
+  const { confidence, confidenceBasis = 'confidence' } = dossier.data ?? {};
   const isManual = gate.terms.mode === 'Manual';
-  const isPlain = isPlainGate(workload, gate);
   return (
     <div className={classes.parts}>
       <TermsList terms={getCurrentTerms(workload, gate)} />
@@ -87,7 +80,7 @@ function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
           {t('gate.evidence.more')}
         </Link>
       </Muted>
-      {actions.map(action => {
+      {shownActions.map(action => {
         const names = listDetailParameters(action);
         const pairs = pairParameters(
           action.parameters,
@@ -135,9 +128,7 @@ function Content({ workload, gate, dossier, actions, artifactsLink }: Props) {
           />
         </>
       )}
-      {!isPlain && (
-        <CurrentRules workload={workload} gate={gate} actions={actions} />
-      )}
+      {!isPlain && <CurrentRules review={review} />}
     </div>
   );
 }
@@ -153,11 +144,8 @@ function getCurrentTerms(
   return escalatedAt ? { ...terms, onTimeout: 'Reject' } : terms;
 }
 
-function CurrentRules({
-  workload,
-  gate,
-  actions,
-}: Pick<Props, 'workload' | 'gate' | 'actions'>) {
+function CurrentRules({ review }: Props) {
+  const { workload, gate, shownActions } = review;
   const t = useText();
   const pipeline = getPipelineRef(workload);
   const policyLink = useLinks().pipeline(pipeline);
@@ -188,7 +176,7 @@ function CurrentRules({
             describeStopped={rule =>
               isMoot(rule, terms)
                 ? undefined
-                : formatStopped(t, rule.codes, policy, actions)
+                : formatStopped(t, rule.codes, policy, shownActions)
             }
           />
         )}

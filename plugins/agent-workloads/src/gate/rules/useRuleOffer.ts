@@ -25,10 +25,7 @@ export function useRuleOffer(workload: WorkloadDetail, gate: GateView) {
     (api, options) =>
       api.getOffer(getPipelineRef(workload), { workflowUid, nodeId }, options),
     {
-      enabled:
-        !workload.connection &&
-        ['Approved', 'Rejected'].includes(state) &&
-        decisions.length > 0,
+      enabled: ['Approved', 'Rejected'].includes(state) && decisions.length > 0,
     },
   );
   const isOwn = decisions.some(

@@ -1,0 +1,53 @@
+import type {
+  GateView,
+  WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Section } from '../shared/components/Section';
+import { useText } from '../shared/hooks/useText';
+import { ArgoDeadlineNotice } from './context/ArgoDeadlineNotice';
+import { ContextSection } from './context/ContextSection';
+import { GateLayout } from './GateLayout';
+import { GateNotices } from './GateNotices';
+import { GateSummary } from './GateSummary';
+import { PolicyErrorNotice } from './PolicyErrorNotice';
+import { RevisionNotice } from './RevisionNotice';
+import { GateDetails } from './rules/GateDetails';
+import { useGateReview } from './useGateReview';
+
+/** A gate in a connected namespace. It has no proposal, and artifacts have no special names, so its context is all the evidence. */
+export const ConnectedGatePanel = (props: {
+  workload: WorkloadDetail;
+  gate: GateView;
+}) => {
+  const t = useText();
+  const review = useGateReview(props.workload, props.gate);
+  const { gate, isOpen, dossier, isDossierLoading, suspend } = review;
+  const hasContext = dossier.data?.context && !dossier.error;
+  return (
+    <GateLayout
+      review={review}
+      lacksContext={!isDossierLoading && !hasContext}
+      unseen={isDossierLoading ? undefined : review.contextProblems}
+    >
+      <PolicyErrorNotice gate={gate} />
+      <RevisionNotice gate={gate} />
+      {isOpen && suspend && (
+        <ArgoDeadlineNotice deadline={gate.deadline} suspend={suspend} />
+      )}
+      {isOpen && <GateNotices review={review} />}
+      <Section
+        title={t('workload.banner.gate', { gate: gate.title ?? gate.name })}
+      >
+        <GateSummary
+          review={review}
+          // Every gate here is manual, so only a denial needs an explanation.
+          hidesReason={gate.policy?.verdict !== 'deny'}
+          // Without an outcome, the gate was ended outside Backstage.
+          showsState={!gate.outcome}
+        />
+        <ContextSection review={review} />
+        <GateDetails review={review} />
+      </Section>
+    </GateLayout>
+  );
+};
