@@ -477,6 +477,21 @@ describe('a partial approval', () => {
     expect(log).toEqual(gate);
   });
 
+  it('names each step whose condition is plain text', async () => {
+    const conditions = [CREATE, `{{ ${CREATE} }}`, 'false'];
+    const intended = ['true', '', false, `{% if ${CREATE} %}yes{% endif %}`];
+    const { gate, log } = await decide(
+      [GUARDED, ...[...conditions, ...intended].map(text => ({ if: text }))],
+      fixed,
+    );
+    expect(gate).toEqual(
+      ['s1', 's2', 's3'].map(id =>
+        expect.stringContaining(`${id} always runs`),
+      ),
+    );
+    expect(log).toEqual(gate);
+  });
+
   it('sends no more warnings than the API accepts', async () => {
     const { gate, log } = await decide(Array(25).fill(reading(CREATE)), fixed);
     expect(gate).toHaveLength(20);

@@ -85,21 +85,22 @@ export class StepPredictor {
     });
   }
 
-  /** Names the steps with a syntax error in a text that seems to be about the actions. */
+  /** Names the steps whose `if` is plain text, or with a syntax error in a text that seems to be about the actions. */
   listSyntaxWarnings(): string[] {
-    return listStepsAfter(this.spec.steps, this.approvalId)
-      .filter(step =>
-        listTexts([step.if, step.each, step.input]).some(
-          text =>
-            text.includes(this.approvalId) &&
-            text.includes('actions') &&
-            !this.parse(text),
-        ),
-      )
-      .map(
-        ({ id }) =>
-          `The step ${id} has an expression with a syntax error, so it may ignore what is denied, excluded or edited`,
+    return listStepsAfter(this.spec.steps, this.approvalId).flatMap(step => {
+      const hasSyntaxError = listTexts([step.if, step.each, step.input]).some(
+        text =>
+          text.includes(this.approvalId) &&
+          text.includes('actions') &&
+          !this.parse(text),
       );
+      return [
+        isPlainCondition(step.if) &&
+          `The step ${step.id} always runs, because its “if” is plain text. The template's author can put the condition inside \${{ }}`,
+        hasSyntaxError &&
+          `The step ${step.id} has an expression with a syntax error, so it may ignore what is denied, excluded or edited`,
+      ].filter(warning => warning !== false);
+    });
   }
 
   private predictStep(step: TaskStep, variables: Variables): StepPrediction[] {
@@ -219,6 +220,13 @@ export class StepPredictor {
 /** For a step's `if`, unlike inside an expression, an empty list is false. */
 function isMet({ value }: Reading): boolean | undefined {
   return Array.isArray(value) ? value.length > 0 : toBoolean(value);
+}
+
+/** Backstage takes any text for true, even "false". Only "true" does what it says. */
+function isPlainCondition(condition: TaskStep['if']): boolean {
+  return (
+    typeof condition === 'string' && !/^(true)?$|\$\{\{|\{%/.test(condition)
+  );
 }
 
 function listTexts(value: unknown): string[] {
