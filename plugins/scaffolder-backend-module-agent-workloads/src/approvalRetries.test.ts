@@ -162,6 +162,16 @@ async function aFailedTask(skips = {}): Promise<string> {
   return id;
 }
 
+/** Stores the task's state as a later Backstage might. */
+async function rewriteState(
+  id: string,
+  rewrite: (state: { steps: object }) => object,
+): Promise<void> {
+  const row = await knex('tasks').where({ id }).first();
+  const state = JSON.stringify(rewrite(JSON.parse(row.state).state));
+  await knex('tasks').where({ id }).update({ state });
+}
+
 const refusedWith = (text: string) => ({
   error: expect.stringContaining(text),
   ran: [],
@@ -231,10 +241,46 @@ describe('Retry of a task that has passed its approval steps', () => {
     expect(await finish(id)).toEqual({ error: 'It failed', ran: [] });
   });
 
+  it.each<[string, Parameters<typeof rewriteState>[1]]>([
+    ['another key', ({ steps }) => ({ state: { stepStates: steps } })],
+    ['another envelope', state => ({ version: 2, data: state })],
+    ['a list', ({ steps }) => ({ state: { steps: Object.entries(steps) } })],
+    [
+      'another status',
+      () => ({ state: { steps: { budget: { status: 'done' } } } }),
+    ],
+  ])('is refused if the state has %s', async (_, rewrite) => {
+    const id = await aFailedTask();
+    await rewriteState(id, rewrite);
+    const { error } = await scaffolder.call(`/tasks/${id}/retry`, {});
+    expect(error.message).toContain('until Agent Workloads is upgraded');
+    expect(await finish(id)).toEqual({ error: 'It failed', ran: [] });
+  });
+
+  it('accepts the state of Backstage 1.53 and 1.54, which has only checkpoints', async () => {
+    const id = await aFailedTask();
+    await rewriteState(id, state => ({
+      state: { ...state, steps: undefined },
+    }));
+    expect(await retry(id)).toEqual({
+      error: 'It failed',
+      ran: ['order', 'create'],
+    });
+  });
+
   it('still answers 404 for an unknown task', async () => {
     const { response } = await scaffolder.call('/tasks/unknown/retry', {});
     expect(response.statusCode).toBe(404);
   });
+});
+
+it('continues a task with an unknown state that has passed no approval step', async () => {
+  world.answers = { budget: HELD };
+  const id = await start();
+  await finish(id);
+  await rewriteState(id, state => ({ state: { ...state, version: 2 } }));
+  Object.assign(world, { answers: {}, create: 'succeeds' });
+  expect(await retry(id)).toEqual({ ran: ['order', 'create', 'expose'] });
 });
 
 describe('a task that another replica left behind', () => {
@@ -267,6 +313,17 @@ describe('a task that another replica left behind', () => {
     world.answers = { security: HELD };
     await scheduler.triggerTask('agent-workloads-reset-approval-steps');
     expect(await recover(id)).toEqual(refusedWith('held'));
+  });
+
+  it('is cancelled if its state is unknown', async () => {
+    const id = await anAbandonedTask();
+    await rewriteState(id, ({ steps, ...others }) => ({
+      state: { ...others, stepStates: steps },
+    }));
+    world.create = 'waits';
+    const { error, ran } = await recover(id);
+    expect(error).toContain('cancelled');
+    expect(ran).not.toContain('expose');
   });
 
   it('is cancelled if it resumes without that check', async () => {

@@ -1,5 +1,6 @@
 import type { DatabaseService } from '@backstage/backend-plugin-api';
 import { toJsonObject } from '../support/jsonObject';
+import { isKnownTaskState } from './isKnownTaskState';
 import { APPROVAL_ACTION, listSkippedApprovals } from './listSkippedApprovals';
 
 interface TaskRow {
@@ -7,6 +8,13 @@ interface TaskRow {
   status: string;
   spec: string;
   state: string | null;
+}
+
+interface TaskBeforeReset {
+  status: string;
+  skipsApproval: boolean;
+  /** If false, the reset may have missed a completed approval step. */
+  isStateKnown: boolean;
 }
 
 export const RUNNING_STATUSES = ['open', 'processing'];
@@ -33,9 +41,7 @@ export class TaskTable {
    * Makes the task's next run repeat its approval steps, unless the task has completed. They keep their checkpoints, so
    * nobody is asked again. Returns the task as it was, or undefined if the table doesn't have it.
    */
-  async resetApprovalSteps(
-    id: string,
-  ): Promise<{ status: string; skipsApproval: boolean } | undefined> {
+  async resetApprovalSteps(id: string): Promise<TaskBeforeReset | undefined> {
     const db = await this.#database.getClient();
     if (!(await db.schema.hasTable('tasks'))) return undefined;
     return db.transaction(async tx => {
@@ -64,7 +70,10 @@ export class TaskTable {
             state: JSON.stringify({ ...stored, state: { ...state, steps } }),
           });
       }
-      return { status: row.status, skipsApproval };
+      const isStateKnown =
+        Object.keys(stored).every(key => key === 'state') &&
+        isKnownTaskState(stored.state);
+      return { status: row.status, skipsApproval, isStateKnown };
     });
   }
 }

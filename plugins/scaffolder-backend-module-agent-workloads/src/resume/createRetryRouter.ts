@@ -28,7 +28,12 @@ export function createRetryRouter(
       const { taskId } = req.params;
       const task = await tasks.resetApprovalSteps(taskId);
       if (!task) {
-        await assertNoApprovalPassed(options, req, taskId);
+        await assertNoApprovalPassed(
+          options,
+          req,
+          taskId,
+          'with a custom task broker',
+        );
       } else if (RUNNING_STATUSES.includes(task.status)) {
         // The scaffolder says the same, unless the worker overwrites the reset and ends the task first.
         await readTaskAsCaller(options, req, taskId);
@@ -38,6 +43,13 @@ export function createRetryRouter(
         await readTaskAsCaller(options, req, taskId);
         res.status(201).json({ id: taskId });
         return;
+      } else if (!task.isStateKnown) {
+        await assertNoApprovalPassed(
+          options,
+          req,
+          taskId,
+          'until Agent Workloads is upgraded for this version of Backstage',
+        );
       }
       next();
     },
@@ -55,11 +67,12 @@ async function readTaskAsCaller(
   return scaffolder.getTask({ taskId }, { credentials });
 }
 
-/** A custom task broker keeps the completed steps where they can't be reset. */
+/** For a task whose completed steps can't be reset. Its log tells whether an approval step is among them. */
 async function assertNoApprovalPassed(
   options: RetryOptions,
   req: Request,
   taskId: string,
+  limitation: string,
 ): Promise<void> {
   const { spec } = await readTaskAsCaller(options, req, taskId);
   const approvals = spec.steps.filter(step => step.action === APPROVAL_ACTION);
@@ -71,6 +84,6 @@ async function assertNoApprovalPassed(
     .map(({ body }) => body.status);
   if (statuses.length === 0 || statuses.includes('completed'))
     throw new ConflictError(
-      "This task may have passed its approval step, which can't be checked again with a custom task broker. To ask again, select Start Over",
+      `This task may have passed its approval step, which can't be checked again ${limitation}. To ask again, select Start Over`,
     );
 }

@@ -6,11 +6,13 @@ import type {
 } from '@backstage/backend-plugin-api';
 import { toError } from '@backstage/errors';
 import type { EventsService } from '@backstage/plugin-events-node';
+import { readEarlierRuns } from '../approval';
 import { poll } from '../support';
 import { cancelTask, type CancelOptions } from '../support/cancelTask';
 import { toJsonObject } from '../support/jsonObject';
 import { createRetryRouter, type RetryOptions } from './createRetryRouter';
-import { listSkippedApprovals } from './listSkippedApprovals';
+import { isKnownTaskState } from './isKnownTaskState';
+import { APPROVAL_ACTION, listSkippedApprovals } from './listSkippedApprovals';
 import { TaskTable } from './TaskTable';
 
 interface ResumeOptions extends RetryOptions, CancelOptions {
@@ -67,11 +69,28 @@ export async function recheckApprovalsOnResume(
       const { id, status, spec, state } = toJsonObject(eventPayload);
       if (
         status === 'processing' &&
-        listSkippedApprovals({ spec, state }).length > 0
+        (await maySkipApproval(database, { id: String(id), spec, state }))
       )
         await cancelUncheckedTask(options, String(id));
     },
   });
+}
+
+async function maySkipApproval(
+  database: DatabaseService,
+  task: { id: string; spec: unknown; state: unknown },
+): Promise<boolean> {
+  if (listSkippedApprovals(task).length > 0) return true;
+  if (isKnownTaskState(task.state)) return false;
+  const { steps } = toJsonObject(task.spec);
+  const approvals = (Array.isArray(steps) ? steps : [])
+    .map(toJsonObject)
+    .filter(({ action }) => action === APPROVAL_ACTION);
+  if (approvals.length === 0) return false;
+  const runs = await readEarlierRuns(database, task.id);
+  return runs.some(run =>
+    approvals.some(({ id }) => run.get(String(id)) === 'completed'),
+  );
 }
 
 /** The last resort for a task that was claimed before its reset. Its worker takes up to a second to notice. */
