@@ -33,6 +33,7 @@ async function verdictOn(options: {
         getLastOpenedTimes: async () => new Map([['pay', lastGate]]),
       },
       policyChanges: { listRecent: async () => (decidedAt ? [change] : []) },
+      retiredPipelines: { getRemovalTimes: async () => new Map() },
     }),
     openEngine: () => new RegoEngine({ timeoutMs: 1_000 }),
     clock: new FakeClock(),

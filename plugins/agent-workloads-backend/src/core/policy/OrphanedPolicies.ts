@@ -1,4 +1,5 @@
 import type { ClusterStore, PolicyFiles } from '../kube/ClusterStore';
+import type { RetiredPipelineStore } from '../storage/RetiredPipelineStore';
 import type { GateEvaluationStore } from './GateEvaluationStore';
 import { getPipelineOfFile, getPolicyFileNames } from './findPolicy';
 import type { PipelineKey } from './findPolicy';
@@ -34,13 +35,16 @@ export function listMissingPipelines(
 export class OrphanedPolicies {
   readonly #evaluations: Pick<GateEvaluationStore, 'getLastOpenedTimes'>;
   readonly #changes: Pick<PolicyChangeStore, 'listRecent'>;
+  readonly #retired: Pick<RetiredPipelineStore, 'getRemovalTimes'>;
 
   constructor(options: {
     gateEvaluations: Pick<GateEvaluationStore, 'getLastOpenedTimes'>;
     policyChanges: Pick<PolicyChangeStore, 'listRecent'>;
+    retiredPipelines: Pick<RetiredPipelineStore, 'getRemovalTimes'>;
   }) {
     this.#evaluations = options.gateEvaluations;
     this.#changes = options.policyChanges;
+    this.#retired = options.retiredPipelines;
   }
 
   /** Finds deleted pipelines whose policy may belong to this one. Call it only for a pipeline without a policy. */
@@ -64,10 +68,18 @@ export class OrphanedPolicies {
       namespace,
       pipelines,
     );
+    const removalTimes = await this.#retired.getRemovalTimes(
+      store.clusterUid,
+      namespace,
+      pipelines,
+    );
     return pipelines.filter(name => {
       const last = lastOpened.get(name);
+      const removedAt = removalTimes.get(name);
       return (
         last !== undefined &&
+        // A pipeline that a person removed wasn't renamed, unless it has come back since.
+        (removedAt === undefined || Date.parse(removedAt) < Date.parse(last)) &&
         // A pipeline that existed at the same time is a different one.
         (createdAt === undefined || createdAt >= last) &&
         // A later policy change means that someone has decided what applies to this pipeline.

@@ -35,6 +35,30 @@ export class RetiredPipelineStore {
       .merge();
   }
 
+  /** Records that a person removes the pipeline. `save` doesn't tell that from pruning, which also follows a rename. */
+  async recordRemoval(id: PipelineId, at: Date): Promise<void> {
+    const time = at.toISOString();
+    await this.#db(TABLE)
+      .insert({ ...toKey(id), retired_at: time, removed_at: time })
+      .onConflict(['cluster_uid', 'namespace', 'pipeline'])
+      .merge(['removed_at']);
+  }
+
+  /** When a person last removed each of these pipelines, by name. */
+  async getRemovalTimes(
+    clusterUid: string,
+    namespace: string,
+    pipelines: readonly string[],
+  ): Promise<Map<string, string>> {
+    const rows: Array<{ pipeline: string; removed_at: string }> =
+      await this.#db(TABLE)
+        .where({ cluster_uid: clusterUid, namespace })
+        .whereIn('pipeline', [...pipelines])
+        .whereNotNull('removed_at')
+        .select('pipeline', 'removed_at');
+    return new Map(rows.map(row => [row.pipeline, row.removed_at]));
+  }
+
   /** Without `pipeline`, clears all budgets of the namespace. */
   async clearBudgets({
     clusterUid,

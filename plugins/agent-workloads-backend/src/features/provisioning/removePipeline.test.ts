@@ -199,6 +199,34 @@ it('keeps rules through a change, but not through pruning or kubectl delete', as
   expect(await isRuleActive()).toBe(false);
 });
 
+it('suspects a rename after pruning, but not after Remove', async () => {
+  const { services, store, clock } = api;
+  const lastOpened = jest.spyOn(services.gateEvaluations, 'getLastOpenedTimes');
+  const openGate = () =>
+    lastOpened.mockResolvedValue(new Map([[NAME, clock.now().toISOString()]]));
+  const findPredecessors = async () =>
+    services.orphanedPolicies.findPossiblePredecessors(
+      store,
+      { namespace: 'demo', pipeline: 'other' },
+      await store.readPolicies('demo'),
+    );
+  await savePolicy();
+  openGate();
+  await remove().expect(200);
+  // The cache doesn't follow the provisioner's objects here.
+  jest.spyOn(store.templates, 'get').mockReturnValue(undefined);
+  expect(await findPredecessors()).toEqual([]);
+
+  await clock.advance(1000);
+  await apply();
+  openGate();
+  await apply(
+    { name: 'other' },
+    { prune: { labelSelector: `${LABELS.pipeline}=true` } },
+  );
+  expect(await findPredecessors()).toEqual([NAME]);
+});
+
 it('warns the author of a new pipeline about leftover schedules', async () => {
   jest.spyOn(api.store.templates, 'get').mockReturnValue(undefined);
   expect(

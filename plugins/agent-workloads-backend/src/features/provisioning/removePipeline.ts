@@ -78,6 +78,10 @@ export async function removePipeline(
     throw new ConflictError(
       `A run of ${name} has just started, so only its schedules and auto-approval rules were deleted. Stop the run, and remove the pipeline again`,
     );
+  await context.retiredPipelines.recordRemoval(
+    { clusterUid: store.clusterUid, namespace, pipeline: name },
+    context.clock.now(),
+  );
   await kubeCallOrThrow(() =>
     objects.remove(KINDS.templates, ref, template.metadata.uid),
   );
