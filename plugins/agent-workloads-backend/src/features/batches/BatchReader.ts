@@ -129,18 +129,24 @@ export class BatchReader {
     await this.store.update(batch, new Map([[target.entityRef, change]]));
   }
 
-  /** True if the target's workload no longer has the spec that the batch launched it with. */
-  wasChanged(batch: BatchRecord, target: TargetRecord): boolean {
+  /** Why the target's workload may no longer have the spec that the batch launched it with. */
+  findSpecProblem(
+    batch: BatchRecord,
+    target: TargetRecord,
+  ): string | undefined {
     const { launchedBy = batch.createdBy, launchingBy } = target;
     const live = this.findLive(batch, target);
-    if (!live) return false;
-    const isSealed = [launchedBy, launchingBy].some(by =>
-      this.#isLaunchedBy(live, by),
-    );
-    return (
-      !isSealed ||
-      computeSpecDigest(live.spec) !== computeSpecDigest(live.stored.spec)
-    );
+    if (!live) return undefined;
+    const { sealer } = this.#services;
+    const seal = verifyLaunchRequester(sealer, live.clusterUid, live.stored);
+    // A seal doesn't name its key, so these two look the same.
+    if (seal.kind === 'forged')
+      return "the workload's integrity key was removed, or it was changed outside Backstage";
+    const isUnchanged =
+      seal.kind === 'known' &&
+      [launchedBy, launchingBy].includes(seal.by) &&
+      computeSpecDigest(live.spec) === computeSpecDigest(live.stored.spec);
+    return isUnchanged ? undefined : 'somebody changed the workload';
   }
 
   #isLaunchedBy(live: LiveWorkload, by: string | undefined): boolean {

@@ -230,10 +230,13 @@ async function rerunTarget(
   { target, attempt }: TargetStatus,
 ): Promise<TargetChange> {
   const live = context.reader.findLive(batch, target);
+  const problem = live
+    ? context.reader.findSpecProblem(batch, target)
+    : 'somebody changed the workload';
   // Otherwise the caller would become the requester of a spec that they never saw.
-  if (!live || context.reader.wasChanged(batch, target))
+  if (!live || problem)
     throw new ConflictError(
-      "Can't retry, because somebody changed the workload. Review it, and run it again from its page",
+      `Can't retry, because ${problem}. Review it, and run it again from its page`,
     );
   const specDigest = computeSpecDigest(live.stored.spec);
   const ref = { ...live.resource, uid: live.uid };

@@ -112,7 +112,7 @@ export async function getBatch(
         canRun:
           may.run &&
           !findRunRefusal(status) &&
-          !context.reader.wasChanged(batch, status.target),
+          !context.reader.findSpecProblem(batch, status.target),
         canStop: may.stop && isUnfinished(state),
         canRemind: may.remind && state === 'Waiting',
       };

@@ -332,11 +332,21 @@ describe('results', () => {
       {
         state: 'Failed',
         canRun: false,
-        message: expect.stringMatching(/token has expired.*somebody changed/),
+        message: expect.stringMatching(/token has expired.*changed outside/),
       },
       { state: 'Running' },
     ]);
     expect(portal.store.workflows.list()).toHaveLength(6);
+  });
+
+  it('names a removed integrity key when it refuses a retry', async () => {
+    const { id } = await finishBatch();
+    jest.spyOn(portal.services.sealer, 'verify').mockReturnValue(false);
+    const { body } = await portal.call('post', `/batches/${id}/retry`);
+    expect(body.targets[2]).toMatchObject({
+      canRun: false,
+      message: expect.stringContaining('integrity key was removed'),
+    });
   });
 });
 
