@@ -21,7 +21,7 @@ const RECHECK_MS = 60 * 60_000;
 export async function cleanUpWorkload(
   context: CleanupContext,
   ref: ObjectRef,
-): Promise<{ requeueAt?: Date }> {
+): Promise<{ requeueAt?: Date; isRemoved?: true }> {
   const { store, clock, config, logger } = context;
   const now = clock.now();
   const recheckMs = Math.min(RECHECK_MS, config.cleanupAfterMs ?? RECHECK_MS);
@@ -42,7 +42,7 @@ export async function cleanUpWorkload(
     cluster: store.name,
     ...ref,
   });
-  return {};
+  return { isRemoved: true };
 }
 
 /** No single proof covers all: a service's launch has no seal, keys get removed, and the database is pruned. */

@@ -2,6 +2,7 @@ import {
   type AgentWorkload,
   ANNOTATIONS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { mockServices } from '@backstage/backend-test-utils';
 import type { JsonObject } from '@backstage/types';
 import type { Workflow } from '../../core';
 import { aWorkload, TEST_SEALS } from '../../testUtils';
@@ -121,20 +122,28 @@ describe('the controller', () => {
     expect(await record()).toEqual(before);
   });
 
-  it('removes 600 workloads a minute', async () => {
+  it('removes 600 workloads a minute, and logs how many', async () => {
     const { services, store, clock } = setUp({
       history: { retention: { days: 1 } },
     });
     for (let index = 0; index < 605; index += 1)
       store.put(anEnded(`run-${index}`));
     await clock.advance(31 * DAY_MS);
-    const controller = createCleanupController(services, store);
+    const logger = mockServices.logger.mock();
+    const controller = createCleanupController({ ...services, logger }, store);
     await controller.start();
-    await until(() => clock.pending().includes(60_000));
+    // The timers of the log and of the rate limiter.
+    await until(() => clock.pending().filter(ms => ms === 60_000).length === 2);
     expect(store.workloads.list()).toHaveLength(5);
     await clock.advance(60_000);
     await until(() => store.workloads.list().length === 0);
     await controller.stop();
+    expect(logger.info.mock.calls).toEqual(
+      [600, 5].map(removed => [
+        'Removed finished workloads',
+        { cluster: store.name, removed },
+      ]),
+    );
   });
 
   it('removes nothing without the setting', async () => {

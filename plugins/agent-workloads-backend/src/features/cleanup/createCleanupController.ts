@@ -10,6 +10,7 @@ import {
 } from '../../core';
 import { cleanUpWorkload } from './cleanUpWorkload';
 import { createRateLimiter } from './createRateLimiter';
+import { createRemovalLog } from './createRemovalLog';
 import { getDueTime } from './dueTime';
 
 /** A year's workloads are due at once when the setting is new, and the cluster's garbage collector serves everybody. */
@@ -22,7 +23,8 @@ export function createCleanupController(
 ): Service {
   const { clock, config, logger } = services;
   const waitForTurn = createRateLimiter(clock, MAX_PER_MINUTE);
-  return createControllerService(
+  const removalLog = createRemovalLog(services, store.name);
+  const controller = createControllerService(
     {
       clock,
       concurrency: 1,
@@ -33,7 +35,12 @@ export function createCleanupController(
         const due = cached && getDueTime(cached, config.cleanupAfterMs);
         if (!due || clock.now() < due) return { requeueAt: due };
         await waitForTurn(signal);
-        return cleanUpWorkload({ ...services, store, signal }, ref);
+        const { requeueAt, isRemoved } = await cleanUpWorkload(
+          { ...services, store, signal },
+          ref,
+        );
+        if (isRemoved) removalLog.count();
+        return { requeueAt };
       },
       onError: (workload, error) =>
         logger.warn('Failed to remove a finished workload, will retry', {
@@ -51,4 +58,11 @@ export function createCleanupController(
       return [store.workloads.onChange(enqueueFinished)];
     },
   );
+  return {
+    start: () => controller.start(),
+    async stop() {
+      await controller.stop();
+      removalLog.flush();
+    },
+  };
 }
