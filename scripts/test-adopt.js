@@ -3,7 +3,6 @@
  * `npm run test:adopt`: makes a new Backstage outside the checkout, and follows docs/how-to/add-approvals.md and
  * connect-a-namespace.md on the real cluster. It takes about 10 minutes, so `npm test` leaves it out.
  *
- *   --packed              use the packed files, instead of a local registry
  *   --from SOURCE         follow add-to-backstage.md on the embedded cluster instead. SOURCE is vendor, git or registry
  *   --create-app VERSION  each release of Backstage has its own
  *   --latest              raise the app's Backstage packages to their latest versions first
@@ -69,7 +68,7 @@ const requireTypeScript = file =>
   require('tsx/cjs/api').require(inRoot(file), __filename);
 
 /** Follows add-approvals.md and connect-a-namespace.md in an installed app, on a cluster that has nothing but Argo. */
-async function addApprovals({ folder, env, command, isPacked, ...context }) {
+async function addApprovals({ folder, env, command, ...context }) {
   const { tools, settings, signal, isLatest } = context;
   const read = name => fs.readFileSync(join(folder, name), 'utf8');
   const { resolutions } = require(inRoot('package.json'));
@@ -126,7 +125,7 @@ async function addApprovals({ folder, env, command, isPacked, ...context }) {
     await requireTypeScript('e2e/adopt/followGuide.ts').followGuide(
       fs.readFileSync(inRoot('docs/how-to/add-approvals.md'), 'utf8'),
       adopter,
-      { isPacked, picture, chrome },
+      { picture, chrome },
     );
     await requireTypeScript('e2e/adopt/connectNamespace.ts').connectNamespace(
       adopter,
@@ -147,8 +146,8 @@ async function addApprovals({ folder, env, command, isPacked, ...context }) {
 }
 
 async function test(options, temporary, signal) {
-  const { 'create-app': createApp, packed: isPacked } = options;
-  const source = options.from ?? (isPacked ? 'vendor' : 'registry');
+  const { 'create-app': createApp } = options;
+  const source = options.from ?? 'vendor';
   const folder = join(temporary, 'my-backstage');
   const settings = readSettings({
     AGENT_WORKLOADS_DATA_DIR: join(temporary, 'cluster'),
@@ -218,9 +217,8 @@ async function test(options, temporary, signal) {
         await command(['yarn', 'config', 'set', '--json', key, value], folder);
     };
     if (!options.from) {
-      await configureSource();
       const context = { tools, settings, signal, isLatest: options.latest };
-      return await addApprovals({ ...context, folder, env, command, isPacked });
+      return await addApprovals({ ...context, folder, env, command });
     }
     await step('starting the cluster', async () => {
       const [npm, ...args] = guided('npm run dev-cluster');
@@ -272,7 +270,6 @@ async function main() {
   const { values } = parseArgs({
     options: {
       from: { type: 'string' },
-      packed: { type: 'boolean', default: false },
       latest: { type: 'boolean', default: false },
       locked: { type: 'boolean', default: false },
       'create-app': { type: 'string', default: '0.9.2' },

@@ -34,12 +34,11 @@ export async function untilSetupPasses(
 export async function followGuide(
   guide: string,
   { folder, shell, whileRunning }: Adopter,
-  options: { isPacked: boolean; chrome: string; picture: string },
+  options: { chrome: string; picture: string },
 ): Promise<void> {
   const blocks = [...guide.matchAll(/```\w+\n([^]*?)```/g)].map(
     ([, text]) => text,
   );
-  const packed = blocks.pop() ?? '';
   const next = () =>
     blocks.shift() ?? assert.fail('The guide has too few steps');
   const edit = (name: string, place: string, replacement: string) => {
@@ -49,14 +48,7 @@ export async function followGuide(
 
   await shell(next());
   await shell(next());
-  const published = next();
-  if (!options.isPacked)
-    edit(
-      '.yarnrc.yml',
-      'npmPreapprovedPackages:',
-      "$&\n  - '@agent-workloads/*'",
-    );
-  await shell(options.isPacked ? packed : published);
+  await shell(next());
   edit('packages/backend/src/index.ts', 'backend.start()', `${next()}$&`);
   appendFileSync(join(folder, 'app-config.yaml'), next());
   appendFileSync(join(folder, 'app-config.local.yaml'), next());
