@@ -1,9 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { GatePreview } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getErrorMessage } from '../../domain/text';
-import { listArtifacts, type ReadContext } from '../artifacts/readArtifacts';
+import {
+  listArtifacts,
+  type ReadContext,
+  readRunFiles,
+} from '../artifacts/readArtifacts';
 import { getWorkload } from '../workloads/readWorkloads';
-import { readGateDossier } from './readGateDossier';
+import { buildGateDossier } from './readGateDossier';
 
 /** One bucket that hangs must not hold up the inbox. */
 const TIMEOUT_MS = 5_000;
@@ -37,26 +41,26 @@ async function readPreview(
   workload: string,
 ): Promise<GatePreview> {
   const [cluster = '', namespace = '', name = ''] = workload.split('/');
-  const { uid, attempt, gates, connection } = await getWorkload(context, {
-    cluster,
-    namespace,
-    name,
-  });
+  const detail = await getWorkload(context, { cluster, namespace, name });
+  const { uid, attempt, gates, connection } = detail;
   const ref = { cluster, namespace, name, uid, attempt };
   const preview: GatePreview = { uid, dossiers: [] };
+  if (gates.length === 0) return preview;
+  const run = { ...(await readRunFiles(context, ref)), workload: detail };
   let length = 0;
   for (const { nodeId } of gates) {
     context.signal.throwIfAborted();
     if (length > MAX_LENGTH_PER_WORKLOAD) break;
-    const dossier = await readGateDossier(
+    const dossier = await buildGateDossier(
       context,
+      run,
       { ...ref, nodeId },
       { skipFiles: true },
     );
     preview.dossiers.push(dossier);
     length += JSON.stringify(dossier).length;
   }
-  if (connection || gates.length === 0) return preview;
+  if (connection) return preview;
   try {
     const artifacts = await listArtifacts(context, ref, { unpack: false });
     return { ...preview, artifacts };

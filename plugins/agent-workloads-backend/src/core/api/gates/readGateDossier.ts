@@ -5,6 +5,7 @@ import {
   type Objection,
   type PortalAction,
   type ProposedAction,
+  type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findActionDescriptor } from '../../domain/actions/actionDescriptors';
 import {
@@ -23,16 +24,29 @@ import { readGateContext } from '../artifacts/readGateContext';
 import { getWorkload } from '../workloads/readWorkloads';
 import { mayContinueActions } from './continueActions';
 import { listObjections } from './listObjections';
+import { type AttemptSnapshot } from '../workloads/AttemptReader';
+import { type RunFiles } from '../../storage/runFiles/RunFiles';
 
 /** What an approver sees of a gate. Throws unless the caller may read the run's artifacts. */
 export async function readGateDossier(
   context: ReadContext,
   { nodeId, ...ref }: AttemptRef & { nodeId: string },
+): Promise<GateDossier> {
+  const run = await readRunFiles(context, ref);
+  const workload = await getWorkload(context, ref);
+  return buildGateDossier(context, { ...run, workload }, { ...ref, nodeId });
+}
+
+/** Like `readGateDossier`, for a run that the request has already read. */
+export async function buildGateDossier(
+  context: ReadContext,
+  run: { snapshot: AttemptSnapshot; files: RunFiles; workload: WorkloadDetail },
+  { nodeId, ...ref }: AttemptRef & { nodeId: string },
   options?: { skipFiles: boolean },
 ): Promise<GateDossier> {
-  const { snapshot, files } = await readRunFiles(context, ref);
+  const { snapshot, files } = run;
+  const { gateHistory, phase, pipeline } = run.workload;
   const found = snapshot.gates().find(({ gate }) => gate.nodeId === nodeId);
-  const { gateHistory, phase, pipeline } = await getWorkload(context, ref);
   const gate = gateHistory.find(view => view.nodeId === nodeId);
   if (!found || !gate)
     throw new NotFoundError(
