@@ -217,12 +217,19 @@ export interface Config {
           /** The name of the suspend step, of a step that contains it, or of either's template. */
           step?: string | string[];
           /**
-           * Values by parameter name, such as `env: production`, for the inputs of the gate and of
-           * the steps that contain it, and the run's parameters. A value that is missing or can't
-           * be read matches too.
+           * Values by parameter name, such as `env: production`, or exceptions, such as
+           * `env: { except: [dev, staging] }`. They apply to the inputs of the gate and of the steps
+           * that contain it, the run's parameters, and the arguments of the steps that the gate
+           * releases. A value that is missing or not known yet matches too. Exceptions are
+           * case-sensitive.
            */
           parameters?: {
-            [name: string]: string | number | boolean | Array<string | number>;
+            [name: string]:
+              | string
+              | number
+              | boolean
+              | Array<string | number>
+              | { except: string | number | boolean | Array<string | number> };
           };
         };
         /**

@@ -550,6 +550,26 @@ spec:
                           The backend's seal (an HMAC) on this request. It lets the controller detect and ignore a
                           forged or altered record.
                         maxLength: 64
+                retriedBy:
+                  type: object
+                  description: >-
+                    Who began this attempt of an outside run with a retry in Argo. They can't approve at its gates.
+                  required: [labels]
+                  properties:
+                    labels:
+                      type: array
+                      description: The values of the Workflow's `workflows.argoproj.io/actor` labels after the retry.
+                      maxItems: 3
+                      items:
+                        type: string
+                        maxLength: 63
+                    users:
+                      type: array
+                      description: The entity refs of the users whom these values may name.
+                      maxItems: 20
+                      items:
+                        type: string
+                        maxLength: 256
                 stopRequest:
                   type: object
                   description: >-
@@ -978,6 +998,12 @@ spec:
                           Eight characters of a digest for each artifact that the gate shows. The controller only uses
                           them to name an artifact that has changed. Set only in connected namespaces.
                         maxLength: 800
+                      configDigest:
+                        type: string
+                        description: >-
+                          A digest of the namespace's approval settings. The gate keeps its approval rules until they
+                          change. Set only in connected namespaces.
+                        maxLength: 16
                       revision:
                         type: object
                         description: >-

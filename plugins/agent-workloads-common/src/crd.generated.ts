@@ -296,6 +296,19 @@ at: string
 mac: string
 }[]
 /**
+ * Who began this attempt of an outside run with a retry in Argo. They can't approve at its gates.
+ */
+retriedBy?: {
+/**
+ * The values of the Workflow's `workflows.argoproj.io/actor` labels after the retry.
+ */
+labels: string[]
+/**
+ * The entity refs of the users whom these values may name.
+ */
+users?: string[]
+}
+/**
  * A request from Backstage to end an attempt early. It works like `spec.shutdown`, but applies to one attempt, and leaves a spec managed with GitOps unchanged.
  */
 stopRequest?: {
@@ -574,6 +587,10 @@ wouldPass?: string
  * Eight characters of a digest for each artifact that the gate shows. The controller only uses them to name an artifact that has changed. Set only in connected namespaces.
  */
 artifactDigests?: string
+/**
+ * A digest of the namespace's approval settings. The gate keeps its approval rules until they change. Set only in connected namespaces.
+ */
+configDigest?: string
 /**
  * Set if the gate asked again, because its files or the configured terms changed while it waited. Its `terms` and `evidenceDigest` replace the gate's, and earlier approvals no longer count. Set only in connected namespaces.
  */

@@ -251,7 +251,7 @@ export {
 } from './domain/pipeline/network/networkPolicies';
 export { findLocalS3Service } from './domain/pipeline/findLocalS3Service';
 export type { WorkloadIdentity } from './api/gates/withReplacement';
-export { readAuthors } from './domain/gate/authors';
+export { readAuthors, listAttemptAuthors } from './domain/gate/authors';
 export {
   findPipelineManager,
   isPartOfEnvironment,
@@ -569,9 +569,13 @@ export {
   getExternalWorkloadName,
   isExternalRun,
   needsWorkload,
+  hasGateFromBeforeRetry,
+  wasRetried,
 } from './domain/workload/externalRun';
 export { readArgoTitle } from './domain/argo/argoTitle';
-export { CREATOR_LABELS } from './domain/run/creatorLabels';
+export { CREATOR_LABELS, listCreatorValues } from './domain/run/creatorLabels';
 export { listRunParameters } from './domain/run/runParameters';
 export { raceWithSignal } from './runtime/raceWithSignal';
 export { getArchivedKind } from './domain/run/runKind';
+export { findLabeledUsers } from './api/workloads/findLabeledUsers';
+export { isBypassOfAttempt } from './domain/gate/isBypassOfAttempt';

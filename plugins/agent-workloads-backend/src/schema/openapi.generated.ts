@@ -7955,9 +7955,10 @@ export const spec = {
                   "Approved",
                   "Answered",
                   "Rejected",
-                  "TimedOut"
+                  "TimedOut",
+                  "Bypassed"
                 ],
-                "description": "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that the gate expired without enough approvals."
+                "description": "The final decision. `Answered` means that approvers supplied a suspend step's outputs, `TimedOut` that the gate expired without enough approvals, and `Bypassed` that the run was resumed or retried past it in Argo."
               },
               "by": {
                 "type": "array",
@@ -8179,6 +8180,139 @@ export const spec = {
           "mayBeStopped": {
             "type": "boolean",
             "description": "True if Argo may end the stopped run without waiting for this step of an exit handler."
+          },
+          "arguments": {
+            "type": "array",
+            "items": {
+              "$ref": "#/components/schemas/StepArgument"
+            },
+            "description": "What the step will receive. Only in the context of a waiting gate, for a step that an approval releases before the next certain gate."
+          },
+          "steps": {
+            "type": "array",
+            "description": "The steps inside this group that an approval releases before the next certain gate.",
+            "items": {
+              "type": "object",
+              "required": [
+                "name",
+                "arguments"
+              ],
+              "properties": {
+                "name": {
+                  "type": "string",
+                  "description": "The name of the step with the groups around it, such as `migrate / backup`."
+                },
+                "arguments": {
+                  "type": "array",
+                  "items": {
+                    "$ref": "#/components/schemas/StepArgument"
+                  },
+                  "description": "What the step will receive."
+                }
+              }
+            }
+          },
+          "moreSteps": {
+            "type": "integer",
+            "description": "How many further steps `steps` leaves out."
+          }
+        }
+      },
+      "StepArgument": {
+        "type": "object",
+        "description": "An input parameter of a step that hasn't started.",
+        "required": [
+          "name",
+          "values"
+        ],
+        "properties": {
+          "name": {
+            "type": "string",
+            "description": "The parameter's name in the Argo template."
+          },
+          "values": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "Its known values, with secrets masked. A loop can have one for each item."
+          },
+          "moreValues": {
+            "type": "integer",
+            "description": "How many further values `values` leaves out."
+          },
+          "isOpen": {
+            "type": "boolean",
+            "description": "True if it also gets a value that isn't known yet, such as an answer or the output of a later step."
+          }
+        }
+      },
+      "NewerRun": {
+        "type": "object",
+        "description": "A newer run of the same pipeline that passed a gate, or waits at it too. It is only named if the caller may read it.",
+        "required": [
+          "state",
+          "createdAt"
+        ],
+        "properties": {
+          "state": {
+            "type": "string",
+            "enum": [
+              "Waiting",
+              "Approved",
+              "Answered",
+              "Bypassed"
+            ],
+            "description": "The state of the gate in that run."
+          },
+          "createdAt": {
+            "type": "string",
+            "format": "date-time",
+            "description": "When that run's Workflow was created."
+          },
+          "name": {
+            "type": "string",
+            "description": "The name of its workload, in the same namespace."
+          },
+          "uid": {
+            "type": "string",
+            "description": "The Kubernetes UID of its workload."
+          },
+          "attempt": {
+            "type": "integer",
+            "description": "The number of its attempt."
+          },
+          "nodeId": {
+            "type": "string",
+            "description": "The Argo node ID of the gate in that run."
+          },
+          "workflowName": {
+            "type": "string",
+            "description": "The name of its Argo Workflow."
+          },
+          "differences": {
+            "type": "array",
+            "description": "Up to ten parameters and inputs whose values differ, with secrets masked. Absent if the caller may not see that run's values.",
+            "items": {
+              "type": "object",
+              "required": [
+                "name"
+              ],
+              "properties": {
+                "name": {
+                  "type": "string",
+                  "description": "The parameter's name in the Argo template."
+                },
+                "value": {
+                  "type": "string",
+                  "description": "The value in the newer run. Absent if it has none."
+                },
+                "ownValue": {
+                  "type": "string",
+                  "description": "The value at this gate. Absent if it has none."
+                }
+              }
+            }
           }
         }
       },
@@ -8359,6 +8493,41 @@ export const spec = {
                   "type": "string",
                   "description": "The step's name with the groups around it, such as `region(0:eu) / plan`."
                 }
+              }
+            }
+          },
+          "newerRuns": {
+            "type": "array",
+            "items": {
+              "$ref": "#/components/schemas/NewerRun"
+            },
+            "description": "Up to three newer runs that passed this gate, then up to three that wait at it. Only at a waiting gate of a connected namespace."
+          },
+          "locks": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "The mutexes and semaphores that the run holds while it waits, so that other runs may be waiting for it."
+          },
+          "artifactGC": {
+            "type": "object",
+            "description": "Set at a waiting gate if Argo will delete files that it shows. The signed record then has only their digests.",
+            "required": [
+              "strategy"
+            ],
+            "properties": {
+              "strategy": {
+                "type": "string",
+                "enum": [
+                  "OnWorkflowCompletion",
+                  "OnWorkflowDeletion"
+                ],
+                "description": "Whether Argo deletes them when the run ends or with its Workflow."
+              },
+              "ttlSeconds": {
+                "type": "integer",
+                "description": "The shortest time after the run's end at which Argo deletes the Workflow. Absent if it has no TTL."
               }
             }
           },
@@ -9705,7 +9874,7 @@ export const spec = {
           },
           "isBypassed": {
             "type": "boolean",
-            "description": "True if the gate ended in Argo before its rejection took effect, so that later steps may have run."
+            "description": "True if the run went around the gate in Argo, so that later steps may have run. If that overtook a rejection, `outcome` is `Rejected`."
           },
           "nothingProposed": {
             "type": "boolean",
@@ -9789,6 +9958,10 @@ export const spec = {
           "expired": {
             "type": "integer",
             "description": "The number of gates that expired without enough approvals."
+          },
+          "bypassed": {
+            "type": "integer",
+            "description": "The number of gates that a run went around in Argo. Absent if zero."
           },
           "medianSeconds": {
             "type": "integer",

@@ -2226,7 +2226,7 @@ components:
           description: How the gate ended, as recorded and sealed by the backend. Absent while it is undecided, if it was ended outside Backstage, or if its record was tampered with.
           required: [state, by]
           properties:
-            state: { type: string, enum: [Approved, Answered, Rejected, TimedOut], description: "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that the gate expired without enough approvals." }
+            state: { type: string, enum: [Approved, Answered, Rejected, TimedOut, Bypassed], description: "The final decision. `Answered` means that approvers supplied a suspend step's outputs, `TimedOut` that the gate expired without enough approvals, and `Bypassed` that the run was resumed or retried past it in Argo." }
             by: { type: array, items: { type: string }, description: 'Who decided: the entity refs of users, or `policy` for an automatic decision.' }
             comment: { type: string, description: "The explanation of the outcome: the approvers' comments joined by line breaks, the rejecting user's comment, or the policy's reason." }
             sentBack: { type: boolean, description: 'True if an approver sent the proposal back for revision, instead of rejecting it for good. `state` is then `Rejected`. Except for a request, the next attempt starts automatically. Approvers can send a workload back up to five times in a row.' }
@@ -2280,6 +2280,48 @@ components:
         handler: { type: string, description: The exit handler that the step belongs to. }
         startsWithSuspend: { type: boolean, description: True if the step is a group that certainly does nothing until somebody resumes it. Only in the context of a waiting gate. }
         mayBeStopped: { type: boolean, description: "True if Argo may end the stopped run without waiting for this step of an exit handler." }
+        arguments: { type: array, items: { $ref: '#/components/schemas/StepArgument' }, description: "What the step will receive. Only in the context of a waiting gate, for a step that an approval releases before the next certain gate." }
+        steps:
+          type: array
+          description: The steps inside this group that an approval releases before the next certain gate.
+          items:
+            type: object
+            required: [name, arguments]
+            properties:
+              name: { type: string, description: 'The name of the step with the groups around it, such as `migrate / backup`.' }
+              arguments: { type: array, items: { $ref: '#/components/schemas/StepArgument' }, description: What the step will receive. }
+        moreSteps: { type: integer, description: How many further steps `steps` leaves out. }
+    StepArgument:
+      type: object
+      description: An input parameter of a step that hasn't started.
+      required: [name, values]
+      properties:
+        name: { type: string, description: "The parameter's name in the Argo template." }
+        values: { type: array, items: { type: string }, description: 'Its known values, with secrets masked. A loop can have one for each item.' }
+        moreValues: { type: integer, description: How many further values `values` leaves out. }
+        isOpen: { type: boolean, description: "True if it also gets a value that isn't known yet, such as an answer or the output of a later step." }
+    NewerRun:
+      type: object
+      description: A newer run of the same pipeline that passed a gate, or waits at it too. It is only named if the caller may read it.
+      required: [state, createdAt]
+      properties:
+        state: { type: string, enum: [Waiting, Approved, Answered, Bypassed], description: The state of the gate in that run. }
+        createdAt: { type: string, format: date-time, description: When that run's Workflow was created. }
+        name: { type: string, description: 'The name of its workload, in the same namespace.' }
+        uid: { type: string, description: The Kubernetes UID of its workload. }
+        attempt: { type: integer, description: The number of its attempt. }
+        nodeId: { type: string, description: The Argo node ID of the gate in that run. }
+        workflowName: { type: string, description: The name of its Argo Workflow. }
+        differences:
+          type: array
+          description: Up to ten parameters and inputs whose values differ, with secrets masked. Absent if the caller may not see that run's values.
+          items:
+            type: object
+            required: [name]
+            properties:
+              name: { type: string, description: "The parameter's name in the Argo template." }
+              value: { type: string, description: The value in the newer run. Absent if it has none. }
+              ownValue: { type: string, description: The value at this gate. Absent if it has none. }
     GatePreview:
       type: object
       description: The waiting gates of one workload, without the content of its files.
@@ -2340,6 +2382,15 @@ components:
             properties:
               nodeId: { type: string, description: 'The Argo node ID of the step, which identifies it within its run.' }
               step: { type: string, description: "The step's name with the groups around it, such as `region(0:eu) / plan`." }
+        newerRuns: { type: array, items: { $ref: '#/components/schemas/NewerRun' }, description: 'Up to three newer runs that passed this gate, then up to three that wait at it. Only at a waiting gate of a connected namespace.' }
+        locks: { type: array, items: { type: string }, description: 'The mutexes and semaphores that the run holds while it waits, so that other runs may be waiting for it.' }
+        artifactGC:
+          type: object
+          description: "Set at a waiting gate if Argo will delete files that it shows. The signed record then has only their digests."
+          required: [strategy]
+          properties:
+            strategy: { type: string, enum: [OnWorkflowCompletion, OnWorkflowDeletion], description: Whether Argo deletes them when the run ends or with its Workflow. }
+            ttlSeconds: { type: integer, description: The shortest time after the run's end at which Argo deletes the Workflow. Absent if it has no TTL. }
         problem: { type: string, description: "Which of the gate's inputs, outputs or files can't be shown, and why." }
     GateDossier:
       type: object
@@ -2716,7 +2767,7 @@ components:
         target: { type: string, description: The ref of the catalog entity that the run worked on. }
         uid: { type: string, description: The Kubernetes UID of the workload. Absent in older records. }
         gateName: { type: string, description: "The gate's `title` if it has one, and otherwise the name of its step." }
-        isBypassed: { type: boolean, description: 'True if the gate ended in Argo before its rejection took effect, so that later steps may have run.' }
+        isBypassed: { type: boolean, description: 'True if the run went around the gate in Argo, so that later steps may have run. If that overtook a rejection, `outcome` is `Rejected`.' }
         nothingProposed: { type: boolean, description: True if the gate was auto-approved because the agent proposed no actions. }
         nodeId: { type: string, description: 'The Argo node ID of the gate, which identifies it within its run.' }
         attempt: { type: integer, description: "The number of the workload's attempt, starting at 1. Each rerun is a new attempt." }
@@ -2736,6 +2787,7 @@ components:
         answered: { type: integer, description: The number of gates at which people supplied a suspend step's outputs. Absent if zero. }
         rejected: { type: integer, description: The number of gates that people rejected or sent back. }
         expired: { type: integer, description: The number of gates that expired without enough approvals. }
+        bypassed: { type: integer, description: The number of gates that a run went around in Argo. Absent if zero. }
         medianSeconds: { type: integer, description: 'The median time that people took to decide, in seconds. Absent if they decided no gate.' }
         p95Seconds: { type: integer, description: 'The 95th percentile of the time that people took to decide, in seconds. Absent if they decided no gate.' }
     GateReport:

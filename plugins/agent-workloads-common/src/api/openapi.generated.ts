@@ -2746,10 +2746,10 @@ export interface components {
             /** @description How the gate ended, as recorded and sealed by the backend. Absent while it is undecided, if it was ended outside Backstage, or if its record was tampered with. */
             outcome?: {
                 /**
-                 * @description The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that the gate expired without enough approvals.
+                 * @description The final decision. `Answered` means that approvers supplied a suspend step's outputs, `TimedOut` that the gate expired without enough approvals, and `Bypassed` that the run was resumed or retried past it in Argo.
                  * @enum {string}
                  */
-                state: "Approved" | "Answered" | "Rejected" | "TimedOut";
+                state: "Approved" | "Answered" | "Rejected" | "TimedOut" | "Bypassed";
                 /** @description Who decided: the entity refs of users, or `policy` for an automatic decision. */
                 by: string[];
                 /** @description The explanation of the outcome: the approvers' comments joined by line breaks, the rejecting user's comment, or the policy's reason. */
@@ -2834,6 +2834,60 @@ export interface components {
             startsWithSuspend?: boolean;
             /** @description True if Argo may end the stopped run without waiting for this step of an exit handler. */
             mayBeStopped?: boolean;
+            /** @description What the step will receive. Only in the context of a waiting gate, for a step that an approval releases before the next certain gate. */
+            arguments?: components["schemas"]["StepArgument"][];
+            /** @description The steps inside this group that an approval releases before the next certain gate. */
+            steps?: {
+                /** @description The name of the step with the groups around it, such as `migrate / backup`. */
+                name: string;
+                /** @description What the step will receive. */
+                arguments: components["schemas"]["StepArgument"][];
+            }[];
+            /** @description How many further steps `steps` leaves out. */
+            moreSteps?: number;
+        };
+        /** @description An input parameter of a step that hasn't started. */
+        StepArgument: {
+            /** @description The parameter's name in the Argo template. */
+            name: string;
+            /** @description Its known values, with secrets masked. A loop can have one for each item. */
+            values: string[];
+            /** @description How many further values `values` leaves out. */
+            moreValues?: number;
+            /** @description True if it also gets a value that isn't known yet, such as an answer or the output of a later step. */
+            isOpen?: boolean;
+        };
+        /** @description A newer run of the same pipeline that passed a gate, or waits at it too. It is only named if the caller may read it. */
+        NewerRun: {
+            /**
+             * @description The state of the gate in that run.
+             * @enum {string}
+             */
+            state: "Waiting" | "Approved" | "Answered" | "Bypassed";
+            /**
+             * Format: date-time
+             * @description When that run's Workflow was created.
+             */
+            createdAt: string;
+            /** @description The name of its workload, in the same namespace. */
+            name?: string;
+            /** @description The Kubernetes UID of its workload. */
+            uid?: string;
+            /** @description The number of its attempt. */
+            attempt?: number;
+            /** @description The Argo node ID of the gate in that run. */
+            nodeId?: string;
+            /** @description The name of its Argo Workflow. */
+            workflowName?: string;
+            /** @description Up to ten parameters and inputs whose values differ, with secrets masked. Absent if the caller may not see that run's values. */
+            differences?: {
+                /** @description The parameter's name in the Argo template. */
+                name: string;
+                /** @description The value in the newer run. Absent if it has none. */
+                value?: string;
+                /** @description The value at this gate. Absent if it has none. */
+                ownValue?: string;
+            }[];
         };
         /** @description The waiting gates of one workload, without the content of its files. */
         GatePreview: {
@@ -2895,6 +2949,20 @@ export interface components {
                 /** @description The step's name with the groups around it, such as `region(0:eu) / plan`. */
                 step: string;
             }[];
+            /** @description Up to three newer runs that passed this gate, then up to three that wait at it. Only at a waiting gate of a connected namespace. */
+            newerRuns?: components["schemas"]["NewerRun"][];
+            /** @description The mutexes and semaphores that the run holds while it waits, so that other runs may be waiting for it. */
+            locks?: string[];
+            /** @description Set at a waiting gate if Argo will delete files that it shows. The signed record then has only their digests. */
+            artifactGC?: {
+                /**
+                 * @description Whether Argo deletes them when the run ends or with its Workflow.
+                 * @enum {string}
+                 */
+                strategy: "OnWorkflowCompletion" | "OnWorkflowDeletion";
+                /** @description The shortest time after the run's end at which Argo deletes the Workflow. Absent if it has no TTL. */
+                ttlSeconds?: number;
+            };
             /** @description Which of the gate's inputs, outputs or files can't be shown, and why. */
             problem?: string;
         };
@@ -3402,7 +3470,7 @@ export interface components {
             uid?: string;
             /** @description The gate's `title` if it has one, and otherwise the name of its step. */
             gateName?: string;
-            /** @description True if the gate ended in Argo before its rejection took effect, so that later steps may have run. */
+            /** @description True if the run went around the gate in Argo, so that later steps may have run. If that overtook a rejection, `outcome` is `Rejected`. */
             isBypassed?: boolean;
             /** @description True if the gate was auto-approved because the agent proposed no actions. */
             nothingProposed?: boolean;
@@ -3443,6 +3511,8 @@ export interface components {
             rejected: number;
             /** @description The number of gates that expired without enough approvals. */
             expired: number;
+            /** @description The number of gates that a run went around in Argo. Absent if zero. */
+            bypassed?: number;
             /** @description The median time that people took to decide, in seconds. Absent if they decided no gate. */
             medianSeconds?: number;
             /** @description The 95th percentile of the time that people took to decide, in seconds. Absent if they decided no gate. */

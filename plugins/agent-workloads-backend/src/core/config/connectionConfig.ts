@@ -9,6 +9,7 @@ import {
 } from './configValues';
 import type { Connection } from '../domain/pipeline/connected/Connection';
 import type { ApprovalFloor } from '../domain/pipeline/floor';
+import { isRecord } from '../domain/isRecord';
 
 const entityRef = text.regex(
   /^(user|group):[a-zA-Z0-9][-\w.]*\/[a-zA-Z0-9][-\w.]*$/,
@@ -66,6 +67,18 @@ const valuePatterns = oneOrMore(
   ),
 );
 
+const exceptions = strict({ except: valuePatterns });
+
+/** Unlike a union, this reports what is wrong with the form that was meant. */
+const valueCondition = z.unknown().transform((value, context) => {
+  const result = (isRecord(value) ? exceptions : valuePatterns).safeParse(
+    value,
+  );
+  for (const issue of result.error?.issues ?? [])
+    context.addIssue({ ...issue });
+  return result.data ?? z.NEVER;
+});
+
 /** The limits are those of the CRD, which stores the rules that apply with each gate. */
 const approvalRuleSchema = strict({
   name: text.regex(
@@ -76,7 +89,7 @@ const approvalRuleSchema = strict({
     template: namePatterns.optional(),
     step: namePatterns.optional(),
     parameters: z
-      .record(text, valuePatterns, 'must map names to values')
+      .record(text, valueCondition, 'must map names to values')
       .default({}),
   })
     .refine(

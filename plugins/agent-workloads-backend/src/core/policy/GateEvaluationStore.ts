@@ -20,8 +20,8 @@ export interface GateEvaluation {
   nodeId: string;
   openedAt: string;
   at: string;
-  outcome: 'Approved' | 'Rejected' | 'TimedOut';
-  /** True if the gate ended in Argo before its rejection took effect. */
+  outcome: 'Approved' | 'Rejected' | 'TimedOut' | 'Bypassed';
+  /** True for every bypass. If it overtook a rejection, that is the `outcome`. */
   isBypassed?: boolean;
   /** The outputs that people supplied. `Approved` then only means that the run continued. */
   answers?: Record<string, string>;
@@ -88,6 +88,8 @@ export const NO_VERDICT_CODE = 'no-verdict';
 /** Limits the evaluations per page, so that large proposals do not exhaust memory. */
 const PAGE_SIZE = 200;
 
+const MAX_LATER_GATES = 100;
+
 export const NEWEST_FIRST = ['at', 'workflow_uid', 'node_id'].map(column => ({
   column,
   order: 'desc',
@@ -146,6 +148,40 @@ export class GateEvaluationStore {
     return row && JSON.parse(row.record).input;
   }
 
+  /** The latest gates of a pipeline that opened since a time, and that are still open or let their runs go on. */
+  async listOpenedSince(
+    clusterUid: string,
+    { namespace, pipeline }: PipelineKey,
+    since: string,
+  ): Promise<
+    Array<
+      Pick<GateEvaluation, 'input' | 'workflowUid' | 'workloadUid'> & {
+        isOpen: boolean;
+      }
+    >
+  > {
+    const list = (key: string, outcomes: string[]) =>
+      this.#db<GateEvaluationRow>('gate_cases')
+        .where({ cluster_uid: key, namespace, pipeline })
+        .whereIn('outcome', outcomes)
+        .where('at', '>=', since)
+        .where('opened_at', '>=', since)
+        .orderBy('at', 'desc')
+        .limit(MAX_LATER_GATES)
+        .select('workflow_uid', 'outcome', 'record');
+    const rows = await Promise.all([
+      list(clusterUid, ['Approved', 'Answered', 'Bypassed']),
+      list(toOpenGateClusterKey(clusterUid), ['Open']),
+    ]);
+    return rows
+      .flat()
+      .map(row => ({
+        ...JSON.parse(row.record),
+        workflowUid: row.workflow_uid,
+        isOpen: String(row.outcome) === 'Open',
+      }));
+  }
+
   /** True if the end of this gate is recorded, and not only that of its try before an `argo retry`. */
   async hasEnded(gate: WorkloadGate): Promise<boolean> {
     const row = await this.#db<GateEvaluationRow>('gate_cases')
@@ -166,7 +202,8 @@ export class GateEvaluationStore {
     evaluation: GateEvaluation,
   ): Promise<void> {
     await this.#setAsideEarlierTry(evaluation);
-    const outcome = evaluation.answers ? 'Answered' : evaluation.outcome;
+    const decision = evaluation.answers ? 'Answered' : evaluation.outcome;
+    const outcome = evaluation.isBypassed ? 'Bypassed' : decision;
     await this.#db<GateEvaluationRow>('gate_cases')
       .insert(
         toStorableRow({
@@ -198,9 +235,10 @@ export class GateEvaluationStore {
     nodeId,
     openedAt,
     input,
+    workloadUid,
   }: Pick<
     GateEvaluation,
-    'workflowUid' | 'nodeId' | 'openedAt' | 'input'
+    'workflowUid' | 'nodeId' | 'openedAt' | 'input' | 'workloadUid'
   >): Promise<void> {
     // Only connected namespaces allow a retry, and all their gates are manual.
     if (input.gate.terms.mode !== 'Manual') return;
@@ -213,6 +251,7 @@ export class GateEvaluationStore {
     const earlier: GateEvaluation = JSON.parse(row.record);
     if (
       earlier.openedAt === openedAt &&
+      earlier.workloadUid === (workloadUid ?? earlier.workloadUid) &&
       earlier.input.gate.attempt === input.gate.attempt
     )
       return;

@@ -9,7 +9,10 @@ import {
   type ResolvingGate,
   type WaitingGate,
 } from '../domain/gate/gateStates';
-import { computeGateTerms } from '../domain/workload/gates/gateTerms';
+import {
+  computeGateTerms,
+  computeConfigDigest,
+} from '../domain/workload/gates/gateTerms';
 import { listTermChanges } from '../domain/gate/listTermChanges';
 import { reviseGate } from '../domain/workload/gates/reviseGate';
 import type { Run } from '../domain/run/Run';
@@ -49,9 +52,13 @@ export function askAgainIfChanged(
   const gate = {
     ...seen,
     check,
-    record: { ...record, ...(artifactDigests && { artifactDigests }) },
+    record: {
+      ...record,
+      ...(artifactDigests && { artifactDigests }),
+      configDigest: computeConfigDigest(connection),
+    },
   };
-  const terms = computeGateTerms(observed, node);
+  const terms = computeGateTerms(observed, node, record);
   const changes = [
     ...(changed ? [describeFileChange(shown, record.artifactDigests)] : []),
     ...listTermChanges(record.terms, terms),

@@ -52,6 +52,7 @@ import { findExternalRun } from './findExternalRun';
 import { computeGateTerms } from '../domain/workload/gates/gateTerms';
 import { selectTrackedGates } from '../domain/gate/gateWindow';
 import { getRunKind, getArchivedKind } from '../domain/run/runKind';
+import { findRetrier, withInheritedGates } from './observeRetry';
 
 const START_RETRY_MS = 30_000;
 
@@ -139,7 +140,17 @@ export async function observe(
     run,
     kind,
   });
-  const gates = classifyGates({ records: records.gates, run, attempt, seals });
+  const classified = classifyGates({
+    records: records.gates,
+    run,
+    attempt,
+    seals,
+  });
+  const isFollowed = run && !kind.isLaunched && stage !== 'ended';
+  const gates = isFollowed
+    ? await withInheritedGates(ports, { workload, run, attempt }, classified)
+    : classified;
+  const lookup = createTemplateLookup(store, key.namespace);
   const environment = findEnvironment(store, key.namespace);
   const annotations = environment?.metadata.annotations;
   const stops = await ports.stops.getCached(toStopTarget(store.name, started));
@@ -163,10 +174,14 @@ export async function observe(
     environment: environment?.data,
     connection,
     lostReason: external?.lostReason,
+    retriedBy:
+      isFollowed && found.workflow
+        ? await findRetrier(ports, workload, found.workflow, attempt)
+        : undefined,
     ...(annotations?.[ANNOTATIONS.removing] && {
       removedBy: annotations[ANNOTATIONS.removedBy],
     }),
-    lookup: createTemplateLookup(store, key.namespace),
+    lookup,
     ...rules,
     ...(start && { terms: start.terms, target: start.target }),
     ...(isOwnRun &&
@@ -180,10 +195,11 @@ export async function observe(
       : selectTrackedGates(
           // A disconnected namespace has no approvers, so no further gate opens.
           gates.filter(({ state }) => connection || state !== 'opening'),
-          node =>
+          (node, open) =>
             computeGateTerms(
-              { terms: rules.terms, spec, settings, connection, run },
+              { terms: rules.terms, spec, settings, connection, run, lookup },
               node,
+              open,
             ),
         ),
     archivedGates: records.archived,

@@ -47,6 +47,8 @@ export interface ReconcilerPorts {
   targets: TargetResolver;
   /** Rejects if the catalog is unavailable. */
   lookUpCreator(ref: string): Promise<Creator>;
+  /** The users whom Argo's labels may name. Rejects if the catalog is unavailable. */
+  findLabeledUsers(labels: readonly string[]): Promise<string[]>;
   usage: UsageCollector;
   pendingPods: Pick<PendingPodInspector, 'explain'>;
   history: History;

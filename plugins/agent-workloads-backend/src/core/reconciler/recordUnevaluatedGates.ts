@@ -16,17 +16,22 @@ import {
 } from '../domain/gate/resolution';
 import { formatNodeTitle } from '../domain/argo/nodes/formatNodeTitle';
 import type { ObservedWorkload } from '../domain/workload/observed';
-import { NO_VERDICT_CODE } from '../policy/GateEvaluationStore';
+import {
+  NO_VERDICT_CODE,
+  type GateEvaluation,
+} from '../policy/GateEvaluationStore';
 import type { ReconcilerPorts } from './ports';
+import { isBypassOfAttempt } from '../domain/gate/isBypassOfAttempt';
 
-type Outcome = Pick<RecordedResolution, 'state' | 'by' | 'at' | 'selection'> & {
+type Outcome = Pick<RecordedResolution, 'by' | 'at' | 'selection'> & {
+  state: GateEvaluation['outcome'];
   isBypassed?: boolean;
 };
 type RecordedGate = Exclude<ObservedGate, { state: 'opening' }>;
 
 /**
  * Adds the decisions that `recordGateEvaluations` misses to the decided gates: those under a stop, those without an
- * answer from the policy, those that Argo overtook, and those from right before a crash.
+ * answer from the policy, and those from right before a crash. It also adds every bypass.
  */
 export async function recordUnevaluatedGates(
   ports: ReconcilerPorts,
@@ -34,22 +39,37 @@ export async function recordUnevaluatedGates(
   status: AgentWorkloadStatus,
 ): Promise<void> {
   for (const gate of observed.gates) {
-    if (gate.state === 'opening' || gate.state === 'forged') continue;
     const next = status.gates?.find(({ nodeId }) => nodeId === gate.nodeId);
-    const outcome = next && findOutcome(gate, next);
+    if (!next || gate.state === 'forged') continue;
+    const outcome =
+      findBypass(observed, gate, next) ??
+      (gate.state === 'opening' ? undefined : findOutcome(gate, next));
     if (!outcome) continue;
-    const isBypassed =
-      next.state === 'Bypassed' && outcome.state === 'Rejected';
-    await recordOutcome(ports, observed, gate, {
-      ...outcome,
-      isBypassed,
-    }).catch(error =>
+    const record = gate.state === 'opening' ? next : gate.record;
+    await recordOutcome(ports, observed, record, outcome).catch(error =>
       ports.logger.warn('Failed to record decided gate', {
         gate: gate.nodeId,
         error: stringifyError(error),
       }),
     );
   }
+}
+
+/** A bypass that the status doesn't show yet. One from before a retry is already recorded. */
+function findBypass(
+  { run }: ObservedWorkload,
+  gate: ObservedGate,
+  next: WorkloadGate,
+): Outcome | undefined {
+  const isKnown = gate.state !== 'opening' && gate.record.state === 'Bypassed';
+  if (isKnown || !isBypassOfAttempt(next, run ?? {})) return undefined;
+  const rejection = findRejection(gate);
+  return {
+    isBypassed: true,
+    state: rejection ? 'Rejected' : 'Bypassed',
+    by: rejection ? [rejection.by] : [],
+    at: next.resolvedAt ?? next.openedAt,
+  };
 }
 
 /** The outcome of a gate, from when it is final until the status shows that the gate has ended. */
@@ -69,7 +89,7 @@ function findOutcome(
 async function recordOutcome(
   { gateEvaluations }: ReconcilerPorts,
   observed: ObservedWorkload,
-  { record }: RecordedGate,
+  record: WorkloadGate,
   outcome: Outcome,
 ): Promise<void> {
   const { run, spec, seals } = observed;

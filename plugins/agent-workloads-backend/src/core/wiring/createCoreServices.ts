@@ -54,6 +54,7 @@ import { PipelinePolicies } from '../policy/PipelinePolicies';
 import { evaluatePolicies } from '../policy/evaluatePolicies';
 import { type StartLimits, createAdmit } from '../admission/admit';
 import { RetiredPipelineStore } from '../storage/RetiredPipelineStore';
+import { findLabeledUsers } from '../api/workloads/findLabeledUsers';
 
 /** Timeout for one evaluation of a pipeline's own policy. */
 const PIPELINE_POLICY_MS = 3_000;
@@ -124,6 +125,8 @@ export function createCoreServices(
     audience: new ActiveViewers(clock),
     callers: new CallerResolver(authorized),
     lookUpCreator: (ref: string) => lookUpCreator(authorized, ref),
+    findLabeledUsers: (labels: readonly string[]) =>
+      findLabeledUsers(authorized, labels),
     targets: new CatalogTargets(authorized),
   };
 }

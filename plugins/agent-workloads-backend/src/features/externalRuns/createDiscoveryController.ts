@@ -11,9 +11,13 @@ import {
   parseQueueKey,
   type Service,
   toQueueKey,
+  findLabeledUsers,
+  hasGateFromBeforeRetry,
+  listCreatorValues,
+  wasRetried,
+  type Workflow,
 } from '../../core';
 import { buildExternalWorkload } from './buildExternalWorkload';
-import { findCreatorUsers } from './creator';
 
 /** Creates a workload for each Workflow that started elsewhere and waits at a gate. */
 export function createDiscoveryController(
@@ -66,10 +70,18 @@ async function recordExternalRun(
   if (!store.workloads.hasSynced(namespace))
     return { requeueAt: new Date(services.clock.now().getTime() + 1000) };
   const key = { namespace, name: getExternalWorkloadName(workflow.metadata) };
-  if (store.workloads.get(key) || !needsWorkload(workflow, connection))
-    return {};
+  if (store.workloads.get(key)) return {};
+  const isNeeded =
+    needsWorkload(workflow, connection) ||
+    (hasGateFromBeforeRetry(workflow, connection) &&
+      (await isUnrecordedRetry(
+        services,
+        { ...key, cluster: store.name },
+        workflow,
+      )));
+  if (!isNeeded) return {};
 
-  const authors = await findCreatorUsers(services, workflow);
+  const authors = await findLabeledUsers(services, listCreatorValues(workflow));
   const workload = buildExternalWorkload(workflow, connection, authors);
   const create = (dryRun: boolean) =>
     // eslint-disable-next-line no-restricted-syntax -- This workload starts nothing, so it needs no admission.
@@ -89,4 +101,15 @@ async function recordExternalRun(
       throw error;
   }
   return {};
+}
+
+/** True if the archive has this Workflow, but only from before its last retry. A short retry can end unseen. */
+async function isUnrecordedRetry(
+  { history }: CoreServices,
+  workload: ObjectRef & { cluster: string },
+  workflow: Workflow,
+): Promise<boolean> {
+  if (workflow.metadata.deletionTimestamp) return false;
+  const record = await history.findByName(workload);
+  return record !== undefined && wasRetried(workflow, record.status);
 }

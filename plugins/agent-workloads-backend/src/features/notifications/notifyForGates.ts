@@ -6,7 +6,7 @@ import {
   type AttemptRecord,
   type Dossier,
   type GateActions,
-  readAuthors,
+  listAttemptAuthors,
 } from '../../core';
 import { buildContinueNotification } from './buildContinueNotification';
 import type { BatchRecord } from '../batches';
@@ -48,7 +48,7 @@ export async function notifyApprovers(
       gate,
       context.options.members,
       now,
-      readAuthors(context.store.workloads.get(run)?.metadata ?? {}),
+      listAttemptAuthors(context.store.workloads.get(run)),
     );
     if (people.length === 0) {
       const unmet = buildNoApproverNotification(run, gate, now);

@@ -21,7 +21,7 @@ import {
 import { notifyBlockedStep } from './notifyBlockedStep';
 import { getRequesterOrOwner } from './recipients';
 import { notifyFailedSteps } from './notifyFailedSteps';
-import { notifyOvertakenRejections } from './notifyOvertakenRejections';
+import { notifyBypasses } from './notifyBypasses';
 import { sendStepNotifications } from './sendStepNotifications';
 
 /** Sends the notifications that are due for a workload. Returns the times at which to reconcile again. */
@@ -82,7 +82,7 @@ async function notifyForAttempt(
   }
   await notifyIndividuals(context, run, sent, signal);
   await notifyFailedSteps(context, run, gates, sent, signal);
-  await notifyOvertakenRejections(context, run, gates, sent, signal);
+  await notifyBypasses(context, run, gates, sent, signal);
   const { history, execution } = context.options;
   const approved = gates.filter(({ state }) => state === 'Approved');
   // Early actions have run, however the gate ended.

@@ -40,6 +40,20 @@ export async function listContinueRecipients(
     .slice(0, MAX_NOTIFICATION_RECIPIENTS - 1);
 }
 
+/** Everybody whom the gate's terms name, also those who have voted. */
+export async function listAllApprovers(
+  gate: WorkloadGate,
+  members: Pick<GroupMembership, 'expandToUsers'>,
+): Promise<string[]> {
+  const usersByRef = await members.expandToUsers([
+    ...getCurrentApprovers(gate),
+    ...(gate.terms.rules ?? []).flatMap(({ approvers }) => approvers),
+  ]);
+  return [
+    ...new Set([...usersByRef.values()].flatMap(users => [...users])),
+  ].slice(0, MAX_NOTIFICATION_RECIPIENTS);
+}
+
 async function listApproverUsers(
   gate: WorkloadGate,
   members: Pick<GroupMembership, 'expandToUsers'>,

@@ -63,8 +63,12 @@ export async function readGateContext(
       mayShow: (name, value) =>
         !isSecretValue(name, value) && mask(value, name) === value,
     });
+  const { locks = [], artifactGC } =
+    (gate.state === 'Waiting' && attempt.describeWait?.(nodeId)) || {};
   const values = {
     ...showGateValues(attempt, nodeId, mask),
+    ...(locks.length > 0 && { locks: locks.map(lock => mask(lock)) }),
+    ...(artifactGC && { artifactGC }),
     suspend:
       suspend && maskSuspend({ ...suspend, ...(next && { next }) }, mask),
   };

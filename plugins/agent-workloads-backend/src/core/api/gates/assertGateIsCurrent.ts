@@ -13,6 +13,7 @@ import { limitToConnection } from '../artifacts/limitToConnection';
 import { getRunFiles, type ReadContext } from '../artifacts/readArtifacts';
 import type { LiveWorkload } from '../workloads/LiveWorkloads';
 import { getViewerPermissions, type Viewer } from './viewer';
+import { createTemplateLookup } from '../../kube/templates';
 
 interface ConnectedDecision {
   workload: LiveWorkload;
@@ -41,6 +42,7 @@ export async function assertGateIsCurrent(
       spec: applySpecDefaults(workload.spec),
       settings: context.settings,
       connection,
+      lookup: createTemplateLookup(workload.store, workload.resource.namespace),
       run:
         workflow &&
         readRun(workflow, workload.workload, undefined, {
@@ -50,6 +52,7 @@ export async function assertGateIsCurrent(
         }),
     },
     { id: gate.nodeId },
+    gate,
   );
   const today = getViewerPermissions({ ...gate, terms }, viewer, now);
   if (!today.mayDecide) throw new NotAllowedError(today.reason);

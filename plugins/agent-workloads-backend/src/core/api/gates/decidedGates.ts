@@ -94,7 +94,7 @@ export async function listDecidedGates(
           gate.byPolicy &&
           gate.outcome === 'Approved' && { nothingProposed: true }),
         attempt: input.gate.attempt,
-        outcome,
+        outcome: gate.isBypassed ? gate.outcome : outcome,
         ...(gate.isBypassed && { isBypassed: true }),
         by: gate.by,
         at: gate.at,

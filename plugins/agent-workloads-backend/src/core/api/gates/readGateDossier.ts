@@ -26,6 +26,7 @@ import { mayContinueActions } from './continueActions';
 import { listObjections } from './listObjections';
 import { type AttemptSnapshot } from '../workloads/AttemptReader';
 import { type RunFiles } from '../../storage/runFiles/RunFiles';
+import { listNewerRuns } from './listNewerRuns';
 
 /** What an approver sees of a gate. Throws unless the caller may read the run's artifacts. */
 export async function readGateDossier(
@@ -67,11 +68,19 @@ export async function buildGateDossier(
     dossier,
   );
   const shown = await readGateContext(context, snapshot, dossier.gate, options);
+  const newerRuns =
+    shown && gate.state === 'Waiting'
+      ? await listNewerRuns(context, {
+          snapshot,
+          gate: found.gate,
+          values: shown,
+        })
+      : [];
   return {
     gate,
     ...toDossierContent(dossier, objected, { isEnded }, request),
     ...(shown && {
-      context: shown,
+      context: { ...shown, ...(newerRuns.length > 0 && { newerRuns }) },
       questions: shown.suspend?.questions ?? [],
     }),
     ...(mayContinue && { mayContinue }),

@@ -60,6 +60,10 @@ import {
   type RunKind,
 } from '../../domain/run/runKind';
 import { POD_NAME_FORMAT_ANNOTATION } from '../../domain/run/stepLog';
+import {
+  type ArtifactGC,
+  readArtifactGC,
+} from '../../domain/argo/readArtifactGC';
 
 /** The location of a run's files. Computed by the backend, never read from the run. */
 export interface RunFolder {
@@ -94,6 +98,8 @@ export interface AttemptSnapshot {
   hasPipelineChanged?(): boolean;
   /** Set while Argo has the Workflow. The result has the run's values. */
   previewNextSteps?(request: PreviewRequest): NextSteps;
+  /** Set while Argo has the Workflow. What waiting at a gate means for other runs, and for its files. */
+  describeWait?(nodeId: string): { locks: string[]; artifactGC?: ArtifactGC };
   /** Lazy, because few callers need the gates and verifying their seals is expensive. */
   gates(): GateSnapshot[];
   /** The workload's last stop with a valid seal. It can belong to another attempt. */
@@ -275,7 +281,12 @@ function buildLiveAttempt(
             connection,
           ),
       }),
-    previewNextSteps: gate => previewNextSteps(workflow, run.nodes, gate),
+    previewNextSteps: gate =>
+      previewNextSteps(workflow, run.nodes, { ...gate, connection }),
+    describeWait: nodeId => ({
+      locks: run.locks.holding,
+      artifactGC: readArtifactGC(workflow, run.nodes, nodeId),
+    }),
     gates: () => live.gates(),
     stopRequest: () => live.stopRequest,
   };

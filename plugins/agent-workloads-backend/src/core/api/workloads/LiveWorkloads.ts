@@ -7,7 +7,7 @@ import {
   type AgentWorkloadSpec,
   type RunChanges,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { readAuthors } from '../../domain/gate/authors';
+import { listAttemptAuthors } from '../../domain/gate/authors';
 import type { Workflow } from '../../domain/argo/types';
 import { readArgoTitle } from '../../domain/argo/argoTitle';
 import {
@@ -281,7 +281,7 @@ export class LiveWorkloads {
           ? start?.target?.entityRef
           : getTargetRef(findWorkloadTemplate(store, workload), spec),
       batch: metadata.labels?.[LABELS.batch],
-      authors: readAuthors(metadata),
+      authors: listAttemptAuthors(stored),
       schedule: metadata.labels?.[LABELS.schedule],
       nextAttempt: requests.find(item => item.attempt > attempt)?.attempt,
       archived: false,

@@ -2,8 +2,9 @@ import { isUserEntity } from '@backstage/catalog-model';
 import { ServiceUnavailableError } from '@backstage/errors';
 import {
   type Creator,
-  isCreator,
   listCreatorValues,
+  isNamedByLabels,
+  readRetrierLabels,
 } from '../../domain/run/creatorLabels';
 import { type CatalogAccess, readEntity } from '../targets/readEntity';
 import type { LiveWorkload } from './LiveWorkloads';
@@ -26,13 +27,20 @@ export async function lookUpCreator(
   };
 }
 
-/** True if the creator labels of an external run name this user. */
+/** True if Argo's labels say that this user started an external run, or its current attempt. */
 export async function hasCreatedRun(
   services: CatalogAccess,
-  { kind, workflow }: LiveWorkload,
+  { kind, workflow, status }: LiveWorkload,
   user: string,
 ): Promise<boolean> {
-  if (kind.isLaunched || !workflow || listCreatorValues(workflow).length === 0)
-    return false;
-  return isCreator(workflow, await lookUpCreator(services, user));
+  if (kind.isLaunched || !workflow) return false;
+  const labels = [
+    ...listCreatorValues(workflow),
+    // An outdated CRD drops the field.
+    ...(status.retriedBy?.labels ?? readRetrierLabels(workflow)),
+  ];
+  return (
+    labels.length > 0 &&
+    isNamedByLabels(labels, await lookUpCreator(services, user))
+  );
 }

@@ -34,6 +34,7 @@ export interface ArgoArtifact {
   path?: string;
   from?: string;
   archive?: { none?: object; [other: string]: unknown };
+  artifactGC?: { strategy?: string };
   s3?: { key?: string; bucket?: string; endpoint?: string };
   [other: string]: unknown;
 }
@@ -53,7 +54,7 @@ export interface ArgoNode {
   phase: ArgoNodePhase;
   templateName?: string;
   /** Set instead of `templateName` if the step's template is in another WorkflowTemplate. */
-  templateRef?: { name?: string; template?: string };
+  templateRef?: { name?: string; template?: string; clusterScope?: boolean };
   templateScope?: string;
   boundaryID?: string;
   message?: string;
@@ -125,6 +126,7 @@ export interface ArgoWorkflowSpec {
   shutdown?: 'Stop' | 'Terminate';
   suspend?: boolean;
   activeDeadlineSeconds?: number;
+  artifactGC?: { strategy?: string };
   ttlStrategy?: { secondsAfterCompletion?: number };
   [other: string]: unknown;
 }

@@ -2,6 +2,7 @@ import {
   ANNOTATIONS,
   type GateTerms,
   type ObjectMeta,
+  type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 // The authors of a workload wrote what it runs, such as the command of a batch. The self-approval rule treats them like
@@ -12,6 +13,16 @@ export function readAuthors({
   annotations,
 }: Pick<ObjectMeta, 'annotations'>): string[] {
   return annotations?.[ANNOTATIONS.authors]?.split(',') ?? [];
+}
+
+/** Adds whoever began the current attempt with a retry in Argo. */
+export function listAttemptAuthors(
+  workload: Pick<AgentWorkload, 'metadata' | 'status'> | undefined,
+): string[] {
+  return [
+    ...readAuthors(workload?.metadata ?? {}),
+    ...(workload?.status?.retriedBy?.users ?? []),
+  ];
 }
 
 export function isExcludedAuthor(

@@ -1,6 +1,8 @@
 import type {
   WorkloadGate,
   GateDecision,
+  GateState,
+  GateTerms,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { NodeResolution, RecordedResolution } from './resolution';
 import type { ArgoNode } from '../argo/types';
@@ -28,10 +30,20 @@ export type ObservedGate =
   | MissingGate
   | ForgedGate;
 
+/** How a gate ended before its run was retried in Argo, or how the retry bypassed it. */
+export interface InheritedOutcome {
+  state: GateState;
+  reason: string;
+  at?: string;
+  /** Undefined if the archive no longer has them. */
+  terms?: GateTerms;
+}
+
 interface AnyGate {
   nodeId: string;
   /** How the controller ended the node, from its sealed message. Argo Server sets that before it ends the node. */
   nodeResolution: NodeResolution | undefined;
+  inherited?: InheritedOutcome;
   /** Messages about invalid seals. */
   tampered: string[];
 }

@@ -29,14 +29,14 @@ export function withArchivedGates(
   ];
 }
 
-/** Leaves out the gates that must wait for room in the status, and those that an earlier attempt or workload decided. */
+/** Leaves out the gates that must wait for room in the status, and those that a deleted workload decided. */
 export function selectTrackedGates(
   gates: readonly ObservedGate[],
-  getTerms: (node: { id: string }) => GateTerms,
+  getTerms: (node: { id: string }, open?: WorkloadGate) => GateTerms,
 ): ObservedGate[] {
   const open = gates.flatMap(gate =>
     gate.state !== 'opening' && gate.record.state === 'Waiting'
-      ? getTerms({ id: gate.record.nodeId })
+      ? getTerms({ id: gate.record.nodeId }, gate.record)
       : [],
   );
   const admitted: ObservedGate[] = [];
@@ -51,7 +51,11 @@ export function selectTrackedGates(
     if (isNodeRunning(gate)) return admitted.includes(gate);
     // A pending node waits for a lock.
     if (gate.node.phase === 'Pending') return false;
-    return gate.nodeResolution || !parseNodeMessage(gate.node.message);
+    return (
+      gate.nodeResolution ??
+      gate.inherited ??
+      !parseNodeMessage(gate.node.message)
+    );
   });
 }
 

@@ -3,7 +3,7 @@ import type { GateStatistics } from '@agent-workloads/backstage-plugin-agent-wor
 export interface EndedGate {
   openedAt: string;
   at: string;
-  outcome: 'Approved' | 'Answered' | 'Rejected' | 'TimedOut';
+  outcome: 'Approved' | 'Answered' | 'Rejected' | 'TimedOut' | 'Bypassed';
   byPolicy: boolean;
 }
 
@@ -16,7 +16,7 @@ export function computeGateStatistics(
   const count = (outcome: EndedGate['outcome']) =>
     manual.filter(gate => gate.outcome === outcome).length;
   const seconds = manual
-    .filter(({ outcome }) => outcome !== 'TimedOut')
+    .filter(({ outcome }) => outcome !== 'TimedOut' && outcome !== 'Bypassed')
     .map(({ openedAt, at }) => (Date.parse(at) - Date.parse(openedAt)) / 1000)
     .sort((a, b) => a - b);
   const percentile = (fraction: number) =>
@@ -31,6 +31,7 @@ export function computeGateStatistics(
     ...(count('Answered') > 0 && { answered: count('Answered') }),
     rejected: count('Rejected'),
     expired: count('TimedOut'),
+    ...(count('Bypassed') > 0 && { bypassed: count('Bypassed') }),
     ...(seconds.length > 0 && {
       medianSeconds: Math.round(percentile(0.5) ?? 0),
       p95Seconds: Math.round(percentile(0.95) ?? 0),

@@ -46,17 +46,15 @@ it('names the steps around a gate in a loop, and a template that was chosen at r
     ],
     unreadArtifacts: [],
   };
-  const { templates, steps, ...rest } = readGateSite(
-    workflow,
-    nodes,
-    'gate',
+  const { templates, steps, ...rest } = readGateSite(workflow, nodes, 'gate', {
     trace,
-  );
+    lookup: () => undefined,
+  });
   expect(templates).toContain('release');
   expect(new Set(steps)).toEqual(
     new Set(['approve', 'wait', 'each', 'stage', 'main']),
   );
-  expect(rest).toEqual({
+  expect(rest).toMatchObject({
     questions: [],
     hasTemplate: false,
     isComplete: true,

@@ -3,11 +3,19 @@ import type {
   ArgoParameter,
   ArgoTask,
   Workflow,
+  ArgoWorkflowSpec,
 } from '../argo/types';
 import { getEffectiveSpec } from '../argo/effectiveSpec';
 import { listStepsBefore, type RunTrace } from './runTrace';
-import { locateNode } from '../argo/nodes/locateNode';
+import { locateNode, isInExitHandler } from '../argo/nodes/locateNode';
 import { listSuppliedOutputs } from '../pipeline/connected/isGateStep';
+import { listCalls } from '../argo/templates/calls';
+import { type TemplateLookup } from '../argo/templates/resolveTemplate';
+import { type Connection } from '../pipeline/connected/Connection';
+import {
+  listReleasedSteps,
+  type ReleasedSteps,
+} from './suspend/listReleasedSteps';
 
 /** The names by which an approval rule can select a gate. */
 export interface GateSite {
@@ -23,6 +31,9 @@ export interface GateSite {
   isComplete: boolean;
   /** True if the run's entrypoint is a group that other steps normally call, so it lacks their names. */
   startsInside: boolean;
+  /** The other WorkflowTemplates that the run enters at such a group, or that can't be read. */
+  enteredInside: Array<{ name: string; steps?: string[] }>;
+  listReleased(): ReleasedSteps;
   /** The outputs and answers of the steps before the gate, which later steps may use instead of an input. */
   earlierOutputs: ArgoParameter[];
 }
@@ -31,8 +42,9 @@ export function readGateSite(
   workflow: Workflow,
   nodes: Readonly<Record<string, ArgoNode>>,
   nodeId: string,
-  trace: RunTrace,
+  context: { trace: RunTrace; lookup: TemplateLookup; connection?: Connection },
 ): GateSite {
+  const { trace, lookup, connection } = context;
   const gate = nodes[nodeId];
   const { template, calls } = gate ? locateNode(workflow, nodes, gate) : {};
   // Unlike the tasks, the nodes name a template that was chosen at run time.
@@ -53,22 +65,60 @@ export function readGateSite(
     ),
     hasTemplate: own !== undefined,
     isComplete: calls !== undefined,
-    startsInside: startsInside(workflow),
+    startsInside: startsInside(workflow, [...path].at(-1)),
+    enteredInside: listEnteredInside(own, [...path].reverse(), lookup),
+    listReleased: () =>
+      gate
+        ? listReleasedSteps(workflow, nodes, gate, { connection })
+        : { steps: [], isComplete: false },
     earlierOutputs: listStepsBefore(trace, nodeId).flatMap(
       ({ outputs }) => outputs?.items ?? [],
     ),
   };
 }
 
-function startsInside(workflow: Workflow): boolean {
-  const { entrypoint } = workflow.spec;
+/** A Workflow can replace the entrypoint and the exit handler of its template. */
+function startsInside(workflow: Workflow, root: ArgoNode | undefined): boolean {
+  const { entrypoint, onExit, workflowTemplateRef } = workflow.spec;
+  const isHandler = root && isInExitHandler(root) && workflowTemplateRef;
+  const name = isHandler ? onExit : entrypoint;
   return (
-    Boolean(entrypoint) &&
-    (getEffectiveSpec(workflow).templates ?? [])
-      .filter(({ name }) => name !== entrypoint)
-      .flatMap(({ dag, steps }) => dag?.tasks ?? steps?.flat() ?? [])
-      .some(({ template }) => template === entrypoint)
+    name !== undefined && isInnerTemplate(getEffectiveSpec(workflow), name)
   );
+}
+
+function isInnerTemplate(
+  { templates = [] }: ArgoWorkflowSpec,
+  name: string | undefined,
+): boolean {
+  return templates
+    .filter(template => template.name !== name)
+    .flatMap(listCalls)
+    .some(({ task }) => (task.templateRef?.template ?? task.template) === name);
+}
+
+/** `path` is outermost first. Only the first reference to a WorkflowTemplate enters it. */
+function listEnteredInside(
+  own: string | undefined,
+  path: readonly ArgoNode[],
+  lookup: TemplateLookup,
+): GateSite['enteredInside'] {
+  const entered = new Set([own]);
+  return path.flatMap(({ templateRef }) => {
+    const { name, template, clusterScope } = templateRef ?? {};
+    if (name === undefined || entered.has(name)) return [];
+    entered.add(name);
+    const spec = lookup(name, clusterScope === true)?.spec;
+    if (!spec) return { name };
+    if (template === spec.entrypoint || !isInnerTemplate(spec, template))
+      return [];
+    const tasks = (spec.templates ?? []).flatMap(listCalls);
+    const { steps } = listCallNames(
+      name,
+      tasks.map(({ task }) => task),
+    );
+    return { name, steps };
+  });
 }
 
 export function listCallNames(

@@ -16,6 +16,8 @@ import type { RunTrace } from './runTrace';
 import type { RunParameter } from './runParameters';
 import type { RunOutputs } from './readRunOutputs';
 import type { RunKind } from './runKind';
+import { type TemplateLookup } from '../argo/templates/resolveTemplate';
+import { type Locks } from '../argo/readLocks';
 
 /** What a Workflow says about itself as a whole. */
 export interface RunState {
@@ -36,6 +38,7 @@ export interface RunState {
   message?: string;
   startedAt?: string;
   finishedAt?: string;
+  locks: Locks;
   /** When Argo fails the run because of `activeDeadlineSeconds`. */
   deadline?: string;
 }
@@ -55,7 +58,7 @@ export interface Run extends RunState {
   gates: ArgoNode[];
   /** All suspend nodes, by ID. */
   suspends: ReadonlyMap<string, SuspendDetails>;
-  readGateSite(nodeId: string): GateSite;
+  readGateSite(nodeId: string, lookup: TemplateLookup): GateSite;
   listTimedWaits(): ArgoNode[];
   inheritedRetries?: InheritedRetries;
   /** Names of the files that the steps read, see `listMountedFiles`. */

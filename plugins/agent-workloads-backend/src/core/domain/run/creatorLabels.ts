@@ -37,16 +37,26 @@ export function listCreatorValues({ metadata }: Workflow): string[] {
   );
 }
 
+/** Since 3.7.7, Argo Server names whoever acted on a Workflow last. Empty unless that was a retry. */
+export function readRetrierLabels({ metadata }: Workflow): string[] {
+  const { labels = {} } = metadata;
+  if (labels['workflows.argoproj.io/action'] !== 'Retry') return [];
+  return Object.values(CREATOR_LABELS).flatMap(
+    label => labels[label.replace('/creator', '/actor')] || [],
+  );
+}
+
 /** The encoding loses characters, so this encodes the user instead of decoding the labels. */
-export function isCreator(workflow: Workflow, user: Creator): boolean {
+export function isNamedByLabels(
+  values: readonly string[],
+  user: Creator,
+): boolean {
   // Many identity providers use the email address as the subject or username.
   const spellings = [
     ...Object.values(buildCreatorLabels(user)),
     encode(user.email ?? ''),
   ].map(value => value.toLowerCase());
-  return listCreatorValues(workflow).some(value =>
-    spellings.includes(value.toLowerCase()),
-  );
+  return values.some(value => spellings.includes(value.toLowerCase()));
 }
 
 /** Gives the same label value as Argo Server, which keeps the end of a long claim. */

@@ -32,6 +32,7 @@ import { isFromOlderRelease, type RunKind } from './runKind';
 import type { Run, RunState } from './Run';
 import { readRunSteps } from './readRunSteps';
 import { toDictionary } from '../toDictionary';
+import { readLocks } from '../argo/readLocks';
 
 /**
  * Reads a Workflow. Uses `template` until Argo has stored the pipeline's spec in the run. `prefix` is where this run's
@@ -103,7 +104,12 @@ export function readWorkflow(
     ...('problem' in reading && { nodesProblem: reading.problem }),
     gates,
     suspends,
-    readGateSite: nodeId => readGateSite(workflow, nodes, nodeId, trace),
+    readGateSite: (nodeId, lookup) =>
+      readGateSite(workflow, nodes, nodeId, {
+        trace,
+        lookup,
+        connection: context.connection,
+      }),
     listTimedWaits: () => listTimedWaits(workflow, nodes),
     inheritedRetries:
       kind.enforcesLimits && !wasAccepted
@@ -166,6 +172,7 @@ function readRunState(workflow: Workflow): RunState {
     message: status?.message,
     startedAt: status?.startedAt ?? undefined,
     finishedAt: status?.finishedAt ?? undefined,
+    locks: readLocks(workflow),
     deadline: getRunDeadline(workflow),
   };
 }

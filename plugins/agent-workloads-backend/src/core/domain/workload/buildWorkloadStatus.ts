@@ -73,6 +73,7 @@ export function buildWorkloadStatus(
     ...base,
     runRequests,
     stopRequest: observed.newStopRequest ?? base.stopRequest,
+    retriedBy: observed.retriedBy ?? base.retriedBy,
     ...(observed.run && observed.stage !== 'lost'
       ? buildRunFields(observed, observed.run)
       : buildLostRunFields(observed, base)),

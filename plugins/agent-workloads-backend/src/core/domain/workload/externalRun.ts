@@ -10,6 +10,7 @@ import { getEffectiveSpec } from '../argo/effectiveSpec';
 import { readNodes } from '../argo/nodes/nodes';
 import { describeSuspendNodes } from '../run/suspend/describeSuspendNodes';
 import { RUN_KINDS } from '../run/runKind';
+import { listTemplateTasks } from '../argo/templates/calls';
 
 // An external run is a Workflow that started outside Backstage. Its workload only records it.
 
@@ -41,7 +42,10 @@ function toStem(workflowName: string): string {
   return workflowName.replaceAll('.', '-').slice(0, MAX_STEM_LENGTH);
 }
 
-/** True if the Workflow waits for people. If its nodes are unreadable, it may, and its workload says so. */
+/**
+ * True if the Workflow waits for people, or a retry may undo their decision. If its nodes are unreadable, it may wait,
+ * and its workload says so.
+ */
 export function needsWorkload(
   workflow: Workflow,
   connection: Connection,
@@ -50,8 +54,9 @@ export function needsWorkload(
   if (status?.finishedAt || metadata.deletionTimestamp) return false;
   const gates = listGateNodes(workflow, connection);
   return (
-    gates?.some(({ phase }) => phase === 'Running') ??
-    hasSuspendTemplate(workflow)
+    gates?.some(
+      node => node.phase === 'Running' || isFromBeforeRetry(node, status ?? {}),
+    ) ?? hasSuspendTemplate(workflow)
   );
 }
 
@@ -61,8 +66,11 @@ export function isWorthCaching(
   connection: Connection,
   workload: AgentWorkload | undefined,
 ): boolean {
-  if (workflow.status?.finishedAt)
-    return workload !== undefined && !isFinalPhase(workload.status?.phase);
+  if (workflow.status?.finishedAt) {
+    if (!workload) return hasGateFromBeforeRetry(workflow, connection);
+    const { status = {} } = workload;
+    return !isFinalPhase(status.phase) || wasRetried(workflow, status);
+  }
   if (workload) return true;
   // At startup, the workloads may not be listed yet. So a gate that has ended counts too.
   const gates = listGateNodes(workflow, connection);
@@ -79,6 +87,25 @@ export function wasRetried(
   const nodes = 'nodes' in reading ? reading.nodes : {};
   return gates.some(({ nodeId, openedAt }) =>
     isLater(nodes[nodeId]?.startedAt, openedAt),
+  );
+}
+
+/** True for a node that had ended when its run was retried. A retry resets the start of the run. */
+export function isFromBeforeRetry(
+  node: ArgoNode,
+  run: { startedAt?: string },
+): boolean {
+  return node.phase !== 'Running' && isLater(run.startedAt, node.startedAt);
+}
+
+export function hasGateFromBeforeRetry(
+  workflow: Workflow,
+  connection: Connection,
+): boolean {
+  // Spares the thousands of finished runs without a gate from being unpacked.
+  if (!hasSuspendTemplate(workflow)) return false;
+  return (listGateNodes(workflow, connection) ?? []).some(node =>
+    isFromBeforeRetry(node, workflow.status ?? {}),
   );
 }
 
@@ -114,5 +141,10 @@ function hasSuspendTemplate(workflow: Workflow): boolean {
   return [
     ...(getEffectiveSpec(workflow).templates ?? []),
     ...Object.values(workflow.status?.storedTemplates ?? {}),
-  ].some(({ suspend }) => suspend);
+  ]
+    .flatMap(template => [
+      template,
+      ...listTemplateTasks(template).map(({ task }) => Object(task.inline)),
+    ])
+    .some(({ suspend }) => suspend);
 }

@@ -50,7 +50,7 @@ export function findFailureReason(
   if (refused)
     return problem(
       refused.state === 'Rejected' ? 'GateRejected' : 'GateTimedOut',
-      describeGateEnd(refused),
+      describeRefusal(observed, refused),
     );
   if (observed.isRequestLost)
     return problem('RequestLost', REQUEST_LOST_MESSAGE);
@@ -100,11 +100,27 @@ export function findFailureReason(
   return problem('RunFailed', describeRunFailure(observed));
 }
 
+function describeRefusal(
+  { gates }: ObservedWorkload,
+  record: WorkloadGate,
+): string {
+  const end = describeGateEnd(record);
+  return gates.some(gate => gate.nodeId === record.nodeId && gate.inherited)
+    ? `${end.replace(/\.$/, '')}. A ${describePlainRetry(record.nodeId)}`
+    : end;
+}
+
+function describePlainRetry(nodeId: string): string {
+  return `plain retry doesn't open it again. Run argo retry with --restart-successful --node-field-selector id=${nodeId}`;
+}
+
 function describeRunFailure({ run, kind, attempt }: ObservedWorkload): string {
   if (!run) return 'The run failed';
   const step = run.graph.find(({ id }) => id === run.endedBy[0]);
   if (!kind.isLaunched && attempt > 1 && step?.suspend?.isGate)
-    return `The gate ${step.displayName} has failed, and a plain retry doesn't open it again. Run argo retry with --restart-successful --node-field-selector id=${step.id}`;
+    return `The gate ${step.displayName} has failed, and a ${describePlainRetry(
+      step.id,
+    )}`;
   return (
     describeEndingSteps(run) ??
     run.message ??

@@ -1,5 +1,6 @@
 import type {
   AgentWorkload,
+  AgentWorkloadStatus,
   GateTerms,
   ModelUsage,
   RunRequest,
@@ -65,6 +66,8 @@ export interface ObservedWorkload {
   connection?: Connection;
   /** Why an external run can't be followed any more. */
   lostReason?: string;
+  /** Who began this attempt of an external run with a retry in Argo. */
+  retriedBy?: AgentWorkloadStatus['retriedBy'];
   /** Who is removing the environment. */
   removedBy?: string;
   lookup: TemplateLookup;

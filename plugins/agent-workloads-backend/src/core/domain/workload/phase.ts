@@ -31,7 +31,8 @@ export function computePhase(observed: ObservedWorkload): Phase {
   const isRolledBack =
     observed.kind.allowsRollback &&
     observed.gates.some(
-      ({ nodeResolution }) => nodeResolution?.state === 'Rejected',
+      ({ nodeResolution, inherited }) =>
+        (nodeResolution ?? inherited)?.state === 'Rejected',
     );
   if (run?.phase === 'Succeeded' && !wasCutShort(run) && !isRolledBack)
     return 'Completed';

@@ -16,6 +16,9 @@ export const GATE_REJECTION_REASONS: readonly string[] = [
   'GateTimedOut',
 ];
 
+/** Reason of the condition `ResultDiffers` if the run went against a decision. */
+export const DECISION_UNDONE = 'DecisionUndone';
+
 /** The label that the UI shows instead of the state if a condition has this reason in this phase. The first match wins. */
 const STANDINGS: ReadonlyArray<[Phase, reason: string, Standing]> = [
   ['Pending', 'Stopped', 'Stopped'],
@@ -23,6 +26,7 @@ const STANDINGS: ReadonlyArray<[Phase, reason: string, Standing]> = [
   ['Running', STEP_BLOCKED, 'Blocked'],
   ['Running', STEP_RETRIED, 'Retrying'],
   ['Completed', 'ResultDiffers', 'Differs'],
+  ['Completed', DECISION_UNDONE, 'Differs'],
   ['Completed', ACTIONS_FAILED, 'Differs'],
   ['Completed', NOTHING_FOUND, 'NothingFound'],
   ['Failed', 'GateTimedOut', 'Expired'],

@@ -31,6 +31,7 @@ import {
   isOpenGate,
   type ObservedGate,
   listGatesWithChangedSteps,
+  findRejection,
 } from '../gate/gateStates';
 import { assertNever } from '../assertNever';
 import type { EvidenceCheck } from '../gate/evidence';
@@ -42,6 +43,8 @@ import {
 } from './gates/invalidProposal';
 import { findQuorumWarning } from '../gate/quorumWarnings';
 import { findApproverWarning } from './gates/terms';
+import { DECISION_UNDONE } from './standing';
+import { describePendingStop } from './describePendingStop';
 
 /** The status message and conditions that one reconcile computes. */
 export interface StatusSummary {
@@ -63,8 +66,10 @@ export function buildStatusSummary(
   const failure = findFailureReason(observed, snapshot);
   const message = buildStatusMessage(observed, snapshot, failure);
   const later = describeLaterFailures(observed, snapshot.gates, failure);
+  const undone = describeUndoneDecision(observed, snapshot.gates);
+  const difference = [undone, later].filter(Boolean).join('. ');
   const addition =
-    later ??
+    difference ||
     (snapshot.phase === 'Completed' &&
       observed.run &&
       describeToleratedSteps(observed.run));
@@ -79,8 +84,14 @@ export function buildStatusSummary(
       snapshot,
     ),
     ...buildResultDiffersCondition(observed.resultProblems),
-    ...(later
-      ? [conditionBuilder('ResultDiffers')('True', 'StepFailed', later)]
+    ...(difference
+      ? [
+          conditionBuilder('ResultDiffers')(
+            'True',
+            undone ? DECISION_UNDONE : 'StepFailed',
+            difference,
+          ),
+        ]
       : []),
   ];
   const mask = createStatusMask(observed.run);
@@ -93,6 +104,22 @@ export function buildStatusSummary(
       message: mask(condition.message),
     })),
   };
+}
+
+/** Names a gate at which the run went against what people had decided, so that it doesn't read as plainly completed. */
+function describeUndoneDecision(
+  { gates }: ObservedWorkload,
+  records: readonly WorkloadGate[],
+): string | undefined {
+  const undone = records.find(
+    ({ state, nodeId }) =>
+      state === 'Bypassed' &&
+      gates.some(
+        gate =>
+          gate.nodeId === nodeId && (gate.inherited ?? findRejection(gate)),
+      ),
+  );
+  return undone && describeGateEnd(undone);
 }
 
 /** Builds conditions of one type. */
@@ -268,7 +295,8 @@ function buildStatusMessage(
       ? buildNameTakenProblem(observed).message
       : 'Creating the Workflow';
   if (observed.run.nodesProblem) return observed.run.nodesProblem;
-  const blocker = findGateOpenBlocker(observed);
+  const blocker =
+    describePendingStop(observed) ?? findGateOpenBlocker(observed);
   if (blocker !== undefined) return blocker;
   const messages = observed.gates.flatMap(gate => {
     const record = gates.find(({ nodeId }) => nodeId === gate.nodeId);

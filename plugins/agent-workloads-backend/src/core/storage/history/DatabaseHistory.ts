@@ -156,11 +156,13 @@ export class DatabaseHistory {
     namespace,
     name,
     uid,
+    exceptUid = '',
   }: {
     cluster: string;
     namespace: string;
     name: string;
     uid?: string;
+    exceptUid?: string;
   }): Promise<AttemptRecord | undefined> {
     const workload = {
       cluster,
@@ -171,6 +173,7 @@ export class DatabaseHistory {
     if (!Object.values(workload).every(isStorable)) return undefined;
     const row = await this.#db<AttemptRow>(TABLE)
       .where({ ...workload, newest: true })
+      .whereNot('workload_uid', exceptUid)
       .orderBy('created_at', 'desc')
       .first();
     return row && parseAttemptRow(row);

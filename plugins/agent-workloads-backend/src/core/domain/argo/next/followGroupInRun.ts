@@ -18,12 +18,14 @@ export interface GroupState {
   variables: Variables;
   /** Lists only the tasks that wait for this one. */
   after?: string;
+  /** How a listed task can end once it starts, instead of `later`. No phase means that it waits. */
+  getEnding?(task: ArgoTask, variables: Variables): Phases;
 }
 
 export interface RunOutcome {
   /** The tasks that may still start, with the conditions that are open. */
   tasks: Array<{ task: ArgoTask; when?: string; isReached: Truth }>;
-  /** How the whole group can end. */
+  /** How the whole group can end. Empty if it waits. */
   phases: Phases;
   /** Also has the status of each task. */
   variables: Variables;
@@ -61,11 +63,17 @@ class RunWalk {
     );
   }
 
+  /** True if the task certainly doesn't end, so that nothing after it starts. */
+  waits(name: string): boolean {
+    return this.phases.get(name)?.length === 0;
+  }
+
   #resume(task: ArgoTask): Phases | undefined {
     const { started, later } = this.#state;
     const items = started.get(task.name);
     if (!items || !isLoop(task)) return items?.flat();
     // More items can be queued.
+    if (items.some(phases => phases.length === 0)) return [];
     return items.some(isFailure)
       ? items.flat().filter(phase => FAILURES.includes(phase))
       : [...items.flat(), ...later];
@@ -79,14 +87,19 @@ class RunWalk {
       when,
       when.includes('Running') ? this.#state.variables : this.variables,
     );
-    if (isListed && holds !== false)
+    const mayStart = holds !== false;
+    if (isListed && mayStart)
       this.tasks.push({ task, isReached, when: holds ? undefined : text });
+    const { later, getEnding } = this.#state;
+    const ending = isListed && mayStart && getEnding?.(task, this.variables);
     return [
       ...(isReached ? [] : ['Omitted']),
       ...(holds ? [] : ['Skipped']),
-      ...(holds === false ? [] : this.#state.later),
-      // An empty loop is skipped, and one whose items are all skipped succeeds.
-      ...(isLoop(task) ? ['Skipped', 'Succeeded'] : []),
+      ...(ending || [
+        ...(mayStart ? later : []),
+        // An empty loop is skipped, and one whose items are all skipped succeeds.
+        ...(isLoop(task) ? ['Skipped', 'Succeeded'] : []),
+      ]),
     ];
   }
 }
@@ -97,14 +110,14 @@ export function followGroupInRun(
   state: GroupState,
 ): RunOutcome {
   const walk = new RunWalk(state);
-  const failure = group.dag
+  const ending = group.dag
     ? followDag(group.dag, walk, state.after)
     : followSteps(group.steps ?? [], walk, state.after);
   const { tasks, variables } = walk;
-  return { tasks, variables, phases: failure ?? state.later };
+  return { tasks, variables, phases: ending ?? state.later };
 }
 
-/** Returns how the group fails, if it certainly does. */
+/** Returns how the group ends, if it certainly fails or waits. */
 function followSteps(
   rows: readonly ArgoTask[][],
   walk: RunWalk,
@@ -113,13 +126,14 @@ function followSteps(
   const current = rows.findIndex(row => row.some(({ name }) => name === after));
   for (const [index, row] of rows.entries()) {
     row.forEach(step => walk.reach(step, true, index > current));
+    if (index >= current && row.some(({ name }) => walk.waits(name))) return [];
     if (index >= current && row.some(step => walk.blocks(step)))
       return ['Failed'];
   }
   return undefined;
 }
 
-/** Returns how the group fails, if it certainly does. A DAG's `failFast` never keeps a task from starting. */
+/** Returns how the group ends, if it certainly fails or waits. A DAG's `failFast` never keeps a task from starting. */
 function followDag(
   { tasks, target }: { tasks: readonly ArgoTask[]; target?: string },
   walk: RunWalk,
@@ -144,6 +158,10 @@ function followDag(
     const before = listBefore(name);
     before.forEach(visit);
     if (!after || before.some(each => following.has(each))) following.add(name);
+    if (before.some(each => walk.waits(each))) {
+      walk.phases.set(name, []);
+      return;
+    }
     const isReached =
       before.length === 0 ||
       evaluateDepends(task.depends || before.join('&&'), (other, result) =>
@@ -158,6 +176,7 @@ function followDag(
   };
   names.forEach(visit);
 
+  if ([...names].some(name => walk.waits(name))) return [];
   const mustFail =
     !isOpen &&
     targets.some(name => failing.has(name) && !byName.get(name)?.continueOn);

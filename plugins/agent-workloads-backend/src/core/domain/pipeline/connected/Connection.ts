@@ -33,8 +33,11 @@ export interface ApprovalRule {
   match: {
     template?: string[];
     step?: string[];
-    parameters: Record<string, string[]>;
+    parameters: Record<string, ValueCondition>;
   };
   approvers: string[];
   requiredApprovals: number;
 }
+
+/** The patterns that a value must match, or those that exempt it. */
+export type ValueCondition = string[] | { except: string[] };

@@ -1,14 +1,18 @@
 import { truncate } from '../../text';
 import type { ApprovalRule } from '../../pipeline/connected/Connection';
 import type { GateSite } from '../../run/GateSite';
-import { matchesPattern } from '../../matchesPattern';
 import type { GateTerms } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findMatchingPattern } from './findMatchingPattern';
+import {
+  inDoubt,
+  type Match,
+  matchParameter,
+  type ParameterSite,
+} from './matchParameter';
+import { type ReleasedSteps } from '../../run/suspend/listReleasedSteps';
 
 /** Limit of the CRD's schema. */
 const MAX_REASON_LENGTH = 200;
-
-type Values = ReadonlyArray<{ name: string; value?: string }>;
-type Match = Pick<GateRule, 'reason' | 'uncertain'>;
 
 /**
  * The rules that apply at a gate, which are all that can't be ruled out. `values` are innermost first. They can be
@@ -17,17 +21,16 @@ type Match = Pick<GateRule, 'reason' | 'uncertain'>;
 export function matchApprovalRules(
   rules: readonly ApprovalRule[],
   site: GateSite,
-  values: Values,
+  values: ParameterSite['values'],
 ): GateRule[] {
+  let released: ReleasedSteps | undefined;
+  const listReleased = () => (released ??= site.listReleased());
   return rules.flatMap(({ match: { template, step, parameters }, ...rule }) => {
     const conditions = [
       ...(template ? [matchTemplate(template, site)] : []),
-      ...(step ? [matchStep(step, site)] : []),
-      ...Object.entries(parameters).map(([name, patterns]) =>
-        site.questions.includes(name)
-          ? inDoubt(`this gate asks for ${name}`)
-          : matchParameter(name, patterns, values) ??
-            matchEarlierOutput(name, patterns, site),
+      ...(step ? [matchStep(step, template, site)] : []),
+      ...Object.entries(parameters).map(([name, condition]) =>
+        matchParameter(name, condition, { ...site, values, listReleased }),
       ),
     ];
     const matches = conditions.flatMap(match => match ?? []);
@@ -39,23 +42,6 @@ export function matchApprovalRules(
       ...(matches.some(match => match.uncertain) && { uncertain: true }),
     };
   });
-}
-
-/** Ignores case and surrounding whitespace, which a script may ignore too. */
-export function findMatchingPattern(
-  patterns: readonly string[],
-  candidates: readonly string[],
-): string | undefined {
-  const normalize = (text: string) => text.trim().toLowerCase();
-  return patterns.find(pattern =>
-    candidates.some(text =>
-      matchesPattern(normalize(pattern), normalize(text)),
-    ),
-  );
-}
-
-function inDoubt(reason: string): Match {
-  return { reason, uncertain: true };
 }
 
 function matchTemplate(
@@ -70,44 +56,19 @@ function matchTemplate(
 
 function matchStep(
   patterns: readonly string[],
-  { steps, isComplete, startsInside }: GateSite,
+  templates: readonly string[] | undefined,
+  { steps, isComplete, startsInside, enteredInside }: GateSite,
 ): Match | undefined {
   const found = findMatchingPattern(patterns, steps);
   if (found) return { reason: `the step is ${found}` };
   if (startsInside) return inDoubt('the run starts at an inner group');
-  return isComplete ? undefined : inDoubt("the gate's step is unknown");
-}
-
-function matchParameter(
-  name: string,
-  patterns: readonly string[],
-  values: Values,
-): Match | undefined {
-  const levels = values.filter(each => each.name === name);
-  const matches = levels.map(({ value }) =>
-    value?.trim() ? findMatchingPattern(patterns, [value]) : undefined,
+  const hidesStep = enteredInside.some(entered =>
+    templates
+      ? findMatchingPattern(templates, [entered.name])
+      : !entered.steps || findMatchingPattern(patterns, entered.steps),
   );
-  if (matches[0]) return { reason: `${name} is ${matches[0]}` };
-  const outer = matches.find(Boolean);
-  if (outer)
-    return inDoubt(`${name} is ${outer} in an enclosing step or in the run`);
-  if (levels.some(({ value }) => value === undefined))
-    return inDoubt(`the value of ${name} can't be read`);
-  return levels[0]?.value?.trim()
-    ? undefined
-    : inDoubt(`${name} has no value at this gate`);
-}
-
-function matchEarlierOutput(
-  name: string,
-  patterns: readonly string[],
-  { earlierOutputs }: GateSite,
-): Match | undefined {
-  const values = earlierOutputs
-    .filter(output => output.name === name)
-    .map(({ value = '' }) => String(value));
-  const found = findMatchingPattern(patterns, values);
-  return found ? inDoubt(`an earlier step set ${name} to ${found}`) : undefined;
+  if (hidesStep) return inDoubt('the run calls an inner group of the template');
+  return isComplete ? undefined : inDoubt("the gate's step is unknown");
 }
 
 /** An approval rule of a connected namespace, as it applies at one gate. */

@@ -11,7 +11,8 @@ import type {
   Connection,
 } from '../../pipeline/connected/Connection';
 import { type GateSite, listCallNames } from '../../run/GateSite';
-import { findMatchingPattern } from './matchApprovalRules';
+import { findMatchingPattern } from './findMatchingPattern';
+import { describeCondition } from './matchParameter';
 
 /** What a template says about all its gates together. Only a run shows which value reaches which gate. */
 export interface GateOutline extends Pick<GateSite, 'templates' | 'steps'> {
@@ -26,20 +27,19 @@ export function outlineGates(
   lookup: TemplateLookup,
 ): GateOutline | undefined {
   try {
-    const calls = listCallsWithGate(
-      listTemplateCalls(connection, template, lookup),
-    );
+    const all = listTemplateCalls(connection, template, lookup);
+    const calls = listCallsWithGate(all);
     if (calls.length === 0) return undefined;
     const tasks = calls.map(({ task }) => task);
     const declared = [
       template.spec.arguments,
-      ...calls.map(({ callee }) => callee?.inputs),
+      ...all.map(({ callee }) => callee?.inputs),
     ].flatMap(each => each?.parameters ?? []);
-    const passed = tasks.flatMap(task => task.arguments?.parameters ?? []);
+    const passed = all.flatMap(({ task }) => task.arguments?.parameters ?? []);
     const values: unknown[] = [
       ...[...declared, ...passed].map(each => [each.value, each.default]),
       ...declared.map(each => each.enum),
-      ...tasks.map(task => task.withItems),
+      ...all.map(({ task }) => task.withItems),
     ].flat();
     return {
       ...listCallNames(template.metadata.name, tasks),
@@ -93,8 +93,10 @@ export function describeUnmatchedRule(
     return `None of its gates has a parameter ${missing}, so it applies whatever their values are`;
   const isMatched = selected.some(({ parameters, values }) =>
     conditions.every(
-      ([name, patterns]) =>
-        parameters.includes(name) && findMatchingPattern(patterns, values),
+      ([name, condition]) =>
+        parameters.includes(name) &&
+        // Exceptions are meant for values that no template has yet.
+        (!Array.isArray(condition) || findMatchingPattern(condition, values)),
     ),
   );
   return isMatched
@@ -123,8 +125,8 @@ function describeMatch({
     ...parameters,
   };
   return Object.entries(conditions)
-    .flatMap(([name, patterns]) =>
-      patterns ? `${name} is ${patterns.join(' or ')}` : [],
+    .flatMap(([name, condition]) =>
+      condition ? `${name} is ${describeCondition(condition)}` : [],
     )
     .join(' and ');
 }

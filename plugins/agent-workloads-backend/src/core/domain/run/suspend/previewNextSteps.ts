@@ -22,10 +22,10 @@ import {
 } from './decideNextSteps';
 import {
   type GateSurroundings,
-  getFinalPhase,
   type Level,
   type MayShow,
   readGateSurroundings,
+  listStartedTasks,
 } from './readGateSurroundings';
 import {
   resolveCondition,
@@ -38,6 +38,9 @@ import {
   LOCAL_SCOPE,
   resolveTemplate,
 } from '../../argo/templates/resolveTemplate';
+import { type Connection } from '../../pipeline/connected/Connection';
+import { listReleasedSteps } from './listReleasedSteps';
+import { showReleasedSteps } from './showReleasedSteps';
 
 const SUCCESS: Phases = ['Succeeded'];
 const FAILURE: Phases = ['Failed'];
@@ -48,6 +51,7 @@ export interface PreviewRequest {
   /** What the templates alone say. */
   next: NextSteps;
   mayShow: MayShow;
+  connection?: Connection;
 }
 
 interface Context extends GateSurroundings {
@@ -87,21 +91,14 @@ class Preview {
 
   /** Adds what follows the call in its group, and returns how the group can end. */
   #leave(level: Level, index: number, phases: Phases): Phases {
-    const { task, group, nodeName, siblings, variables } = level;
+    const { task, group, nodeName, variables } = level;
     // A template's `failFast` counts failed groups and pods, but no suspend step.
     if (group.failFast && index > 0 && !phases.includes('Succeeded')) {
       this.isIncomplete = true;
       return FAILURE;
     }
-    const started = new Map([[task.name, [phases]]]);
-    for (const sibling of siblings) {
-      const items = started.get(sibling.task) ?? [];
-      const phase = getFinalPhase(sibling.node);
-      items.push(phase ? [phase] : this.#later);
-      started.set(sibling.task, items);
-    }
     const outcome = this.#addGroup(nodeName, group, {
-      started,
+      started: listStartedTasks(level, phases, this.#later),
       variables,
       after: task.name,
     });
@@ -220,7 +217,7 @@ class Preview {
 export function previewNextSteps(
   workflow: Workflow,
   nodes: Readonly<Record<string, ArgoNode>>,
-  { nodeId, next, mayShow }: PreviewRequest,
+  { nodeId, next, mayShow, connection }: PreviewRequest,
 ): NextSteps {
   const gate = nodes[nodeId];
   if (gate?.phase !== 'Running') return next;
@@ -240,11 +237,19 @@ export function previewNextSteps(
   const rejected = rejectStopsRun ? preview(FAILURE, true) : failed;
   const isTerminated = rejectStopsRun && isInExitHandler(gate);
 
+  const released = listReleasedSteps(workflow, nodes, gate, {
+    connection,
+    mayShow,
+  });
+  const withArguments = showReleasedSteps(released.steps);
+
   let isIncomplete =
     next.isIncomplete ||
+    !released.isComplete ||
     approved.possible.isIncomplete ||
     rejected.possible.isIncomplete;
-  const list = ({ possible, expected }: typeof approved, isExit: boolean) => {
+  const list = (decision: typeof approved, isExit: boolean) => {
+    const { possible, expected } = decision;
     const steps = [...possible.steps].filter(
       ([, { handler }]) => Boolean(handler) === isExit,
     );
@@ -252,7 +257,7 @@ export function previewNextSteps(
     // It goes without saying that the steps before a step must succeed.
     return steps.slice(0, MAX_LISTED_STEPS).map(([key, step]) =>
       withoutUndefined({
-        ...step,
+        ...(decision === approved ? withArguments(key, step) : step),
         depends: (expected.steps.get(key) ?? step).depends,
       }),
     );

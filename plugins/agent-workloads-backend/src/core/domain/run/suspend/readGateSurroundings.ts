@@ -3,6 +3,8 @@ import { getEffectiveSpec } from '../../argo/effectiveSpec';
 import { listScopes } from '../../argo/nodes/listScopes';
 import { type Call, locateNode } from '../../argo/nodes/locateNode';
 import { fillIn, type Variables } from '../../argo/next/resolveCondition';
+import { LOCAL_SCOPE } from '../../argo/templates/resolveTemplate';
+import { type Phases } from '../../argo/next/evaluateConditions';
 
 /** False for a secret. */
 export type MayShow = (name: string, value: string) => boolean;
@@ -11,6 +13,8 @@ export type MayShow = (name: string, value: string) => boolean;
 export interface Level extends Call {
   /** The node of the call, which is the gate or contains it. */
   nodeName: string;
+  /** Argo's `templateScope` for the group's tasks. */
+  scope: string;
   /** The nodes of the group's other tasks and items. */
   siblings: Array<{ task: string; node: ArgoNode }>;
   variables: Variables;
@@ -35,6 +39,8 @@ export function readGateSurroundings(
   nodes: Readonly<Record<string, ArgoNode>>,
   gate: ArgoNode,
   mayShow: MayShow,
+  /** Stands for a secret. By default, it is unknown. */
+  secret?: string,
 ): GateSurroundings {
   const toVariables = (
     byPrefix: Array<[string, Values?]>,
@@ -50,7 +56,8 @@ export function readGateSurroundings(
       const { name = '', value } = known.get(variable) ?? {};
       if (typeof value !== 'string') return outer?.(variable);
       const isPlain = value.length <= MAX_VALUE_LENGTH && !value.includes('{{');
-      return isPlain && mayShow(name, value) ? [value] : undefined;
+      if (!mayShow(name, value)) return secret ? [secret] : undefined;
+      return isPlain ? [value] : undefined;
     };
   };
   const { name, namespace } = workflow.metadata;
@@ -65,6 +72,7 @@ export function readGateSurroundings(
   let inner = gate;
   const levels = locateNode(workflow, nodes, gate).calls?.map((call, index) => {
     const nodeName = inner.name.replace(/\(\d+\)$/, '');
+    const scope = inner.templateScope ?? LOCAL_SCOPE;
     const parent = nodes[inner.boundaryID ?? ''] ?? inner;
     inner = parent;
     const siblings = Object.values(nodes).flatMap(node => {
@@ -89,7 +97,7 @@ export function readGateSurroundings(
       [['inputs.parameters', scopes[index + 1]?.values], ...outputs],
       globals,
     );
-    return { ...call, nodeName, siblings, variables };
+    return { ...call, nodeName, scope, siblings, variables };
   });
   const readHookInputs = ({ arguments: own }: ArgoHook, caller: Variables) => {
     // An exit hook without arguments gets those of the run.
@@ -115,4 +123,20 @@ export function getFinalPhase(node: ArgoNode | undefined): string | undefined {
 
 function toValues(values: Record<string, string | undefined>): Values {
   return Object.entries(values).map(([name, value]) => ({ name, value }));
+}
+
+/** How the tasks of a group that have started can end, for each of their items. `own` is for the call that has the gate. */
+export function listStartedTasks(
+  { task, siblings }: Level,
+  own: Phases,
+  later: Phases,
+): Map<string, Phases[]> {
+  const started = new Map([[task.name, [own]]]);
+  for (const sibling of siblings) {
+    const items = started.get(sibling.task) ?? [];
+    const phase = getFinalPhase(sibling.node);
+    items.push(phase ? [phase] : later);
+    started.set(sibling.task, items);
+  }
+  return started;
 }

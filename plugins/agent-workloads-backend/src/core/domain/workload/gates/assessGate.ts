@@ -17,7 +17,7 @@ import {
   isNodeRunning,
 } from '../../gate/gateStates';
 import { describeInvalidProposal } from './invalidProposal';
-import { computeGateTerms } from './gateTerms';
+import { computeGateTerms, computeConfigDigest } from './gateTerms';
 import { assertNever } from '../../assertNever';
 import { getGateName } from '../../run/getGateName';
 import { truncate } from '../../text';
@@ -95,7 +95,7 @@ function openGateIfReady(
   const { now, run, attempt, seals, spec, kind } = observed;
   const { node, evidence } = gate;
   if (!run || !evidence) return undefined;
-  const terms = computeGateTerms(observed, node);
+  const terms = gate.inherited?.terms ?? computeGateTerms(observed, node);
   const deadline = kind.enforcesLimits
     ? computeGateDeadline(node, spec.timeouts.suspendGate)
     : getArgoDeadline(run, node.id);
@@ -104,7 +104,7 @@ function openGateIfReady(
   if ('problem' in evidence && !isOver) return undefined;
   const { digest, proposalDigest, doneBefore } =
     'digest' in evidence ? evidence : { digest: evidence.fallback };
-  const record = seals.sealGate({
+  const sealed = seals.sealGate({
     // The name of a loop's node contains its item. Policies know a team's retried gate by Argo's own name.
     name: truncate(
       kind.usesConnection ? node.displayName : getGateName(node),
@@ -121,6 +121,11 @@ function openGateIfReady(
     ...(doneBefore && { doneBefore }),
     pipelineDigest: run.pipelineDigest,
   });
+  const connection = kind.usesConnection && observed.connection;
+  const record = {
+    ...sealed,
+    ...(connection && { configDigest: computeConfigDigest(connection) }),
+  };
   const undecided = { ...record, decisions: [], evidence: 'same' as const };
   return { record, outcome: evaluateGate(undecided, undefined, now) };
 }

@@ -14,6 +14,8 @@ import { formatResolution, toShownResolution } from '../../gate/resolution';
 interface TerminalState {
   state: GateState;
   reason: string;
+  /** Set if the node's end isn't the time of the outcome. */
+  at?: string;
 }
 
 /**
@@ -24,7 +26,13 @@ export function findTerminalState(
   observed: ObservedWorkload,
   gate: ObservedGate,
 ): TerminalState | undefined {
-  const { nodeResolution } = gate;
+  const { nodeResolution, inherited } = gate;
+  if (inherited) {
+    const record = gate.state === 'opening' ? undefined : gate.record;
+    // More steps may start, but people were told this reason.
+    const reason = record?.state === 'Bypassed' ? record.reason : undefined;
+    return reason ? { ...inherited, state: 'Bypassed', reason } : inherited;
+  }
   if (!isNodeRunning(gate)) {
     const known = nodeResolution
       ? { state: nodeResolution.state, reason: nodeResolution.text }

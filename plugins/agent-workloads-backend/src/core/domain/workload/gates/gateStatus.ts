@@ -75,6 +75,7 @@ function updateGateRecord(
       ...(gate.state === 'executing' &&
         gate.check?.kind === 'changed' && { evidenceChanged: true }),
       resolvedAt:
+        end.at ??
         (record.state === 'Approved' ? record.resolvedAt : undefined) ??
         (gate.state === 'missing' ? undefined : gate.node?.finishedAt) ??
         record.resolvedAt ??

@@ -50,6 +50,7 @@ function getTerms({
         approvalRules: rules,
         requiredApprovals,
       }),
+      lookup: () => undefined,
       run: {
         kind: RUN_KINDS.connected,
         listScopes: () =>
@@ -64,6 +65,8 @@ function getTerms({
           hasTemplate: true,
           isComplete: true,
           startsInside: false,
+          enteredInside: [],
+          listReleased: () => ({ steps: [], isComplete: true }),
           earlierOutputs: [],
           ...site,
         }),

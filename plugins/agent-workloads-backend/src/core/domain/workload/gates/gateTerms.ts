@@ -1,23 +1,40 @@
-import type { GateTerms } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { matchApprovalRules } from '../../rules/approval/matchApprovalRules';
+import type {
+  GateTerms,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  matchApprovalRules,
+  type GateRule,
+} from '../../rules/approval/matchApprovalRules';
 import type { ArgoNode } from '../../argo/types';
 import type { Run } from '../../run/Run';
 import type { ObservedWorkload } from '../observed';
 import { computeEffectiveTerms, type TermsSettings } from './terms';
+import { computeDigest } from '../../digest';
+import { type GateSite } from '../../run/GateSite';
+import { listTermChanges } from '../../gate/listTermChanges';
+import { type Connection } from '../../pipeline/connected/Connection';
+
+const DIGEST_LENGTH = 16;
 
 export interface GateTermsSource
-  extends Pick<ObservedWorkload, 'spec' | 'connection'> {
+  extends Pick<ObservedWorkload, 'spec' | 'connection' | 'lookup'> {
   /** The terms of the attempt, or those that the gate has so far. */
   terms: GateTerms;
   settings: TermsSettings;
   run?: Pick<Run, 'kind' | 'listScopes' | 'readGateSite'>;
 }
 
+/** What a gate that is already open has. */
+type OpenTerms = Pick<WorkloadGate, 'terms' | 'configDigest'>;
+
 /** The terms of one gate. In a connected namespace, they follow today's config. Elsewhere, they are the attempt's. */
 export function computeGateTerms(
-  { terms: sealed, spec, settings, connection, run }: GateTermsSource,
+  source: GateTermsSource,
   { id }: Pick<ArgoNode, 'id'>,
+  open?: OpenTerms,
 ): GateTerms {
+  const { terms: sealed, spec, settings, connection, run } = source;
   // A run whose start has no valid seal has no approvers, and must not gain any.
   if (!run?.kind.usesConnection || !connection || !sealed.approvers?.length)
     return sealed;
@@ -29,11 +46,37 @@ export function computeGateTerms(
     requester: sealed.requester,
   });
   if (connection.approvalRules.length === 0) return terms;
-  const rules = matchApprovalRules(
-    connection.approvalRules,
-    run.readGateSite(id),
-    run.listScopes(id).flatMap(({ values }) => values),
-  );
+  // Matching again would void votes when a value becomes known.
+  if (open?.configDigest === computeConfigDigest(connection))
+    return withRules(terms, open.terms.rules ?? []);
+  const site = run.readGateSite(id, source.lookup);
+  const values = run.listScopes(id).flatMap(scope => scope.values);
+  const match = (known: GateSite) =>
+    withRules(
+      terms,
+      matchApprovalRules(connection.approvalRules, known, values),
+    );
+  if (open && !open.configDigest && !hasExceptions(connection)) {
+    const earlier = match(asEarlierReleasesSawIt(site));
+    if (listTermChanges(open.terms, earlier).length === 0) return earlier;
+  }
+  return match(site);
+}
+
+/** Changes with the settings that decide which rules apply at a gate, and who approves there. */
+export function computeConfigDigest(connection: Connection): string {
+  const { approvers, requiredApprovals, approvalRules } = connection;
+  const { timedGates, excludedSteps } = connection;
+  return computeDigest([
+    approvers,
+    requiredApprovals,
+    approvalRules,
+    timedGates,
+    excludedSteps,
+  ]).slice(-DIGEST_LENGTH);
+}
+
+function withRules(terms: GateTerms, rules: GateRule[]): GateTerms {
   if (rules.length === 0) return terms;
   // The rules imply this number. Policies and clients that don't know rules read only that.
   const requiredApprovals = Math.max(
@@ -41,4 +84,20 @@ export function computeGateTerms(
     ...rules.map(rule => (rule.uncertain ? 0 : rule.requiredApprovals)),
   );
   return { ...terms, requiredApprovals, rules };
+}
+
+/** A gate from 0.5.0 or earlier keeps its terms and votes if today's config would have given it the same. */
+function asEarlierReleasesSawIt(site: GateSite): GateSite {
+  return {
+    ...site,
+    enteredInside: [],
+    listReleased: () => ({ steps: [], isComplete: true }),
+  };
+}
+
+/** Those releases had none, so the config has changed since. */
+function hasExceptions({ approvalRules }: Connection): boolean {
+  return approvalRules
+    .flatMap(({ match }) => Object.values(match.parameters))
+    .some(condition => !Array.isArray(condition));
 }

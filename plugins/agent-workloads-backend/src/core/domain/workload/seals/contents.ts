@@ -27,6 +27,7 @@ const IS_FIXED = {
   extension: false,
   revision: false,
   artifactDigests: false,
+  configDigest: false,
   nothingFound: false,
   resolution: false,
   mac: false,

@@ -1,0 +1,288 @@
+import type { Phases } from '../../argo/next/evaluateConditions';
+import {
+  followGroupInRun,
+  type GroupState,
+} from '../../argo/next/followGroupInRun';
+import {
+  resolveCondition,
+  type Variables,
+} from '../../argo/next/resolveCondition';
+import { getEffectiveSpec } from '../../argo/effectiveSpec';
+import { isLoop, listTemplateTasks } from '../../argo/templates/calls';
+import {
+  createRunSource,
+  LOCAL_SCOPE,
+  resolveTemplate,
+  type TemplateSource,
+} from '../../argo/templates/resolveTemplate';
+import type {
+  ArgoNode,
+  ArgoTask,
+  ArgoTemplate,
+  Workflow,
+} from '../../argo/types';
+import type { Connection } from '../../pipeline/connected/Connection';
+import { isGateStep } from '../../pipeline/connected/isGateStep';
+import { MAX_TASKS } from '../../pipeline/plannedSteps';
+import { getExitHook } from './decideNextSteps';
+import {
+  type Level,
+  listStartedTasks,
+  type MayShow,
+  readGateSurroundings,
+} from './readGateSurroundings';
+import {
+  type Arguments,
+  listItemVariables,
+  readArguments,
+  SECRET,
+  toInnerVariables,
+} from './stepArguments';
+
+/** One call of a template. A loop has one for each item. */
+export interface ReleasedStep {
+  /** The node name of a group around the gate, then the names of the steps that lead from there to this one. */
+  path: string[];
+  arguments: Arguments;
+}
+
+export interface ReleasedSteps {
+  /** A group is only listed with a step inside it. */
+  steps: ReleasedStep[];
+  isComplete: boolean;
+}
+
+/** Where a task is called. */
+interface Place {
+  path: string[];
+  scope: string;
+  variables: Variables;
+  /** The groups around it with their arguments, to end a recursion. */
+  callers: ReadonlyArray<{ template: ArgoTemplate; inputs: string }>;
+}
+
+const SUCCESS: Phases = ['Succeeded'];
+const FAILURE: Phases = ['Failed', 'Error'];
+const ANY: Phases = [...SUCCESS, ...FAILURE];
+const WAITS: Phases = [];
+const MAX_DEPTH = 32;
+/** A loop counts its template's tasks for each item. */
+const MAX_VISITS = 5 * MAX_TASKS;
+
+const withoutFailures = (phases: Phases): Phases =>
+  phases.filter(phase => !FAILURE.includes(phase));
+
+/** Follows a run as if one gate were approved, and nobody ever decided at another. */
+class ReleaseWalk {
+  readonly steps: ReleasedStep[] = [];
+  isComplete = true;
+  readonly #workflow: Workflow;
+  readonly #source: TemplateSource<string>;
+  readonly #connection: Connection | undefined;
+  readonly #mayShow: MayShow;
+  #visits = 0;
+
+  constructor(
+    workflow: Workflow,
+    connection: Connection | undefined,
+    mayShow: MayShow,
+  ) {
+    this.#workflow = workflow;
+    this.#source = createRunSource(workflow);
+    this.#connection = connection;
+    this.#mayShow = mayShow;
+  }
+
+  /** Adds what follows the call that has the gate, and returns how its group can end. */
+  leave(level: Level, phases: Phases): Phases {
+    const { task, group, nodeName, scope, variables } = level;
+    const place = { path: [nodeName], scope, variables, callers: [] };
+    // A queued step or item starts when the gate makes room for it.
+    const hasQueue = Boolean(
+      group.parallelism ?? getEffectiveSpec(this.#workflow).parallelism,
+    );
+    if (hasQueue && isLoop(task)) this.#enter(task, place);
+    this.followHooks(task, place);
+    return this.#followGroup(group, place, {
+      started: listStartedTasks(level, phases, ANY),
+      after: hasQueue ? undefined : task.name,
+    });
+  }
+
+  followHooks(owner: Pick<ArgoTask, 'onExit' | 'hooks'>, place: Place): void {
+    const hooks = { ...owner.hooks, exit: getExitHook(owner) };
+    const { arguments: ofRun } = getEffectiveSpec(this.#workflow);
+    for (const [event, hook] of Object.entries(hooks)) {
+      if (!hook) continue;
+      const isExit = event === 'exit';
+      // An exit hook without arguments gets those of the run.
+      const passed = hook.arguments ?? (isExit ? ofRun : undefined);
+      const name = isExit ? 'onExit' : `hooks.${event}`;
+      this.#call({ ...hook, name, arguments: passed }, place);
+    }
+  }
+
+  #followGroup(
+    group: ArgoTemplate,
+    place: Place,
+    { started, after }: Pick<GroupState, 'started' | 'after'>,
+  ): Phases {
+    const { variables } = place;
+    const endings = new Map<ArgoTask, Phases>();
+    const possible = followGroupInRun(group, {
+      started,
+      after,
+      variables,
+      later: ANY,
+      getEnding: (task, own) => {
+        const ending = this.#enter(task, { ...place, variables: own });
+        endings.set(task, ending);
+        return ending;
+      },
+    });
+    // A gate that only a failure can omit still keeps the group from succeeding.
+    const expected = followGroupInRun(group, {
+      started: new Map(
+        [...started].map(([name, items]) => [
+          name,
+          items.map(item => (item === FAILURE ? WAITS : item)),
+        ]),
+      ),
+      after,
+      variables,
+      later: SUCCESS,
+      getEnding: task => withoutFailures(endings.get(task) ?? ANY),
+    });
+    const handlesFailure = possible.tasks.length > expected.tasks.length;
+    if (expected.phases.length > 0 || handlesFailure) return ANY;
+    const mayFail = [...endings.values(), ...[...started.values()].flat()].some(
+      phases => phases.includes('Failed'),
+    );
+    return mayFail ? FAILURE : WAITS;
+  }
+
+  /** Adds a task with its items and hooks, and returns how it can end. */
+  #enter(task: ArgoTask, place: Place): Phases {
+    const items = listItemVariables(task, place.variables);
+    const endings = (items ?? [place.variables]).flatMap(variables =>
+      task.when &&
+      resolveCondition(String(task.when), variables).holds === false
+        ? []
+        : [this.#call(task, { ...place, variables })],
+    );
+    const isHeld = endings.length > 0 && !endings.includes(ANY);
+    if (!isHeld || endings.includes(FAILURE))
+      this.followHooks(task, { ...place, path: [...place.path, task.name] });
+    if (items && isHeld) return endings.includes(FAILURE) ? FAILURE : WAITS;
+    return isLoop(task) ? [...ANY, 'Skipped'] : ANY;
+  }
+
+  #call(task: ArgoTask, place: Place): Phases {
+    const found = resolveTemplate(task, place.scope, this.#source);
+    const template = found?.template;
+    if (template?.suspend)
+      return this.#isCertainGate(task, template) ? WAITS : ANY;
+    this.#visits += 1 + (template ? listTemplateTasks(template).length : 0);
+    if (this.#visits > MAX_VISITS || place.callers.length > MAX_DEPTH) {
+      this.isComplete = false;
+      return ANY;
+    }
+    const step = {
+      path: [...place.path, task.name],
+      arguments: this.#hideSecrets(
+        readArguments(task, template, place.variables),
+      ),
+    };
+    const position = this.steps.push(step);
+    this.isComplete &&= found !== undefined;
+    if (!found || !(found.template.dag ?? found.template.steps)) return ANY;
+
+    const caller = {
+      template: found.template,
+      inputs: JSON.stringify([...step.arguments]),
+    };
+    const isRepeated = place.callers.some(
+      each =>
+        each.template === caller.template && each.inputs === caller.inputs,
+    );
+    // Which inputs Argo fills into an inline group differs between its versions.
+    const inputs = task.inline ? new Map() : step.arguments;
+    const inside = {
+      path: step.path,
+      scope: found.owner,
+      variables: toInnerVariables(inputs, place.variables),
+      callers: [...place.callers, caller],
+    };
+    const ending = isRepeated
+      ? ANY
+      : this.#followGroup(found.template, inside, { started: new Map() });
+    if (this.steps.length === position) this.steps.pop();
+    return found.template.memoize ? ANY : ending;
+  }
+
+  #isCertainGate({ name }: ArgoTask, template: ArgoTemplate): boolean {
+    const { templateDefaults } = getEffectiveSpec(this.#workflow);
+    const mayPass =
+      template.suspend?.duration ||
+      templateDefaults?.suspend?.duration ||
+      template.memoize;
+    return (
+      !mayPass &&
+      (!this.#connection ||
+        isGateStep(this.#connection, {
+          pipeline: this.#workflow.spec.workflowTemplateRef?.name,
+          step: name,
+          template,
+        }))
+    );
+  }
+
+  #hideSecrets(values: Arguments): Arguments {
+    return new Map(
+      [...values].map(([name, value]) => [
+        name,
+        value && !value.includes(SECRET) && !this.#mayShow(name, value)
+          ? SECRET
+          : value,
+      ]),
+    );
+  }
+}
+
+/** The steps that an approval lets run before the next certain gate, with the arguments that they will receive. */
+export function listReleasedSteps(
+  workflow: Workflow,
+  nodes: Readonly<Record<string, ArgoNode>>,
+  gate: ArgoNode,
+  options: { connection?: Connection; mayShow?: MayShow },
+): ReleasedSteps {
+  const { connection, mayShow = () => true } = options;
+  const { levels, globals } = readGateSurroundings(
+    workflow,
+    nodes,
+    gate,
+    mayShow,
+    SECRET,
+  );
+  if (!levels) return { steps: [], isComplete: false };
+  const walk = new ReleaseWalk(workflow, connection, mayShow);
+  try {
+    const ending = levels.reduce(
+      (phases, level) =>
+        phases === WAITS ? phases : walk.leave(level, phases),
+      SUCCESS,
+    );
+    if (ending !== WAITS)
+      walk.followHooks(getEffectiveSpec(workflow), {
+        path: [workflow.metadata.name],
+        scope: LOCAL_SCOPE,
+        variables: name =>
+          name === 'workflow.status' ? ending : globals(name),
+        callers: [],
+      });
+  } catch {
+    // Argo's minimal CRDs accept fields of any type.
+    return { steps: walk.steps, isComplete: false };
+  }
+  return { steps: walk.steps, isComplete: walk.isComplete };
+}
