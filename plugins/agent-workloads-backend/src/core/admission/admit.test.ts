@@ -10,7 +10,12 @@ async function startWith(budget: StartLimit) {
       budget,
       batchQueue: async () => undefined,
     },
-    { ...cluster.ports, clusters: new Map(), evaluate: jest.fn() },
+    {
+      ...cluster.ports,
+      clusters: new Map(),
+      evaluate: jest.fn(),
+      readGateFacts: jest.fn(),
+    },
   );
   cluster.store.put(launched());
   await cluster.settle();

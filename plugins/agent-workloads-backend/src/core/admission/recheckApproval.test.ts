@@ -149,6 +149,58 @@ describe('after a release', () => {
     expect(await run.answer()).toMatchObject(heldFor('asks for a person'));
     saveRule(['mail'], now);
     expect(await run.answer()).toMatchObject({ mayProceed: true });
+    jest
+      .spyOn(portal.api.services.autoApprovals.spotChecks, 'listPaused')
+      .mockResolvedValue(new Map([['mails', 'another gate']]));
+    expect(await run.answer()).toMatchObject(heldFor('asks for a person'));
+  });
+
+  it('holds an auto-approval of an action that somebody has rejected since', async () => {
+    const other = portal.launch([PROPOSE, REVIEW], [MAIL], { mode: 'Manual' });
+    portal.policy.verdict = 'allow';
+    const run = await autoApprove();
+    await other.decide('review', { decision: 'reject', comment: 'No' });
+    await portal.settle();
+    await stopAndRelease();
+    expect(await run.answer()).toMatchObject(heldFor('someone objected'));
+  });
+
+  it('holds an auto-approval whose steps no longer count as approved before', async () => {
+    spyOnPolicy().mockImplementation(async ({ pipeline }) => ({
+      verdict: pipeline.approvedBefore ? 'allow' : 'review',
+      reasons: [],
+    }));
+    const hasApproved = jest
+      .spyOn(portal.api.services.gateEvaluations, 'hasApproved')
+      .mockResolvedValue(true);
+    const run = await autoApprove();
+    await stopAndRelease();
+    expect(await run.answer()).toMatchObject({ mayProceed: true });
+    hasApproved.mockResolvedValue(false);
+    expect(await run.answer()).toMatchObject(heldFor('asks for a person'));
+  });
+
+  it("holds an auto-approval whose model's isolation can no longer be shown", async () => {
+    portal.policy.verdict = 'allow';
+    const run = await autoApprove();
+    const { gateEvaluations } = portal.api.services;
+    const recorded = await gateEvaluations.getRecorded(
+      Object(run.gate('review')),
+    );
+    jest.spyOn(gateEvaluations, 'getRecorded').mockResolvedValue({
+      input: Object({ ...recorded?.input, modelReadsInternet: false }),
+      isolated: { createdAt: portal.clock.now().toISOString(), steps: [] },
+    });
+    spyOnPolicy().mockImplementation(async ({ modelReadsInternet }) => ({
+      verdict: modelReadsInternet ? 'review' : 'allow',
+      reasons: [],
+    }));
+    await stopAndRelease();
+    expect(await run.answer()).toMatchObject({ mayProceed: true });
+    jest
+      .spyOn(portal.store.network, 'readNamespace')
+      .mockRejectedValueOnce(new Error('Forbidden'));
+    expect(await run.answer()).toMatchObject(heldFor('asks for a person'));
   });
 
   it.each([
@@ -254,4 +306,16 @@ it('refuses Continue while the policy denies a remaining action', async () => {
   expect(await run.continue('review')).toBeLessThan(300);
   await portal.settle();
   expect(portal.invoke).toHaveBeenCalledTimes(2);
+});
+
+it('refuses Continue of an auto-approval while the policy asks for people', async () => {
+  portal.invoke.mockResolvedValueOnce({ kind: 'failed', message: 'No funds' });
+  portal.policy.verdict = 'allow';
+  const run = portal.launch([PROPOSE, REVIEW], REFUNDS);
+  await portal.settle();
+  expect(run.gate('review')?.resolution?.by).toEqual(['policy']);
+  portal.policy.verdict = 'review';
+  expect(await run.continue('review')).toBe(409);
+  portal.policy.verdict = 'allow';
+  expect(await run.continue('review')).toBeLessThan(300);
 });

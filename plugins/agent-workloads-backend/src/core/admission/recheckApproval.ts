@@ -8,6 +8,13 @@ import {
   toFinalInput,
 } from '../domain/workload/gates/finalSelection';
 import { combinePolicyVerdicts } from '../domain/gate/joinVerdicts';
+import type { GateFacts, JudgedGate } from '../domain/gate/GateFacts';
+import { listManualReviewReasons } from '../domain/gate/listManualReviewReasons';
+import type { IsolatedSteps } from '../domain/pipeline/network/isolation';
+import type {
+  PipelineId,
+  SpotCheckState,
+} from '../domain/rules/autoApprovalUsage';
 import { POLICY_ERROR_CODE } from '../domain/rules/policyErrors';
 import { readSelection } from '../domain/gate/selection';
 import { withCurrentFloors } from '../domain/workload/gates/withCurrentFloors';
@@ -17,6 +24,7 @@ import { getErrorMessage } from '../domain/text';
 import type { DomainSettings } from '../domain/workload/settings';
 import type { StopTarget } from '../domain/workload/storedStops';
 import { getClusterOrThrow, type Clusters } from '../kube/Clusters';
+import type { ClusterStore } from '../kube/ClusterStore';
 import { findPipelineTemplate } from '../kube/templates';
 import type { Clock } from '../runtime/Clock';
 import type { ApprovedGate, Denial } from './admission';
@@ -37,8 +45,16 @@ export interface RecheckPorts {
   clock: Clock;
   settings: DomainSettings;
   gateEvaluations: {
-    getInput(gate: ApprovedGate['gate']): Promise<PolicyInput | undefined>;
+    getRecorded(
+      gate: ApprovedGate['gate'],
+    ): Promise<{ input: PolicyInput; isolated?: IsolatedSteps } | undefined>;
   };
+  autoApprovals: {
+    spotChecks: {
+      listPaused(pipeline: PipelineId): Promise<SpotCheckState['paused']>;
+    };
+  };
+  readGateFacts(store: ClusterStore, gate: JudgedGate): Promise<GateFacts>;
   evaluate(target: StopTarget, input: PolicyInput): Promise<PolicyVerdicts>;
 }
 
@@ -53,7 +69,7 @@ export async function recheckApproval(
 ): Promise<Denial | undefined> {
   const { clock, clusters, settings, gateEvaluations, evaluate } = ports;
   const { resolution, doneBefore } = gate;
-  const recorded = await gateEvaluations.getInput(gate);
+  const recorded = await gateEvaluations.getRecorded(gate);
   if (!recorded)
     return hold(
       'PolicyInputLost',
@@ -61,7 +77,7 @@ export async function recheckApproval(
     );
   const selection = readSelection(resolution ?? {});
   const proposed = {
-    ...recorded,
+    ...recorded.input,
     now: toLocalTime(clock.now(), settings.timeZone),
   };
   const input = toFinalInput(proposed, {
@@ -90,22 +106,16 @@ export async function recheckApproval(
       ({ code }) => code === POLICY_ERROR_CODE,
     );
     if (failure) return hold('PolicyError', failure.message);
-    if (!wasHeld) return undefined;
     // A gate judges the whole proposal, including what an earlier attempt has done.
-    const store = getClusterOrThrow(clusters, target.cluster);
-    const current = withCurrentFloors(
-      proposed,
-      settings,
-      findPipelineTemplate(store, target),
-    );
-    if (current.gate.terms.mode === 'Manual' && gate.terms.mode !== 'Manual')
-      return holdForReview('the approval floor requires the mode Manual');
-    const isSame = canonicalJson(current) === canonicalJson(input);
-    return recheckAutoApproval(
-      settings,
-      current,
-      isSame ? verdicts : await evaluate(target, current),
-    );
+    return recheckAutoApproval(ports, target, {
+      gate,
+      input: proposed,
+      isolated: recorded.isolated,
+      evaluate: async current =>
+        canonicalJson(current) === canonicalJson(input)
+          ? verdicts
+          : evaluate(target, current),
+    });
   };
   const denial = await askPolicies().catch(error =>
     hold(
@@ -126,29 +136,61 @@ export async function recheckApproval(
 }
 
 /** Holds what a gate that opened now would leave to people, apart from daily limits and spot checks. */
-function recheckAutoApproval(
-  { unknownRequester }: DomainSettings,
-  input: PolicyInput,
-  verdicts: PolicyVerdicts,
-): Denial | undefined {
+async function recheckAutoApproval(
+  ports: RecheckPorts,
+  target: StopTarget,
+  approval: Pick<JudgedGate, 'input' | 'isolated'> & {
+    gate: ApprovedGate['gate'];
+    evaluate(input: PolicyInput): Promise<PolicyVerdicts>;
+  },
+): Promise<Denial | undefined> {
+  const { clusters, settings, autoApprovals, readGateFacts } = ports;
+  const { gate, isolated, evaluate } = approval;
+  const store = getClusterOrThrow(clusters, target.cluster);
+  const template = findPipelineTemplate(store, target);
+  const floored = withCurrentFloors(approval.input, settings, template);
+  const { terms } = floored.gate;
+  if (terms.mode === 'Manual' && gate.terms.mode !== 'Manual')
+    return holdForReview('the approval floor requires the mode Manual');
+  const opened = {
+    ...gate,
+    clusterUid: store.clusterUid,
+    namespace: target.namespace,
+    pipeline: floored.pipeline.name,
+    openedAt: floored.now.iso,
+    input: floored,
+    isolated,
+  };
+  const { input, objected } = await readGateFacts(store, opened);
   const { finalVerdict } = computeFinalVerdict({
-    ...verdicts,
+    ...(await evaluate(input)),
     input,
-    openedAt: input.now.iso,
+    objected,
+    openedAt: opened.openedAt,
     usage: new Map(),
     isExempt: () => true,
-    reviewReasons: [],
-    allowUnknownRequester: unknownRequester === 'allow',
+    paused: await autoApprovals.spotChecks.listPaused(opened),
+    // The reasons that are left out can't change after the approval, except that an action may need a person's
+    // permissions by now. The action runner then pauses for an approver.
+    reviewReasons: listManualReviewReasons({
+      gate: { ...gate, terms },
+      proposal: { actions: [...input.actions] },
+      isSentBack: false,
+      isUpdated: false,
+    }),
+    allowUnknownRequester: settings.unknownRequester === 'allow',
   });
   if (finalVerdict.verdict === 'allow') return undefined;
-  const reason = finalVerdict.reasons.find(
-    ({ code }) => !code.startsWith(RULE_REASON_PREFIX),
-  );
+  const reason =
+    objected?.reason ??
+    finalVerdict.reasons.find(
+      ({ code }) => !code.startsWith(RULE_REASON_PREFIX),
+    );
   return holdForReview(reason?.message);
 }
 
 function holdForReview(reason: string | undefined): Denial {
-  const why = reason ? `: ${reason.replace(/\.$/, '')}` : '';
+  const why = reason ? `: ${reason.replace(/^Needs approval: |\.$/g, '')}` : '';
   return hold(
     'ReviewRequired',
     `It was auto-approved, but the policy now asks for a person${why}. To go on, make a new request for people to decide, and delete this one.`,

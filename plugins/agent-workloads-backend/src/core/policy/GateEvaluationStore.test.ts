@@ -61,7 +61,7 @@ describe.each(databases.eachSupportedId())('GateCases on %p', id => {
       } as PolicyInput;
       const gate = { ...aCase(1), input, answers: { go: 'no' } };
       await gateEvaluations.recordOpened('cluster', PLACE, gate);
-      expect(await gateEvaluations.getInput(gate)).toEqual(input);
+      expect((await gateEvaluations.getRecorded(gate))?.input).toEqual(input);
       await gateEvaluations.add('cluster', PLACE, gate);
     }
     expect(await newest(10)).toEqual(['uid-1', 'uid-1']);

@@ -9,6 +9,7 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
+import type { IsolatedSteps } from '../domain/pipeline/network/isolation';
 import { toStorableRow } from '../storage/history/storable';
 import type { PipelineKey } from './findPolicy';
 
@@ -38,6 +39,8 @@ export interface GateEvaluation {
   /** Digest of the steps that the run executes. */
   pipelineDigest?: string;
   input: PolicyInput;
+  /** For checking the approval again once the run is gone. Absent in old rows. */
+  isolated?: IsolatedSteps;
   /** The verdict of the platform's policy at that time. */
   platform: PolicyVerdict;
   /** Why manual review was required, whatever the policies decided. Old rows lack this and all following fields. */
@@ -115,7 +118,10 @@ export class GateEvaluationStore {
   async recordOpened(
     clusterUid: string,
     { namespace, pipeline }: PipelineKey,
-    gate: Pick<GateEvaluation, 'workflowUid' | 'nodeId' | 'openedAt' | 'input'>,
+    gate: Pick<
+      GateEvaluation,
+      'workflowUid' | 'nodeId' | 'openedAt' | 'input' | 'isolated'
+    >,
   ): Promise<void> {
     await this.#setAsideEarlierTry(gate);
     await this.#db('gate_cases')
@@ -131,7 +137,7 @@ export class GateEvaluationStore {
         by_policy: false,
         approvers: '',
         rule: '',
-        record: JSON.stringify({ input: gate.input }),
+        record: JSON.stringify({ input: gate.input, isolated: gate.isolated }),
       })
       .onConflict(['workflow_uid', 'node_id'])
       .merge(['record'])
@@ -139,13 +145,13 @@ export class GateEvaluationStore {
   }
 
   /** What the policies saw at a gate, whether it has ended or not. */
-  async getInput(
+  async getRecorded(
     gate: Pick<GateEvaluation, 'workflowUid' | 'nodeId'>,
-  ): Promise<PolicyInput | undefined> {
+  ): Promise<Pick<GateEvaluation, 'input' | 'isolated'> | undefined> {
     const row = await this.#db<GateEvaluationRow>('gate_cases')
       .where({ workflow_uid: gate.workflowUid, node_id: gate.nodeId })
       .first('record');
-    return row && JSON.parse(row.record).input;
+    return row && JSON.parse(row.record);
   }
 
   /** The latest gates of a pipeline that opened since a time, and that are still open or let their runs go on. */

@@ -6,20 +6,17 @@ import {
 import {
   findIsolationProblem,
   readNetworkSettings,
+  type IsolatedSteps,
 } from '../domain/pipeline/network/isolation';
 import type { Run } from '../domain/run/Run';
 import { getErrorMessage } from '../domain/text';
 import type { ReconcilerPorts } from './ports';
 
-/**
- * Why a model before this gate may have read the internet, although the labels of the steps say that it can't. Reads
- * nothing if the answer wouldn't change the policy's input.
- */
-export async function checkIsolation(
-  { store: { network }, trials }: ReconcilerPorts,
+/** Undefined if the environment's isolation wouldn't change the policy's input at this gate. */
+export function findIsolatedSteps(
   run: Run,
   nodeId: string,
-): Promise<string | undefined> {
+): IsolatedSteps | undefined {
   const { model, podLabels } = run.networkAccess;
   const templates = listUpstreamTemplates(run, nodeId);
   if (
@@ -27,20 +24,30 @@ export async function checkIsolation(
     canModelReadInternet(run, nodeId)
   )
     return undefined;
+  const steps = podLabels.flatMap(({ template, labels }) =>
+    templates.includes(template) ? [labels] : [],
+  );
+  return { createdAt: run.createdAt, steps };
+}
+
+/** Why a model in these steps may have read the internet, although their labels say that it can't. */
+export async function checkIsolation(
+  { store: { network }, trials }: Pick<ReconcilerPorts, 'store' | 'trials'>,
+  name: string,
+  steps: IsolatedSteps | undefined,
+): Promise<string | undefined> {
+  if (!steps) return undefined;
   try {
-    const namespace = await network.readNamespace(run.namespace);
+    const namespace = await network.readNamespace(name);
     const settings = readNetworkSettings(namespace?.metadata.labels);
     if (!namespace || !settings.requiresTrial) return undefined;
     const [policies, trial] = await Promise.all([
-      network.listPolicies(run.namespace),
+      network.listPolicies(name),
       trials.get(namespace.metadata.uid),
     ]);
-    const steps = podLabels.flatMap(({ template, labels }) =>
-      templates.includes(template) ? [labels] : [],
-    );
     return findIsolationProblem(
       { settings, policies, proof: trial?.proof },
-      { createdAt: run.createdAt, steps },
+      steps,
     );
   } catch (error) {
     return `The environment's isolation couldn't be checked: ${getErrorMessage(

@@ -1,7 +1,4 @@
-import type {
-  GatePolicyReport,
-  WorkloadGate,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { GatePolicyReport } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { stringifyError } from '@backstage/errors';
 import { computeDigest } from '../domain/digest';
@@ -20,11 +17,12 @@ import { buildPolicyInput } from '../domain/workload/gates/buildPolicyInput';
 import { listManualReviewReasons } from '../domain/gate/listManualReviewReasons';
 import { getInitialPolicyRevision } from '../domain/gate/shippedPolicy';
 import { truncate, getErrorMessage } from '../domain/text';
-import type { PipelineKey } from '../policy/findPolicy';
-import { checkIsolation, withIsolationReason } from './checkIsolation';
+import type { IsolatedSteps } from '../domain/pipeline/network/isolation';
+import { findIsolatedSteps, withIsolationReason } from './checkIsolation';
 import { findSelectionDenial } from './findSelectionDenial';
 import type { ReconcilerPorts } from './ports';
-import { findObjectedActions, toObjectionScope } from './trackObjections';
+import { readGateFacts } from './readGateFacts';
+import { toObjectionScope } from './trackObjections';
 import type { TeamRulesInput } from './applyTeamRules';
 import type { RunContext } from './runContext';
 import type { WaitingGate } from '../domain/gate/gateStates';
@@ -39,6 +37,7 @@ export interface PolicyAnswers {
   rulesInput: TeamRulesInput;
   /** Why the policy denies the final selection. */
   deniedEdit: string | undefined;
+  isolated: IsolatedSteps | undefined;
   report: ReportBase;
 }
 
@@ -63,20 +62,12 @@ export async function evaluateGatePolicy(
     namespace: observed.seals.scope.namespace,
     pipeline: observed.spec.orchestration.workflowTemplateRef.name,
   };
-  const approvedBefore = await wasPipelineApproved(
-    ports,
-    observed,
-    pipelineKey,
-    gate.record,
-  );
-  const isolationProblem = await checkIsolation(ports, run, gate.nodeId);
-  const input = buildPolicyInput({
-    observed,
-    run,
-    gate: gate.record,
-    ...check,
-    approvedBefore,
-    isolationProblem,
+  const isolated = findIsolatedSteps(run, gate.nodeId);
+  const { input, isolationProblem, objected } = await readGateFacts(ports, {
+    ...toObjectionScope(observed, gate.record),
+    pipelineDigest: gate.record.pipelineDigest,
+    input: buildPolicyInput({ observed, run, gate: gate.record, ...check }),
+    isolated,
   });
   const baseReport = { ...base, inputDigest: computeDigest(input) };
   const evaluate = async (policyInput: PolicyInput) => {
@@ -113,12 +104,6 @@ export async function evaluateGatePolicy(
         action => !canRunWithoutPeople(action, observed.settings.withoutPeople),
       ),
     });
-    const objected = await findObjectedActions(
-      ports,
-      toObjectionScope(observed, gate.record),
-      gate.record,
-      input.actions,
-    );
     const gateWithDecisions = { ...gate.record, decisions: gate.decisions };
     // No team rule changes a denial.
     const deniedEdit = await findSelectionDenial(context, gate, {
@@ -130,6 +115,7 @@ export async function evaluateGatePolicy(
     return {
       kind: 'answered',
       deniedEdit,
+      isolated,
       report: { ...baseReport, ...(shipped !== undefined && { shipped }) },
       rulesInput: {
         ...verdicts,
@@ -171,28 +157,6 @@ function getShippedRevision(
 ): Pick<GatePolicyReport, 'shipped'> {
   const shipped = getInitialPolicyRevision(before);
   return shipped === undefined ? {} : { shipped };
-}
-
-/** True if people have approved a run with these steps before. */
-async function wasPipelineApproved(
-  { gateEvaluations, logger }: ReconcilerPorts,
-  { seals }: ObservedWorkload,
-  pipeline: PipelineKey,
-  { pipelineDigest }: WorkloadGate,
-): Promise<boolean> {
-  if (pipelineDigest === undefined) return false;
-  try {
-    return await gateEvaluations.hasApproved(
-      seals.scope.clusterUid,
-      pipeline,
-      pipelineDigest,
-    );
-  } catch (error) {
-    logger.warn('Failed to read past approvals', {
-      error: stringifyError(error),
-    });
-    return false;
-  }
 }
 
 /** True if the last proposal that people decided on was sent back. Later attempts may have failed before a decision. */

@@ -29,13 +29,17 @@ export async function recordPolicyInputs(
   };
   for (const gate of gates) {
     if (gate.state !== 'waiting' || gate.verdict?.kind !== 'verdict') continue;
-    const input = gate.verdict.evaluation?.input;
+    const { input, isolated } = gate.verdict.evaluation ?? {};
     const next = status.gates?.find(({ nodeId }) => nodeId === gate.nodeId);
     // An unchanged report keeps its object identity.
     const isSame = next?.policy === gate.record.policy;
     if (!input || (isSame && gate.outcome?.kind !== 'approved')) continue;
     await gateEvaluations
-      .recordOpened(scope.clusterUid, pipeline, { ...gate.record, input })
+      .recordOpened(scope.clusterUid, pipeline, {
+        ...gate.record,
+        input,
+        isolated,
+      })
       .catch(error =>
         logger.warn('Failed to record policy input', {
           gate: gate.nodeId,
@@ -87,7 +91,7 @@ export async function recordGateEvaluations(
           },
         );
       if (verdict?.kind !== 'verdict' || !verdict.evaluation) continue;
-      const { input, platform, forPeople } = verdict.evaluation;
+      const { input, isolated, platform, forPeople } = verdict.evaluation;
       const gateWithDecisions = { ...record, decisions };
       await clearObjections(ports, observed, gateWithDecisions, [
         ...input.actions,
@@ -108,6 +112,7 @@ export async function recordGateEvaluations(
         isConnected: observed.kind.usesConnection || undefined,
         pipelineDigest: record.pipelineDigest,
         input,
+        isolated,
         platform,
         forPeople,
         actionVerdicts: verdict.report.actionVerdicts,

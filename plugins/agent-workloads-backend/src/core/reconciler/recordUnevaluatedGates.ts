@@ -99,7 +99,7 @@ async function recordOutcome(
   // An approval that waits is checked again with this input, so it must be the real one.
   const input =
     outcome.state === 'Approved'
-      ? await gateEvaluations.getInput(record)
+      ? (await gateEvaluations.getRecorded(record))?.input
       : buildInputWithoutEvidence(observed, record);
   if (!input) return;
   const pipeline = spec.orchestration.workflowTemplateRef.name;

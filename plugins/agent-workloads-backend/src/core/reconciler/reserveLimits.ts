@@ -42,7 +42,7 @@ export async function reserveLimits(
 async function reserveForGate(
   ports: ReconcilerPorts,
   observed: ObservedWorkload,
-  { rulesInput, deniedEdit, report }: PolicyAnswers,
+  { rulesInput, deniedEdit, isolated, report }: PolicyAnswers,
 ): Promise<PolicyEvaluationResult> {
   const { finalVerdict, early, autoApprovals } = await applyTeamRules(
     ports,
@@ -57,7 +57,7 @@ async function reserveForGate(
     ...(deniedEdit !== undefined && { deniedEdit }),
     ...(early.length > 0 && { early }),
     ...(autoApprovals.length > 0 && { autoApprovals }),
-    evaluation: { input, platform, forPeople },
+    evaluation: { input, isolated, platform, forPeople },
     report: { ...report, ...toReportFields(finalVerdict, deniedEdit) },
   };
 }

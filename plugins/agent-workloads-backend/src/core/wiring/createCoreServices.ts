@@ -16,6 +16,7 @@ import {
   type CallOptions,
 } from '../api/workloads/CallerResolver';
 import type { ReplacementSource } from '../api/gates/withReplacement';
+import { readGateFacts } from '../reconciler/readGateFacts';
 import type { RelatedWorkloadSource } from '../reconciler/relatedWorkloads';
 import type { DefaultsSource } from '../reconciler/findEarlierValues';
 import type { AuthorSource } from '../api/workloads/findAuthors';
@@ -115,6 +116,7 @@ export function createCoreServices(
     admit: createAdmit(base.stops, limits, {
       ...base,
       evaluate: (target, input) => evaluatePolicies(base, target, input),
+      readGateFacts: (store, gate) => readGateFacts({ ...base, store }, gate),
     }),
   };
   return {

@@ -1,7 +1,10 @@
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { readWorkflow } from '../../core/domain/run/readWorkflow';
-import { checkIsolation } from '../../core/reconciler/checkIsolation';
+import {
+  checkIsolation,
+  findIsolatedSteps,
+} from '../../core/reconciler/checkIsolation';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { anEnvironment, aTemplate, aWorkflow, NODE_IDS } from '../../testUtils';
 import { describeUntestedIsolation } from './checkNetwork';
@@ -118,7 +121,11 @@ function checkRun({
       podLabels: [{ template: 'dom', labels }],
     },
   };
-  return checkIsolation(api.ports, run, NODE_IDS.gate);
+  return checkIsolation(
+    api.ports,
+    run.namespace,
+    findIsolatedSteps(run, NODE_IDS.gate),
+  );
 }
 
 describe('a new environment', () => {

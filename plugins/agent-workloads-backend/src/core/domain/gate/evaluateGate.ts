@@ -9,6 +9,7 @@ import type {
   GateTerms,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { IsolatedSteps } from '../pipeline/network/isolation';
 import type { AutoApproval } from '../rules/teamRule';
 import type { EvidenceCheck } from './evidence';
 import { mergeDenials } from '../rules/actionVerdicts';
@@ -33,6 +34,7 @@ export type PolicyEvaluationResult =
       /** The policy input and verdict, kept for trying out other policies later. */
       evaluation?: {
         input: PolicyInput;
+        isolated?: IsolatedSteps;
         platform: PolicyVerdict;
         forPeople?: readonly PolicyReason[];
       };

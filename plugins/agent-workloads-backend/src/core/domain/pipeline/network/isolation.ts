@@ -97,7 +97,7 @@ export function listInternetGaps(
 /** Why the steps of an environment, or those of one run, don't count as isolated. Undefined if they do. */
 export function findIsolationProblem(
   facts: IsolationFacts,
-  run?: { createdAt: string; steps: readonly PodLabels[] },
+  run?: IsolatedSteps,
 ): string | undefined {
   const { proof, policies } = facts;
   const [gap] = listInternetGaps(facts, run?.steps);
@@ -110,4 +110,11 @@ export function findIsolationProblem(
   if (run && Date.parse(run.createdAt) < Date.parse(proof.since))
     return "This run started before the environment's trial run. New runs count as isolated";
   return undefined;
+}
+
+/** The steps before a gate, if their labels say that their model can't have read the internet. */
+export interface IsolatedSteps {
+  /** When their run was created. */
+  createdAt: string;
+  steps: readonly PodLabels[];
 }

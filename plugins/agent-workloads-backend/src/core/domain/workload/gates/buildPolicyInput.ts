@@ -40,7 +40,7 @@ type WorkloadFacts = Pick<
   | 'usage'
 >;
 
-/** Builds what the policy sees at a gate: the evidence that approvers see, and the gate's terms. */
+/** Builds what the policy sees at a gate: the evidence that approvers see, and the gate's terms. `readGateFacts` completes it. */
 export function buildPolicyInput(options: {
   observed: WorkloadFacts;
   run: Run;
@@ -49,10 +49,6 @@ export function buildPolicyInput(options: {
   files: readonly StoredFile[];
   descriptors?: ActionDescriptors;
   requestOutputs?: RequestContent['outputs'];
-  /** Whether approvers have approved a run with the same steps. */
-  approvedBefore: boolean;
-  /** Set if a model's step may have reached the internet in spite of its labels. */
-  isolationProblem: string | undefined;
 }): PolicyInput {
   const {
     observed,
@@ -70,7 +66,6 @@ export function buildPolicyInput(options: {
       : undefined;
   return {
     ...base,
-    pipeline: { ...base.pipeline, approvedBefore: options.approvedBefore },
     steps: {
       ...(evidence.values
         ? collectWholeOutputs(run, gate.nodeId)
@@ -96,9 +91,7 @@ export function buildPolicyInput(options: {
       };
     }),
     ...(proposal && toProposalInput(proposal, descriptors)),
-    modelReadsInternet:
-      options.isolationProblem !== undefined ||
-      canModelReadInternet(run, gate.nodeId),
+    modelReadsInternet: canModelReadInternet(run, gate.nodeId),
   };
 }
 
