@@ -292,6 +292,17 @@ describe('a workload stays', () => {
     expect(await cluster.isRemoved()).toBe(true);
   });
 
+  it('while an action outlasts its run', async () => {
+    const cluster = await finish();
+    const { actionStore } = cluster.services.execution;
+    const gates = jest
+      .spyOn(actionStore, 'listByRun')
+      .mockResolvedValue([Object({ items: [{ state: 'running' }] })]);
+    expect(await cluster.isRemoved()).toBe(false);
+    gates.mockResolvedValue([Object({ items: [{ state: 'done' }] })]);
+    expect(await cluster.isRemoved()).toBe(true);
+  });
+
   it('until its pull request is known to have ended', async () => {
     const cluster = await finish();
     const { services, history, store, clock } = cluster;
