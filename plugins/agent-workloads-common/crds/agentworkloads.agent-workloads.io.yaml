@@ -728,7 +728,8 @@ spec:
                           by accident. It has one character per action: `-` if it is new, `1`-`9` or `a`-`h` if it ran,
                           `i`-`y` if its outcome is unknown, `A`-`Q` if it ran under another ID, and `R`-`Z` if it ran
                           with other parameters. The position in the range says how many attempts ago, so `2`, `j`, `B`
-                          and `S` all mean two. A single `-` means that all actions are new.
+                          and `S` all mean two. A single `-` means that all actions are new. `z` means that an earlier
+                          attempt is missing from the archive.
                         maxLength: 1000
                         pattern: '^[-1-9a-zA-Z]+$'
                       nothingFound:

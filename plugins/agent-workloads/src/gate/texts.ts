@@ -180,6 +180,12 @@ export const gateMessages = {
       same: 'Attempt {{attempt}} did the same',
       changed: 'Attempt {{attempt}} did this with other values',
     },
+    earlierRun: {
+      done: 'Completed in an earlier run',
+      unclear: 'An earlier run may have done this',
+      same: 'An earlier run did the same',
+      changed: 'An earlier run did this with other values',
+    },
     unclear:
       'An earlier attempt may already have run some of these actions. Check its results and logs before you include them.',
     required: {

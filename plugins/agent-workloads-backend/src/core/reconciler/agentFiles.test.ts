@@ -417,6 +417,9 @@ describe('what an earlier attempt did', () => {
     result: string | null = HALF_DONE,
     selection?: string,
     died?: string,
+    meanwhile?: (
+      cluster: Awaited<ReturnType<typeof proposing>>,
+    ) => Promise<void>,
   ) {
     const cluster = await proposing(JSON.stringify(PROPOSAL));
     await cluster.decide({ selection });
@@ -434,6 +437,7 @@ describe('what an earlier attempt did', () => {
     await cluster.settle();
     await runAgain(cluster);
     await cluster.settle();
+    await meanwhile?.(cluster);
     const second = { ...RUN, name: 'competitors-2' };
     cluster.write('waiting', [[NODE_IDS.dom, 'proposal']], second);
     await cluster.settle();
@@ -441,6 +445,23 @@ describe('what an earlier attempt did', () => {
       JSON.parse(cluster.store.files.get(`competitors-2-${name}`) ?? 'null');
     return { ...cluster, file };
   }
+
+  it.each([
+    ['is unknown once the retention has pruned it', 1, 'zz'],
+    ['is nothing if it has no record, and nothing was pruned', undefined, '-'],
+  ])('%s', async (_name, retentionMs, want) => {
+    const cluster = await secondGate(
+      HALF_DONE,
+      undefined,
+      undefined,
+      async ({ ports, history, clock }) => {
+        await clock.advance(1000);
+        ports.retentionMs = retentionMs;
+        expect(await history.prune(new Date('2100-01-01'))).toBe(1);
+      },
+    );
+    expect(cluster.gate()?.doneBefore).toBe(want);
+  });
 
   it('belongs to the same series', async () => {
     const cluster = await secondGate();

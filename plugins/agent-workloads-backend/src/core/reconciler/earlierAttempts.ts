@@ -2,26 +2,20 @@ import { RESULT_ARTIFACT, type StepReport } from '../domain/contract/result';
 import { hasPostApprovalCrash } from '../domain/gate/hasPostApprovalCrash';
 import {
   computeActionDigest,
+  EARLIER_RUN,
   MAX_ATTEMPTS_AGO,
   type PriorAction,
+  type PriorRuns,
 } from '../domain/gate/doneBefore';
 import { buildDossier } from '../domain/gate/dossier';
 import { readSelection } from '../domain/gate/selection';
-import { isBeforeRestore } from '../domain/gate/restore/marker';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import type { AttemptRecord } from '../storage/history/History';
 import { RunFiles } from '../storage/runFiles/RunFiles';
 import { toArchivedRun } from '../storage/runFiles/storedRun';
+import { mayHaveLostAttempts } from './mayHaveLostAttempts';
 import type { ReconcilerPorts } from './ports';
 
-type Ports = Pick<
-  ReconcilerPorts,
-  'artifacts' | 'artifactTimeoutMs' | 'history' | 'execution'
->;
-type CurrentAttempt = Pick<
-  ObservedWorkload,
-  'attempt' | 'seals' | 'cluster' | 'workload'
->;
 type ActionContent = Pick<PriorAction, 'kind' | 'contentDigests'>;
 
 /** What the steps of an earlier attempt reported. */
@@ -32,38 +26,48 @@ export interface EarlierAttempt {
 
 /** Reads the reports of earlier attempts, newest first. Rejects if S3 is unavailable. */
 export async function readEarlierReports(
-  ports: Ports,
-  current: CurrentAttempt,
+  ports: ReconcilerPorts,
+  { attempt: current, seals }: ObservedWorkload,
   signal: AbortSignal,
 ): Promise<EarlierAttempt[]> {
+  if (current === 1) return [];
   const attempts: EarlierAttempt[] = [];
-  for (const [{ attempt }, files] of await loadEarlierRunFiles(
-    ports,
-    current,
-    signal,
-  )) {
-    const reports = await files.readResults();
-    if (reports.length > 0) attempts.push({ attempt, reports });
+  for (const record of await ports.history.listAttempts(seals.scope)) {
+    const { attempt } = record;
+    if (attempt >= current || current - attempt > MAX_ATTEMPTS_AGO) continue;
+    if (!mayHaveActed(record)) continue;
+    const reports = await openFiles(ports, record, signal)?.readResults();
+    if (reports?.length) attempts.push({ attempt, reports });
   }
   return attempts;
 }
 
 /**
- * Reads which actions earlier attempts ran, newest first. If a step crashed or its report is unreadable, the other
- * approved actions of that attempt may have run. Rejects if S3 is unavailable.
+ * Reads which actions earlier attempts ran, newest first, including those of the workloads that this one retries. If a
+ * step crashed or its report is unreadable, the other approved actions of that attempt may have run. Undefined if
+ * nothing came before. Rejects if S3 is unavailable.
  */
 export async function readPriorActions(
-  ports: Ports,
-  current: CurrentAttempt,
+  ports: ReconcilerPorts,
+  current: ObservedWorkload,
   signal: AbortSignal,
-): Promise<PriorAction[]> {
+): Promise<PriorRuns | undefined> {
+  const { records, hasGaps } = await listEarlierRecords(ports, current);
+  if (current.attempt === 1 && records.length === 0 && !hasGaps)
+    return undefined;
+  let isIncomplete = hasGaps;
   const done = new Map<string, PriorAction>();
-  for (const [record, files] of await loadEarlierRunFiles(
-    ports,
-    current,
-    signal,
-  )) {
-    const { attempt } = record;
+  for (const [index, record] of records.filter(mayHaveActed).entries()) {
+    const isOwn = record.workloadUid === current.seals.scope.workloadUid;
+    const attempt = isOwn ? record.attempt : EARLIER_RUN;
+    const isInReach =
+      Math.max(index + 1, current.attempt - attempt) <= MAX_ATTEMPTS_AGO;
+    const files = isInReach && openFiles(ports, record, signal);
+    if (!files) {
+      const { gates = [] } = record.status;
+      isIncomplete ||= gates.some(({ proposalDigest }) => proposalDigest);
+      continue;
+    }
     const reports = await files.readResults(record.status.gates);
     const reported = reports.flatMap(({ result }) => result.done);
     const reportedIds = new Set(reported.map(({ id }) => id));
@@ -96,78 +100,63 @@ export async function readPriorActions(
       if (!reportedIds.has(id)) add(id, true);
     if (isProposalLost) add(undefined, true);
   }
-  const lost = await findLostAttempt(ports, current);
-  return [
-    ...done.values(),
-    ...(lost
-      ? [
-          {
-            attempt: lost,
-            contentDigests: new Set<string>(),
-            isOutcomeUnknown: true,
-          },
-        ]
-      : []),
-  ];
+  return { done: [...done.values()], isIncomplete };
 }
 
-/** Finds the newest earlier attempt whose final record was lost in a database restore. It may have run any action. */
-async function findLostAttempt(
-  { history, execution }: Ports,
-  { attempt, seals, cluster, workload }: CurrentAttempt,
-): Promise<number | undefined> {
-  const records = await history.listAttempts(seals.scope);
-  const lost = Array.from(
-    { length: Math.min(attempt - 1, MAX_ATTEMPTS_AGO) },
-    (_, ago) => attempt - 1 - ago,
-  ).find(
-    earlier =>
-      !records.some(record => record.attempt === earlier && record.ended),
+/** The archived attempts before this one, and whether some that started may be missing. */
+async function listEarlierRecords(
+  ports: ReconcilerPorts,
+  observed: ObservedWorkload,
+): Promise<{ records: AttemptRecord[]; hasGaps: boolean }> {
+  const { workload, attempt, seals } = observed;
+  const { name, uid, creationTimestamp: since } = workload.metadata;
+  const related = await Promise.all(
+    ports.relatedWorkloadSources.map(source => source(workload)),
   );
-  if (lost === undefined) return undefined;
-  // Attempts that never started have no record either.
-  await execution.restores.detectRestore(cluster);
-  const restoredAt = await execution.restores.restoredAt(
-    seals.scope.clusterUid,
-  );
-  const { creationTimestamp } = workload.metadata;
-  return isBeforeRestore(creationTimestamp, restoredAt) ? lost : undefined;
+  const records: AttemptRecord[] = [];
+  let hasGaps = false;
+  for (const earlier of [
+    ...(attempt > 1 ? [{ uid, since }] : []),
+    ...related.flat().filter(({ mayBeRetried }) => mayBeRetried),
+  ]) {
+    const key = { ...seals.scope, workloadUid: earlier.uid };
+    const all = await ports.history.listAttempts(key);
+    if (all.some(record => record.name !== name)) continue;
+    const count = earlier.uid === uid ? attempt - 1 : all[0]?.attempt ?? 1;
+    const found = all.filter(record => record.attempt <= count);
+    records.push(...found);
+    hasGaps ||=
+      found.filter(({ ended }) => ended).length < count &&
+      (await mayHaveLostAttempts(ports, observed, earlier.since));
+  }
+  return { records, hasGaps };
 }
 
 function hasCrashedAfterGate({ nodes, status }: AttemptRecord): boolean {
   return hasPostApprovalCrash(nodes, status.gates);
 }
 
-async function loadEarlierRunFiles(
-  { history, execution, artifacts: store, artifactTimeoutMs: timeoutMs }: Ports,
-  { attempt, seals }: CurrentAttempt,
+function mayHaveActed(record: AttemptRecord): boolean {
+  return (
+    hasCrashedAfterGate(record) ||
+    // The action runner may have run actions there, including early ones without an approval.
+    (record.status.gates ?? []).some(
+      ({ state, proposalDigest }) => state === 'Approved' || proposalDigest,
+    ) ||
+    record.artifacts.some(({ artifact }) => artifact === RESULT_ARTIFACT)
+  );
+}
+
+/** Undefined if the attempt never started, or if its bucket is unknown. */
+function openFiles(
+  { execution, artifacts, artifactTimeoutMs: timeoutMs }: ReconcilerPorts,
+  record: AttemptRecord,
   signal: AbortSignal,
-): Promise<Array<[AttemptRecord, RunFiles]>> {
-  if (attempt === 1) return [];
-  const records = await history.listAttempts(seals.scope);
-  return records
-    .filter(
-      record =>
-        record.attempt < attempt &&
-        record.attempt >= attempt - MAX_ATTEMPTS_AGO &&
-        (hasCrashedAfterGate(record) ||
-          // The action runner may have run actions there, including early ones without an approval.
-          record.status.gates?.some(
-            ({ state, proposalDigest }) =>
-              state === 'Approved' || proposalDigest,
-          ) ||
-          record.artifacts.some(
-            ({ artifact }) => artifact === RESULT_ARTIFACT,
-          )),
-    )
-    .flatMap(record => {
-      if (!record.workflow) return [];
-      const run = toArchivedRun(record, record.workflow.uid);
-      const files = new RunFiles(store, run, { timeoutMs, signal, execution });
-      return files.store && files.run.bucket !== undefined
-        ? [[record, files]]
-        : [];
-    });
+): RunFiles | undefined {
+  if (!record.workflow) return undefined;
+  const run = toArchivedRun(record, record.workflow.uid);
+  const files = new RunFiles(artifacts, run, { timeoutMs, signal, execution });
+  return files.store && files.run.bucket !== undefined ? files : undefined;
 }
 
 /** What was proposed and approved at the gates of an attempt. */

@@ -133,7 +133,7 @@ describe.each(databases.eachSupportedId())('on %p', database => {
       await gate.settle();
       gate.write('waiting', PROPOSAL_FILES, { ...KEY, name: 'competitors-2' });
       await gate.settle();
-      expect(gate.gate()).toMatchObject({ attempt: 2, doneBefore: 'ii' });
+      expect(gate.gate()).toMatchObject({ attempt: 2, doneBefore: 'zz' });
     });
   });
 

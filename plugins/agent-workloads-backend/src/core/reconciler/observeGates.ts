@@ -20,7 +20,7 @@ import {
   buildEvidence,
 } from '../domain/gate/evidence';
 import { computeDigest } from '../domain/digest';
-import { MAX_ATTEMPTS_AGO, encodeDoneBefore } from '../domain/gate/doneBefore';
+import { encodeDoneBefore } from '../domain/gate/doneBefore';
 import { readPriorActions } from './earlierAttempts';
 import { REQUEST_LOST_MESSAGE } from '../domain/gate/restore/lostActions';
 import { findBoundFileProblem } from '../storage/runFiles/boundFiles';
@@ -119,11 +119,11 @@ async function readOpeningEvidence(
       proposalDigest: computeDigest(proposal),
       invalid: await findBoundFileProblem(files, nodeId, proposal, signal),
     };
-    if (attempt === 1 || attempt - 1 > MAX_ATTEMPTS_AGO) return read;
-    const done = await readPriorActions(ports, observed, signal);
+    const prior = await readPriorActions(ports, observed, signal);
+    if (!prior) return read;
     return {
       ...read,
-      doneBefore: encodeDoneBefore(proposal.actions, done, attempt),
+      doneBefore: encodeDoneBefore(proposal.actions, prior, attempt),
     };
   } catch (error) {
     return toOpeningProblem(ports, context, gate, error);

@@ -9,7 +9,6 @@ import {
   type Reviews,
 } from '../domain/gate/reviewsFile';
 import { readSelection } from '../domain/gate/selection';
-import { isBeforeRestore } from '../domain/gate/restore/marker';
 import { createWorkloadSeals } from '../domain/workload/seals/WorkloadSeals';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import type { AttemptRecord } from '../storage/history/History';
@@ -17,6 +16,7 @@ import { listBoundFiles } from '../storage/runFiles/boundFiles';
 import { readBytes } from '../storage/runFiles/readFile';
 import { RunFiles } from '../storage/runFiles/RunFiles';
 import { toArchivedRun } from '../storage/runFiles/storedRun';
+import { mayHaveLostAttempts } from './mayHaveLostAttempts';
 import type { ReconcilerPorts } from './ports';
 import type { RelatedWorkload } from './relatedWorkloads';
 
@@ -109,7 +109,10 @@ async function listReviewedAttempts(
       record => related !== own || record.attempt < attempt,
     );
     const expected = related === own ? attempt - 1 : found[0]?.attempt ?? 1;
-    if (found.length < expected && (await mayBeLost(ports, observed, related)))
+    if (
+      found.length < expected &&
+      (await mayHaveLostAttempts(ports, observed, related.since))
+    )
       gaps.add(
         "An earlier attempt isn't in the archive, so any review of it is missing.",
       );
@@ -125,20 +128,6 @@ async function listReviewedAttempts(
     status.gates?.flatMap(gate => gate.decisions ?? []).at(-1)?.at ?? '';
   records.sort((a, b) => decidedAt(a).localeCompare(decidedAt(b)));
   return { records, gaps };
-}
-
-/** An attempt that never started has no record either, and needs no mention. */
-async function mayBeLost(
-  { execution, retentionMs }: ReconcilerPorts,
-  { now, seals }: ObservedWorkload,
-  { since }: RelatedWorkload,
-): Promise<boolean> {
-  if (retentionMs && now.getTime() - Date.parse(since) > retentionMs)
-    return true;
-  return isBeforeRestore(
-    since,
-    await execution.restores.restoredAt(seals.scope.clusterUid),
-  );
 }
 
 /** The requester's command can read whatever the run gets. */

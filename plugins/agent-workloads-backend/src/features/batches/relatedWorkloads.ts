@@ -17,11 +17,13 @@ export async function findRelatedWorkloads(
   if (!member) return [];
   const { batch, target } = member;
   const found = await listWorkloads(reader.store, batch, [target]);
+  const own = [target.uid, ...(target.otherUids ?? [])];
   return [...(found.get(target.entityRef)?.values() ?? [])]
     .filter(({ uid }) => uid !== workload.metadata.uid)
     .map(related => ({
       ...related,
       isReadable: target.readAccess?.[related.uid],
+      mayBeRetried: own.includes(related.uid),
     }));
 }
 

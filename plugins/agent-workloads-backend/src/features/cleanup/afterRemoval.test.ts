@@ -305,6 +305,43 @@ it('retries a removed target, even if a crash kept its batch from recording the 
   expect((await batches.get(id))?.targets[0]?.otherUids).toEqual([uid]);
 });
 
+it.each([
+  ['completed', false, { attempt: 0, kind: 'done' }],
+  ['unknown, once it is pruned', true, { attempt: 0, kind: 'unclear' }],
+])(
+  "shows the action of a target's removed workload as %s",
+  async (_name, isPruned, before) => {
+    const { id } = await portal.create({ targets: [C0] });
+    await portal.finish([C0], 'failed-action');
+    await portal.decide(C0);
+    // The target counts as failed, although this action took effect.
+    const readActions = async () =>
+      (
+        await get(
+          portal.getGatePath(C0).replace('/gates/', '/attempts/1/gates/'),
+        )
+      ).actions;
+    const [{ proposed }] = await readActions();
+    const { artifacts } = await getRecord(
+      portal.findWorkload(C0).metadata.name,
+    );
+    portal.artifactStore.put(
+      'artifacts',
+      artifacts.find(({ artifact }) => artifact === 'result')?.key ?? '',
+      JSON.stringify({ done: [{ id: proposed.id, ok: true }] }),
+    );
+    await removeAll();
+    await portal.clock.jump(2 * 86_400_000);
+    portal.outcomes.delete(C0);
+    await portal.act(id, 'retry');
+    if (isPruned) await portal.history.prune(new Date('2100-01-01'));
+    await portal.finish([C0], 'change');
+    const actions = await readActions();
+    expect(actions).toMatchObject([{ before }]);
+    expect(actions[0].runs).toBeUndefined();
+  },
+);
+
 it("keeps a late warning, and the schedule that an earlier release didn't archive", async () => {
   const name = await runSchedule(C0);
   await portal.finish([C0], 'crash');

@@ -289,9 +289,11 @@ function listChips(t: Text, props: Props): Array<readonly [Tone, string]> {
     action.destructive && ['failed', t('gate.actions.destructive')],
     before && [
       before.kind === 'done' ? 'ok' : 'failed',
-      t(`gate.proposal.before.${before.kind}`, {
-        attempt: String(before.attempt),
-      }),
+      before.attempt > 0
+        ? t(`gate.proposal.before.${before.kind}`, {
+            attempt: String(before.attempt),
+          })
+        : t(`gate.proposal.earlierRun.${before.kind}`),
     ],
     isExcluded &&
       verdict !== 'deny' &&

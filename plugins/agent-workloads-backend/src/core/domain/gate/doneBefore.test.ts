@@ -1,3 +1,4 @@
+import { aGate } from '../../../testUtils/aGate';
 import {
   getPriorMatch,
   computeActionDigest,
@@ -5,6 +6,7 @@ import {
   listRepeatReviewReasons,
   type PriorAction,
 } from './doneBefore';
+import { listManualReviewReasons } from './listManualReviewReasons';
 
 const refund = (id: string, amount = 20) => ({
   id,
@@ -90,7 +92,7 @@ it.each<
     ],
   ],
 ])('earlier attempts did %s', (_, done, actions, expected) => {
-  const doneBefore = encodeDoneBefore(actions, done, 3);
+  const doneBefore = encodeDoneBefore(actions, { done }, 3);
   const found = actions.map((_action, place) =>
     getPriorMatch({ doneBefore, attempt: 3 }, place),
   );
@@ -104,3 +106,28 @@ it('tells a gate that knows of nothing done from one that never looked', () => {
     { code: 'earlier-unknown' },
   ]);
 });
+
+it.each(['PolicyThenManual', 'Policy'] as const)(
+  'knows of no new action if history is missing, and lets no policy decide in the mode %s',
+  mode => {
+    const actions = [refund('a'), refund('b', 30)];
+    const prior = { done: [did(2, refund('a'))], isIncomplete: true };
+    const gate = aGate({
+      attempt: 3,
+      doneBefore: encodeDoneBefore(actions, prior, 3),
+      terms: { mode },
+    });
+    expect([0, 1].map(index => getPriorMatch(gate, index))).toEqual([
+      { attempt: 2, kind: 'done' },
+      { attempt: 0, kind: 'unclear' },
+    ]);
+    expect(
+      listManualReviewReasons({
+        gate,
+        proposal: { actions },
+        isSentBack: false,
+        isUpdated: false,
+      }),
+    ).toMatchObject([{ code: 'earlier-unknown' }]);
+  },
+);

@@ -3,6 +3,7 @@ import { computeDigest } from '../digest';
 
 /** An action that an earlier attempt did, or may have done. */
 export interface PriorAction {
+  /** `EARLIER_RUN` if another workload did it. */
   attempt: number;
   /** True if the action was approved, but whether it ran is unknown. */
   isOutcomeUnknown: boolean;
@@ -13,6 +14,17 @@ export interface PriorAction {
   /** Digests of its content, as proposed and as edited by approvers. Empty if the content is no longer readable. */
   contentDigests: ReadonlySet<string>;
 }
+
+/** What ran before an attempt. */
+export interface PriorRuns {
+  done: readonly PriorAction[];
+  /** True if a run is missing, which may have done any action. */
+  isIncomplete?: boolean;
+}
+
+/** Stands for the attempt of a run that belonged to an earlier workload, or whose record is missing. */
+export const EARLIER_RUN = 0;
+const UNKNOWN_CODE = 'z';
 
 /** The largest distance, in attempts, that one character can encode. */
 export const MAX_ATTEMPTS_AGO = 17;
@@ -60,12 +72,13 @@ function matchContent(action: ProposedAction): (prior: PriorAction) => boolean {
  * Encodes one character per action, so that 1,000 actions fit into the resource: how many attempts ago it was done. 1
  * to 9 and a to h mean that a step reported it, i to y that it is unclear, A to Q that only the parameters are the
  * same, and R to Z that only the id is. A dash stands for a new action, and one dash alone for new actions only.
+ * If the history is incomplete, no action is known to be new, and z replaces the dash.
  *
  * Each done action counts once. So if one of two equal refunds is paid, the other one is new.
  */
 export function encodeDoneBefore(
   actions: readonly ProposedAction[],
-  done: readonly PriorAction[],
+  { done, isIncomplete }: PriorRuns,
   attempt: number,
 ): string {
   const unmatched = new Set(done);
@@ -94,6 +107,7 @@ export function encodeDoneBefore(
       );
     const same = take(matchContent(action));
     if (same) return encodePriorMatch(attempt - same.attempt, 'same');
+    if (isIncomplete) return UNKNOWN_CODE;
     const changed = take(({ id }) => id === action.id);
     if (changed) return encodePriorMatch(attempt - changed.attempt, 'changed');
     const any = take(({ id }) => id === undefined);
@@ -116,6 +130,7 @@ export function getPriorMatch(
 ): PriorActionMatch | undefined {
   const letter = doneBefore.charAt(index);
   if (letter === '' || letter === '-') return undefined;
+  if (letter === UNKNOWN_CODE) return { attempt: EARLIER_RUN, kind: 'unclear' };
   for (const [kind, first, max] of UPPERCASE_CODE_RANGES) {
     const ago = letter.charCodeAt(0) - first.charCodeAt(0) + 1;
     if (ago >= 1 && ago <= max) return { attempt: attempt - ago, kind };
@@ -156,7 +171,6 @@ const REPEAT_REVIEW_REASONS: ReadonlyArray<
   ],
 ];
 
-/** Older releases stored nothing if no action had run, and the first release did not check. */
 const UNKNOWN_HISTORY_REASON = {
   code: 'earlier-unknown',
   message:
@@ -169,8 +183,10 @@ export function listRepeatReviewReasons(gate: {
   attempt: number;
 }): Array<{ code: string; message: string }> {
   const { doneBefore, attempt } = gate;
+  // Older releases stored nothing if no action had run, and the first release did not check.
   if (doneBefore === undefined)
     return attempt > 1 ? [UNKNOWN_HISTORY_REASON] : [];
+  if (doneBefore.includes(UNKNOWN_CODE)) return [UNKNOWN_HISTORY_REASON];
   const kinds = [...doneBefore].map(
     (_, index) => getPriorMatch(gate, index)?.kind,
   );

@@ -8,11 +8,7 @@ import type { Proposal } from '../contract/proposal';
 import { listRepeatReviewReasons } from './doneBefore';
 
 /** In Policy mode there are no approvers, so the policy may decide despite these reasons. */
-const POLICY_MODE_IGNORED_CODES = [
-  'earlier-unknown',
-  'done-differently',
-  'needs-person',
-];
+const POLICY_MODE_IGNORED_CODES = ['done-differently', 'needs-person'];
 
 const POLICY_UPDATED_REASON = {
   code: 'policy-updated',
@@ -53,6 +49,9 @@ export function listManualReviewReasons({
   limitReached?: boolean;
 }): PolicyReason[] {
   const { actions = [], questions = [], incomplete } = proposal ?? {};
+  // A gate of an older release has no record of earlier attempts, and nobody could decide in the policy's place.
+  const isOldPolicyGate =
+    gate.terms.mode === 'Policy' && gate.doneBefore === undefined;
   const reasons = [
     (limitReached || Boolean(incomplete)) && {
       code: INCOMPLETE_CODE,
@@ -69,7 +68,9 @@ export function listManualReviewReasons({
         code: 'sent-back',
         message: 'Needs approval: the last proposal was sent back.',
       },
-    ...(actions.length > 0 ? listRepeatReviewReasons(gate) : []),
+    ...(actions.length > 0 && !isOldPolicyGate
+      ? listRepeatReviewReasons(gate)
+      : []),
     needsPerson && NEEDS_PERSON_REASON,
   ].filter(reason => reason !== false);
   // In Policy mode there are no approvers, so a gate with these reasons would wait in vain.

@@ -327,6 +327,15 @@ export class DatabaseHistory {
       .update({ results_due_at: at?.toISOString() ?? null });
   }
 
+  /** True if `prune` has never reached this time, because an attempt that ended before it is still there. */
+  async reachesBackTo(time: string): Promise<boolean> {
+    const row = await this.#db<AttemptRow>(TABLE)
+      .where({ ended: true })
+      .andWhere('finished_at', '<', time)
+      .first('attempt');
+    return row !== undefined;
+  }
+
   /** Deletes ended attempts that finished before this time. Returns how many. */
   async prune(finishedBefore: Date): Promise<number> {
     return this.#db<AttemptRow>(TABLE)
