@@ -1,10 +1,15 @@
 import { useId, useState } from 'react';
 import Button from '@material-ui/core/Button';
 import { useNavigate } from 'react-router-dom';
-import type { ScheduleView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  ScheduleView,
+  WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { Muted } from '../shared/components/Muted';
+import { Notice } from '../shared/components/Notice';
+import { RefText } from '../shared/components/RefText';
 import { newIdempotencyKey } from '../shared/idempotencyKey';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useScheduleActions } from './useSchedules';
@@ -88,9 +93,14 @@ function ActionDialog(props: {
   const [idempotencyKey] = useState(newIdempotencyKey);
   const links = useLinks();
   const navigate = useNavigate();
+  const [warned, setWarned] = useState<WorkloadDetail>();
   const handleConfirm = async () => {
-    if (action === 'run') {
-      navigate(links.workload(await run(schedule, idempotencyKey)));
+    if (warned) {
+      navigate(links.workload(warned));
+    } else if (action === 'run') {
+      const launched = await run(schedule, idempotencyKey);
+      if (launched.warnings?.length) setWarned(launched);
+      else navigate(links.workload(launched));
     } else if (action === 'delete') {
       await remove(schedule);
       navigate(links.schedules());
@@ -106,11 +116,24 @@ function ActionDialog(props: {
         action: actionName,
         name: toHeadline(schedule.objective) || schedule.name,
       })}
-      action={actionName}
+      action={warned ? t('schedule.warned.open') : actionName}
+      isDone={warned !== undefined}
       onConfirm={handleConfirm}
       onClose={onClose}
     >
-      {t(`schedule.effect.${action}`)}
+      {warned ? (
+        <Notice
+          severity="warning"
+          title={t('schedule.warned.title')}
+          items={warned.warnings?.map(text => (
+            <RefText text={text} />
+          ))}
+        >
+          {t('schedule.warned.text')}
+        </Notice>
+      ) : (
+        t(`schedule.effect.${action}`)
+      )}
     </ConfirmDialog>
   );
 }

@@ -101,6 +101,11 @@ export const scheduleMessages = {
     item: '{{label}}: {{own}} (pipeline: {{pipeline}})',
     none: 'none',
   },
+  warned: {
+    title: 'The run was launched, but may lack approvers',
+    text: 'It can’t pass a gate until enough other people can approve.',
+    open: 'Open the run',
+  },
   whenRunning: {
     title: 'If the previous run is still active',
     Forbid: 'Skip the new run',

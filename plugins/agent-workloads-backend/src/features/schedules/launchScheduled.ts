@@ -38,7 +38,10 @@ export interface LaunchOutcome {
   handled: boolean;
 }
 
-/** Launches the workload of a schedule, with the same checks and seal as a launch through the API. */
+/**
+ * Launches the workload of a schedule, with the same checks and seal as a launch through the API. The schedule's own
+ * requester wrote what it runs, and so stays an author if somebody else launches it.
+ */
 export async function createScheduledWorkload(
   ports: ScheduleDependencies,
   schedule: AgentWorkloadSchedule,
@@ -48,7 +51,7 @@ export async function createScheduledWorkload(
     annotations?: Record<string, string>;
     credentials?: BackstageCredentials;
   },
-): Promise<AgentWorkload> {
+): Promise<{ workload: AgentWorkload; warnings: string[] }> {
   const { store } = ports;
   const { name, by, annotations, credentials } = run;
   const { namespace } = schedule.metadata;
@@ -79,12 +82,34 @@ export async function createScheduledWorkload(
     },
     spec,
   };
-  const { problems } = await validateRunStart(
-    { store, workload, template: pipeline.template, by, credentials },
-    ports,
-  );
-  assertNoProblems(problems, `The workload ${name} can't be launched`);
-  return createWorkload(store, workload, { ...ports, by, dryRun: false });
+  const next = {
+    store,
+    workload,
+    template: pipeline.template,
+    by,
+    credentials,
+  };
+  let check = await validateRunStart(next, ports);
+  assertNoProblems(check.problems, `The workload ${name} can't be launched`);
+  const author = toLiveSchedule(ports.sealer, store, schedule).requester?.by;
+  if (author !== undefined && author !== by) {
+    Object.assign(workload.metadata.annotations, {
+      [ANNOTATIONS.authors]: author,
+    });
+    // A lack of approvers then only warns, because the run may need none.
+    check = await validateRunStart(next, ports);
+  }
+  return {
+    workload: await createWorkload(store, workload, {
+      ...ports,
+      by,
+      dryRun: false,
+    }),
+    warnings: [
+      ...check.problems.map(({ message }) => message),
+      ...check.approverWarnings,
+    ],
+  };
 }
 
 /** Launches the workload for one scheduled time. Idempotent, because the name is derived from the time. */

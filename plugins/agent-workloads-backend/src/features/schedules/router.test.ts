@@ -524,6 +524,23 @@ describe('POST /schedules/…/runs', () => {
     expect(others.body.total).toBe(0);
   });
 
+  it("keeps the schedule's requester an author, and warns if nobody is left to approve", async () => {
+    await create(REQUEST, as('linus')).expect(201);
+    const { body } = await runNow().expect(201);
+    expect(body.warnings).toEqual([
+      'The only possible approvers are user:default/grace and user:default/linus, who launched the workload or wrote what it runs',
+    ]);
+    const getAuthors = (name: string) =>
+      api.store.workloads.get({ ...KEY, name })?.metadata.annotations?.[
+        ANNOTATIONS.authors
+      ];
+    expect(getAuthors(body.name)).toBe('user:default/linus');
+    await api.clock.advance(61_000);
+    const own = await runNow('his-own-click', 1, as('linus')).expect(201);
+    expect(own.body.warnings).toBeUndefined();
+    expect(getAuthors(own.body.name)).toBeUndefined();
+  });
+
   it('answers a retry without a key with the same run, as c36184e4 did', async () => {
     await create();
     const send = () =>

@@ -65,8 +65,8 @@ export async function runSchedule(
   try {
     const ports = { ...context, store };
     const run = { name, by, annotations, credentials };
-    const workload = await createScheduledWorkload(ports, schedule, run);
-    return { store, workload, person };
+    const launched = await createScheduledWorkload(ports, schedule, run);
+    return { ...launched, store, person };
   } catch (error) {
     const existing = hasErrorName(error, 'ConflictError')
       ? await store.readWorkload({ namespace, name })

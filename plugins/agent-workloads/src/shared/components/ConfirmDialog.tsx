@@ -18,6 +18,8 @@ export const ConfirmDialog = (props: {
   title: string;
   action?: string;
   disabled?: boolean;
+  /** True if closing cancels nothing any more. */
+  isDone?: boolean;
   children: ReactNode;
   onConfirm(): Promise<void>;
   onClose(): void;
@@ -51,7 +53,7 @@ export const ConfirmDialog = (props: {
       {error && <ErrorAlert error={error} style={{ margin: '8px 24px' }} />}
       <DialogActions>
         <Button onClick={onClose} disabled={busy}>
-          {t(action ? 'control.cancel' : 'control.close')}
+          {t(action && !props.isDone ? 'control.cancel' : 'control.close')}
         </Button>
         {action && (
           <Button

@@ -95,9 +95,7 @@ function checkApproverTerms(terms: Terms, users: Users): ApproverCheck {
   const eligibleCount = [...people].filter(mayApprove).length;
   const needed = terms.requiredApprovals ?? 1;
   if (people.size > 0 && eligibleCount === 0)
-    problems.push(
-      `The only possible approver is ${requester}, who launched the workload`,
-    );
+    problems.push(describeExcluded([...people], requester));
   else if (people.size > 0 && eligibleCount < needed)
     problems.push(
       `The gate needs ${needed} approvals, but only ${eligibleCount} ${
@@ -116,4 +114,13 @@ function checkApproverTerms(terms: Terms, users: Users): ApproverCheck {
     canBeApproved: people.size > 0 && absent.length === 0,
     ...(people.size > 0 && eligibleCount < needed && { hasTooFew: true }),
   };
+}
+
+function describeExcluded(people: string[], requester = ''): string {
+  const names = people.join(' and ');
+  if (people.length > 1)
+    return `The only possible approvers are ${names}, who launched the workload or wrote what it runs`;
+  return names === requester.toLocaleLowerCase('en-US')
+    ? `The only possible approver is ${requester}, who launched the workload`
+    : `The only possible approver is ${names}, who wrote what the workload runs`;
 }

@@ -52,6 +52,8 @@ export interface RunStartValidation {
   problems: Problem[];
   /** Problems that do not prevent the run. */
   warnings: string[];
+  /** Those of the warnings that say who is missing at its gates. */
+  approverWarnings: string[];
 }
 
 /** A run that the backend is about to request. */
@@ -152,6 +154,7 @@ export async function validateRunStart(
     terms,
     authors,
     problems: [...problems, ...masks.problems, ...approvers.problems],
+    approverWarnings: approvers.warnings,
     warnings: [
       ...masks.warnings,
       ...approvers.warnings,
