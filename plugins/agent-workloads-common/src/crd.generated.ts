@@ -415,7 +415,7 @@ evidenceDigest: string
  */
 proposalDigest?: string
 /**
- * Marks the proposed actions that an earlier attempt already ran, so that they aren't repeated by accident. It has one character per action: `-` if it is new, `1`-`9` or `a`-`h` if it ran, `i`-`y` if its outcome is unknown, `A`-`Q` if it ran under another ID, and `R`-`Z` if it ran with other parameters. The position in the range says how many attempts ago, so `2`, `j`, `B` and `S` all mean two. A single `-` means that all actions are new.
+ * Marks the proposed actions that an earlier attempt already ran, so that they aren't repeated by accident. It has one character per action: `-` if it is new, `1`-`9` or `a`-`h` if it ran, `i`-`y` if its outcome is unknown, `A`-`Q` if it ran under another ID, and `R`-`Z` if it ran with other parameters. The position in the range says how many attempts ago, so `2`, `j`, `B` and `S` all mean two. A single `-` means that all actions are new. `z` means that an earlier attempt is missing from the archive.
  */
 doneBefore?: string
 /**

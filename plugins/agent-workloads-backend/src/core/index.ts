@@ -45,7 +45,14 @@ export {
   isOutsideEnvironment,
   createRunMask,
 } from './api/masking/createRunMask';
-export { maskSpec } from './api/masking/maskParameters';
+export {
+  CONTENT_PERMISSIONS,
+  type ContentAccess,
+  getDisclosure,
+} from './api/masking/disclosure';
+export { keepHiddenValues, maskSpec } from './api/masking/maskParameters';
+export { redactEvent } from './api/masking/redactViews';
+export { redactText } from './domain/run/masking/redactText';
 export {
   type AllowedNamespaces,
   type NamespacePermission,

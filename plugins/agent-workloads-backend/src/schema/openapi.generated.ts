@@ -7443,7 +7443,7 @@ export const spec = {
               "spec": {
                 "type": "object",
                 "additionalProperties": true,
-                "description": "The `spec` of the `AgentWorkload` resource that this attempt runs with. In a connected namespace, secrets among its parameters are `***` for callers without `agentworkload.rerun`."
+                "description": "The `spec` of the `AgentWorkload` resource that this attempt runs with. In a connected namespace, all of its parameters are `***` for callers without `agentworkload.artifact.read`, and its secrets for those without `agentworkload.rerun`."
               },
               "conditions": {
                 "type": "array",
@@ -7482,7 +7482,7 @@ export const spec = {
                 "items": {
                   "type": "string"
                 },
-                "description": "Possible problems with the gates and approvers, such as an unknown approver. Returned only by a launch."
+                "description": "Possible problems with the gates and approvers, such as an unknown approver. Returned only by a launch, and by `runSchedule`."
               },
               "revocation": {
                 "type": "object",
@@ -7654,7 +7654,7 @@ export const spec = {
                   "type": "string",
                   "maxLength": 32768
                 },
-                "description": "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted. They replace all values that were set earlier, so one that you omit returns to the current default. A parameter that nobody had set keeps its value from the last attempt. The parameter that names the catalog component to work on (the pipeline's `targetParameter`) can't be changed."
+                "description": "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted. They replace all values that were set earlier, so one that you omit returns to the current default. In a connected namespace, `***` keeps the value that was set. A parameter that nobody had set keeps its value from the last attempt. The parameter that names the catalog component to work on (the pipeline's `targetParameter`) can't be changed."
               }
             }
           }
@@ -7851,7 +7851,7 @@ export const spec = {
           },
           "doneBefore": {
             "type": "string",
-            "description": "Encodes which proposed actions already ran in an earlier attempt. Prefer `actions[].before` from `getGate`, which is the decoded form. There is one character per action, whose position in its range says how many attempts ago: `1`-`9` then `a`-`h` if the action ran, `i`-`y` if its outcome is unknown, `A`-`Q` if it ran under another ID, and `R`-`Z` if it ran with other parameters. `-` marks a new action, and a single `-` means that all are new."
+            "description": "Encodes which proposed actions already ran in an earlier attempt. Prefer `actions[].before` from `getGate`, which is the decoded form. There is one character per action, whose position in its range says how many attempts ago: `1`-`9` then `a`-`h` if the action ran, `i`-`y` if its outcome is unknown, `A`-`Q` if it ran under another ID, and `R`-`Z` if it ran with other parameters. `z` means that an earlier attempt is missing from the archive. `-` marks a new action, and a single `-` means that all are new."
           },
           "problem": {
             "type": "string",
@@ -8656,7 +8656,7 @@ export const spec = {
                   "properties": {
                     "attempt": {
                       "type": "integer",
-                      "description": "The number of the earlier attempt with the matching action."
+                      "description": "The number of the earlier attempt with the matching action. 0 if the archive no longer has it, or if it belonged to an earlier workload of the batch's target."
                     },
                     "kind": {
                       "type": "string",
@@ -12394,7 +12394,7 @@ export const spec = {
                 "$ref": "#/components/schemas/LaunchRequest"
               }
             ],
-            "description": "The workload to launch from now on. Its `name` is ignored, and its `cluster` and `namespace` must be the schedule's. Omit the field to change only the timing."
+            "description": "The workload to launch from now on. Its `name` is ignored, and its `cluster` and `namespace` must be the schedule's. In a connected namespace, a parameter that is `***` keeps its value, unless the pipeline changes. Omit the field to change only the timing."
           }
         }
       },
@@ -12499,7 +12499,7 @@ export const spec = {
           "spec": {
             "type": "object",
             "additionalProperties": true,
-            "description": "The spec of the workloads that the schedule launches, as it is stored. In a connected namespace, secrets among its parameters are `***` for callers who may not edit it. Omitted in lists."
+            "description": "The spec of the workloads that the schedule launches, as it is stored. In a connected namespace, all of its parameters are `***` for callers without `agentworkload.artifact.read`, and its secrets for those who may not edit it. Omitted in lists."
           },
           "followsPipeline": {
             "type": "boolean",

@@ -2077,14 +2077,14 @@ components:
         - type: object
           required: [spec, conditions, attempts, gateHistory, workflowArtifacts]
           properties:
-            spec: { type: object, additionalProperties: true, description: 'The `spec` of the `AgentWorkload` resource that this attempt runs with. In a connected namespace, secrets among its parameters are `***` for callers without `agentworkload.rerun`.' }
+            spec: { type: object, additionalProperties: true, description: 'The `spec` of the `AgentWorkload` resource that this attempt runs with. In a connected namespace, all of its parameters are `***` for callers without `agentworkload.artifact.read`, and its secrets for those without `agentworkload.rerun`.' }
             conditions: { type: array, description: "The workload's status conditions, such as whether the controller accepted its spec.", items: { $ref: '#/components/schemas/Condition' } }
             attempts: { type: array, description: "The workload's attempts, newest first. Empty if you requested an earlier attempt.", items: { $ref: '#/components/schemas/AttemptSummary' } }
             gateHistory: { type: array, description: 'All gates that have opened in this attempt, including waiting ones, newest first.', items: { $ref: '#/components/schemas/Gate' } }
             feedback: { type: string, description: The comment with which an approver sent the previous attempt back to the agent. }
             nextAttempt: { type: integer, description: 'The number of the attempt that is about to start, because the run was sent back or somebody chose to run it again.' }
             usage: { $ref: '#/components/schemas/ModelUsage' }
-            warnings: { type: array, items: { type: string }, description: 'Possible problems with the gates and approvers, such as an unknown approver. Returned only by a launch.' }
+            warnings: { type: array, items: { type: string }, description: 'Possible problems with the gates and approvers, such as an unknown approver. Returned only by a launch, and by `runSchedule`.' }
             revocation:
               type: object
               description: "Present if the workload represents an approval request whose approval was later revoked, for example during an emergency stop. The client must not act on the approval, although the gate's state stays `Approved`."
@@ -2138,7 +2138,7 @@ components:
           properties:
             objective: { type: string, minLength: 1, maxLength: 32768, description: "The task for the agent, in natural language. It also serves as the workload's title." }
             targetUrls: { type: array, maxItems: 50, description: The URLs of the websites for the agent to work on. They are refused if the pipeline has no parameter `target_urls`., items: { type: string, maxLength: 1024 } }
-            parameters: { type: object, maxProperties: 64, additionalProperties: { type: string, maxLength: 32768 }, description: "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted. They replace all values that were set earlier, so one that you omit returns to the current default. A parameter that nobody had set keeps its value from the last attempt. The parameter that names the catalog component to work on (the pipeline's `targetParameter`) can't be changed." }
+            parameters: { type: object, maxProperties: 64, additionalProperties: { type: string, maxLength: 32768 }, description: "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted. They replace all values that were set earlier, so one that you omit returns to the current default. In a connected namespace, `***` keeps the value that was set. A parameter that nobody had set keeps its value from the last attempt. The parameter that names the catalog component to work on (the pipeline's `targetParameter`) can't be changed." }
     StopRequest:
       type: object
       additionalProperties: false
@@ -2194,7 +2194,7 @@ components:
             at: { type: string, format: date-time, description: When the controller noticed the latest change. }
             changes: { type: array, items: { type: string }, description: 'Up to six of the latest changes, newest first, as text for display.' }
         proposalDigest: { type: string, description: "The digest of the agent's proposal file, with which `getProposal` fetches it. Absent if the agent wrote no such file." }
-        doneBefore: { type: string, description: 'Encodes which proposed actions already ran in an earlier attempt. Prefer `actions[].before` from `getGate`, which is the decoded form. There is one character per action, whose position in its range says how many attempts ago: `1`-`9` then `a`-`h` if the action ran, `i`-`y` if its outcome is unknown, `A`-`Q` if it ran under another ID, and `R`-`Z` if it ran with other parameters. `-` marks a new action, and a single `-` means that all are new.' }
+        doneBefore: { type: string, description: 'Encodes which proposed actions already ran in an earlier attempt. Prefer `actions[].before` from `getGate`, which is the decoded form. There is one character per action, whose position in its range says how many attempts ago: `1`-`9` then `a`-`h` if the action ran, `i`-`y` if its outcome is unknown, `A`-`Q` if it ran under another ID, and `R`-`Z` if it ran with other parameters. `z` means that an earlier attempt is missing from the archive. `-` marks a new action, and a single `-` means that all are new.' }
         problem: { type: string, description: "Why the gate can't be approved, for example because the proposal is invalid. It can still be rejected." }
         replacedByBatch: { type: string, description: "The ID of a newer batch, created with `copiedFrom` to correct this run's batch, that has taken over its catalog entity. Review the run in that batch instead. Present only while this gate is waiting." }
         evidenceChanged: { type: boolean, description: "True if the material under review, such as the proposal or the outputs of earlier steps, or the run's steps themselves have changed since the gate opened. The gate can then only be rejected." }
@@ -2431,7 +2431,7 @@ components:
                 description: Present if an earlier attempt ran this action or a similar one, or may have. Unless `kind` is `changed`, the action runs again only if an approver lists it in `selection.included`.
                 required: [attempt, kind]
                 properties:
-                  attempt: { type: integer, description: The number of the earlier attempt with the matching action. }
+                  attempt: { type: integer, description: "The number of the earlier attempt with the matching action. 0 if the archive no longer has it, or if it belonged to an earlier workload of the batch's target." }
                   kind: { type: string, enum: [done, unclear, same, changed], description: 'What the earlier attempt did. `done`: it ran this action. `unclear`: it may have run it. `same`: it ran an action with the same parameters and another ID. `changed`: it ran an action with this ID, but other parameters or another kind.' }
               objection: { $ref: '#/components/schemas/Objection' }
               runs: { allOf: [{ $ref: '#/components/schemas/ProposedAction' }], description: "The proposed action with the approvers' edits applied, as it runs if the gate is approved. While the gate is waiting, it reflects the latest approver's edits. Absent if the action is excluded, denied, or skipped because an earlier attempt ran it. It can be present even if the gate was rejected." }
@@ -3494,7 +3494,7 @@ components:
         timing: { $ref: '#/components/schemas/ScheduleTiming' }
         launch:
           allOf: [{ $ref: '#/components/schemas/LaunchRequest' }]
-          description: The workload to launch from now on. Its `name` is ignored, and its `cluster` and `namespace` must be the schedule's. Omit the field to change only the timing.
+          description: The workload to launch from now on. Its `name` is ignored, and its `cluster` and `namespace` must be the schedule's. In a connected namespace, a parameter that is `***` keeps its value, unless the pipeline changes. Omit the field to change only the timing.
     ScheduleRunRequest:
       type: object
       additionalProperties: false
@@ -3524,7 +3524,7 @@ components:
         createdAt: { type: string, format: date-time, description: When the schedule was created. }
         objective: { type: string, description: "The task of the schedule's workloads. Lists truncate it to 200 characters, ending in \"…\"." }
         owner: { type: string, description: 'The entity ref of the owner of the workloads that the schedule launches, such as `group:default/payments`.' }
-        spec: { type: object, additionalProperties: true, description: "The spec of the workloads that the schedule launches, as it is stored. In a connected namespace, secrets among its parameters are `***` for callers who may not edit it. Omitted in lists." }
+        spec: { type: object, additionalProperties: true, description: "The spec of the workloads that the schedule launches, as it is stored. In a connected namespace, all of its parameters are `***` for callers without `agentworkload.artifact.read`, and its secrets for those who may not edit it. Omitted in lists." }
         followsPipeline: { type: boolean, description: "Whether each run gets the pipeline's current approval settings and time limits where `spec` has none. Omitted in lists." }
         differences:
           type: array

@@ -2519,7 +2519,7 @@ export interface components {
         };
         /** @description A workload with its spec, conditions, attempts and gates. */
         WorkloadDetail: components["schemas"]["WorkloadSummary"] & {
-            /** @description The `spec` of the `AgentWorkload` resource that this attempt runs with. In a connected namespace, secrets among its parameters are `***` for callers without `agentworkload.rerun`. */
+            /** @description The `spec` of the `AgentWorkload` resource that this attempt runs with. In a connected namespace, all of its parameters are `***` for callers without `agentworkload.artifact.read`, and its secrets for those without `agentworkload.rerun`. */
             spec: {
                 [key: string]: unknown;
             };
@@ -2534,7 +2534,7 @@ export interface components {
             /** @description The number of the attempt that is about to start, because the run was sent back or somebody chose to run it again. */
             nextAttempt?: number;
             usage?: components["schemas"]["ModelUsage"];
-            /** @description Possible problems with the gates and approvers, such as an unknown approver. Returned only by a launch. */
+            /** @description Possible problems with the gates and approvers, such as an unknown approver. Returned only by a launch, and by `runSchedule`. */
             warnings?: string[];
             /** @description Present if the workload represents an approval request whose approval was later revoked, for example during an emergency stop. The client must not act on the approval, although the gate's state stays `Approved`. */
             revocation?: {
@@ -2604,7 +2604,7 @@ export interface components {
                 objective?: string;
                 /** @description The URLs of the websites for the agent to work on. They are refused if the pipeline has no parameter `target_urls`. */
                 targetUrls?: string[];
-                /** @description Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted. They replace all values that were set earlier, so one that you omit returns to the current default. A parameter that nobody had set keeps its value from the last attempt. The parameter that names the catalog component to work on (the pipeline's `targetParameter`) can't be changed. */
+                /** @description Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted. They replace all values that were set earlier, so one that you omit returns to the current default. In a connected namespace, `***` keeps the value that was set. A parameter that nobody had set keeps its value from the last attempt. The parameter that names the catalog component to work on (the pipeline's `targetParameter`) can't be changed. */
                 parameters?: {
                     [key: string]: string;
                 };
@@ -2701,7 +2701,7 @@ export interface components {
             };
             /** @description The digest of the agent's proposal file, with which `getProposal` fetches it. Absent if the agent wrote no such file. */
             proposalDigest?: string;
-            /** @description Encodes which proposed actions already ran in an earlier attempt. Prefer `actions[].before` from `getGate`, which is the decoded form. There is one character per action, whose position in its range says how many attempts ago: `1`-`9` then `a`-`h` if the action ran, `i`-`y` if its outcome is unknown, `A`-`Q` if it ran under another ID, and `R`-`Z` if it ran with other parameters. `-` marks a new action, and a single `-` means that all are new. */
+            /** @description Encodes which proposed actions already ran in an earlier attempt. Prefer `actions[].before` from `getGate`, which is the decoded form. There is one character per action, whose position in its range says how many attempts ago: `1`-`9` then `a`-`h` if the action ran, `i`-`y` if its outcome is unknown, `A`-`Q` if it ran under another ID, and `R`-`Z` if it ran with other parameters. `z` means that an earlier attempt is missing from the archive. `-` marks a new action, and a single `-` means that all are new. */
             doneBefore?: string;
             /** @description Why the gate can't be approved, for example because the proposal is invalid. It can still be rejected. */
             problem?: string;
@@ -3011,7 +3011,7 @@ export interface components {
                 };
                 /** @description Present if an earlier attempt ran this action or a similar one, or may have. Unless `kind` is `changed`, the action runs again only if an approver lists it in `selection.included`. */
                 before?: {
-                    /** @description The number of the earlier attempt with the matching action. */
+                    /** @description The number of the earlier attempt with the matching action. 0 if the archive no longer has it, or if it belonged to an earlier workload of the batch's target. */
                     attempt: number;
                     /**
                      * @description What the earlier attempt did. `done`: it ran this action. `unclear`: it may have run it. `same`: it ran an action with the same parameters and another ID. `changed`: it ran an action with this ID, but other parameters or another kind.
@@ -4424,7 +4424,7 @@ export interface components {
             /** @description The schedule's `generation`, as you last read it. The call returns 409 if the schedule has changed since. */
             generation: number;
             timing: components["schemas"]["ScheduleTiming"];
-            /** @description The workload to launch from now on. Its `name` is ignored, and its `cluster` and `namespace` must be the schedule's. Omit the field to change only the timing. */
+            /** @description The workload to launch from now on. Its `name` is ignored, and its `cluster` and `namespace` must be the schedule's. In a connected namespace, a parameter that is `***` keeps its value, unless the pipeline changes. Omit the field to change only the timing. */
             launch?: components["schemas"]["LaunchRequest"];
         };
         /** @description A request to launch a schedule's workload immediately. */
@@ -4464,7 +4464,7 @@ export interface components {
             objective: string;
             /** @description The entity ref of the owner of the workloads that the schedule launches, such as `group:default/payments`. */
             owner?: string;
-            /** @description The spec of the workloads that the schedule launches, as it is stored. In a connected namespace, secrets among its parameters are `***` for callers who may not edit it. Omitted in lists. */
+            /** @description The spec of the workloads that the schedule launches, as it is stored. In a connected namespace, all of its parameters are `***` for callers without `agentworkload.artifact.read`, and its secrets for those who may not edit it. Omitted in lists. */
             spec?: {
                 [key: string]: unknown;
             };

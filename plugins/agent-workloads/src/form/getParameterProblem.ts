@@ -5,6 +5,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getNumberProblem } from './parseNumberInput';
 import type { FieldProblem } from './fieldProblem';
+import { MASK } from './secretValues';
 import { toSubmittedValue, isNumericField } from './toSubmittedValue';
 
 /**
@@ -53,6 +54,8 @@ export const getParameterProblem = (
   value: string,
   given?: string,
 ): FieldProblem | undefined => {
+  // The backend keeps a value that it has hidden.
+  if (value === MASK && given === MASK) return undefined;
   const { required } = parameter;
   return getSchemaProblem(parameterField(parameter), value, {
     required,

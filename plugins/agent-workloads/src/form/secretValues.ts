@@ -20,3 +20,10 @@ export function isSecretParameter({
 export function maskByName(name: string, value: string): string {
   return isSecretValue(name, value) ? MASK : value;
 }
+
+/** The parameters that a connected run or schedule has, but whose values the backend hides. Sending the mask keeps them. */
+export function listHiddenNames(
+  values: Readonly<Record<string, string>> = {},
+): string[] {
+  return Object.keys(values).filter(name => values[name] === MASK);
+}

@@ -6,7 +6,14 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { SchemaField } from '../form/SchemaField';
 import { getParameterValue } from '../form/getParameterValue';
-import { isSecretParameter, maskByName } from '../form/secretValues';
+import {
+  isSecretParameter,
+  listHiddenNames,
+  MASK,
+  maskByName,
+} from '../form/secretValues';
+import { Muted } from '../shared/components/Muted';
+import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles(theme => ({
   fields: {
@@ -37,8 +44,16 @@ export const ParameterList = (props: {
   const classes = useStyles();
   // An empty number isn't sent, so the launch page gives it its preselected value again.
   const [emptied, setEmptied] = useState<readonly string[]>([]);
+  const t = useText();
+  // The mask stays a choice, so that people can go back to the value that they can't see.
+  const [hidden] = useState(pipeline.connected ? listHiddenNames(values) : []);
   return (
     <div className={classes.fields}>
+      {hidden.length > 0 && (
+        <div className={classes.wide}>
+          <Muted as="div">{t('launch.hiddenValues')}</Muted>
+        </div>
+      )}
       {parameterFields(pipeline)
         .filter(({ parameter }) => !names || names.includes(parameter.name))
         .map(({ parameter, field }) => {
@@ -65,6 +80,8 @@ export const ParameterList = (props: {
               <SchemaField
                 schema={{
                   ...field,
+                  ...(field.enum &&
+                    hidden.includes(name) && { enum: [MASK, ...field.enum] }),
                   default:
                     fallback && isSecret
                       ? maskByName(name, fallback)

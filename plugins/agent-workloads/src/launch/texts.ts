@@ -17,6 +17,8 @@ export const launchMessages = {
     'The earlier run’s CPU and memory settings aren’t copied. This run uses the pipeline’s defaults.',
   defaultsNotCopied:
     'Parameters that the earlier run didn’t set get the pipeline’s current defaults, which may have changed since. {{reason}}',
+  hiddenValues:
+    'You don’t have permission to see the values shown as ***. They stay as they are unless you replace them.',
   likeFailed:
     'Couldn’t load the earlier run “{{name}}”, so the form is empty. {{message}}',
   pipeline: {

@@ -18,6 +18,7 @@ import { useDebouncedValue } from '../shared/hooks/useDebouncedValue';
 import { useText } from '../shared/hooks/useText';
 import { isEqual } from '../shared/isEqual';
 import { formatOverruled } from './formatOverruled';
+import { previewWithHiddenValues } from './previewWithHiddenValues';
 
 /** With several targets, `request` is that of the first one, and the launch creates a batch. */
 type Launch = { request: LaunchRequest; targets: string[]; tryFirst: boolean };
@@ -71,10 +72,11 @@ export function useLaunch(options: {
     checked: LaunchRequest,
     signal?: AbortSignal,
   ) => {
-    const preview = await api.previewLaunch(
+    const preview = await previewWithHiddenValues(
       // Each run of a schedule gets its own name.
       repeat ? { ...checked, name: undefined } : checked,
-      { signal, idempotencyKey },
+      schedule,
+      launch => api.previewLaunch(launch, { signal, idempotencyKey }),
     );
     const overruled = pipeline?.gates.length
       ? formatOverruled(t, checked, preview.terms)

@@ -53,6 +53,57 @@ describe('SchedulePage', () => {
     ).toHaveAttribute('href', expect.stringContaining(run));
   });
 
+  it('says who is missing at the gates before it opens the run', async () => {
+    const { api }: { api: AgentWorkloadsApi } = await renderPages(
+      getPath('weekly-prices'),
+    );
+    const launch = api.runSchedule.bind(api);
+    jest.spyOn(api, 'runSchedule').mockImplementation(async (...args) => ({
+      ...(await launch(...args)),
+      warnings: ['The gate needs 2 approvals, but only 1 person can approve'],
+    }));
+    await press('Run now');
+    const dialog = within(screen.getByRole('dialog'));
+    await userEvent.click(dialog.getByRole('button', { name: 'Run now' }));
+    expect(await dialog.findByText(/only 1 person can approve/)).toBeVisible();
+    await press('Open the run');
+    expect(await screen.findByRole('tab', { name: 'Overview' })).toBeVisible();
+  });
+
+  it('sends back the values that the user may not see, and leaves them out of the dry run', async () => {
+    const pipeline = aPipeline({
+      connected: true,
+      parameters: [
+        { name: 'env', enum: ['dev', 'prod'], required: true },
+        { name: 'limit', default: '5', required: false },
+      ],
+    });
+    const parameters = { env: '***', limit: '***' };
+    const spec = { objective: 'Archive', orchestration: { parameters } };
+    const { api } = await renderPages(getPath('old'), {
+      pipelines: [pipeline],
+      schedules: [aSchedule(0, { name: 'old', spec })],
+    });
+    const preview = jest.spyOn<AgentWorkloadsApi, 'previewLaunch'>(
+      api,
+      'previewLaunch',
+    );
+    await userEvent.click(
+      await screen.findByRole('link', { name: 'Edit workload' }),
+    );
+    await screen.findByText(/They stay as they are/);
+    const limit = screen.getByRole('textbox', { name: /^limit/i });
+    await userEvent.clear(limit);
+    await userEvent.type(limit, '7');
+    await press('Save schedule');
+    await waitFor(() =>
+      expect(api.sent('/old')).toMatchObject([
+        { launch: { parameters: { env: '***', limit: '7' } } },
+      ]),
+    );
+    expect(preview.mock.lastCall?.[0].parameters).toEqual({ limit: '7' });
+  });
+
   it('can launch something else, with the old values in the form', async () => {
     const { api } = await renderPages(getPath('weekly-prices'));
     const old = aSchedule(0);

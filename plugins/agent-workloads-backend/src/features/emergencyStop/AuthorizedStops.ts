@@ -20,6 +20,7 @@ import {
   assertInteractive,
   assertPerson,
   canonicalJson,
+  CONTENT_PERMISSIONS,
   getClusterOrThrow,
   getClusterTemplates,
   isReachable,
@@ -30,6 +31,7 @@ import {
   type AllowedNamespaces,
   type Caller,
   type CallOptions,
+  type ContentAccess,
   type CoreServices,
   type StoredStop,
 } from '../../core';
@@ -49,7 +51,9 @@ import {
 import { terminateRunning } from './terminateRunning';
 
 type Options = RemainingWorkOptions & CoreServices;
-type StopCaller = Caller & Record<'stoppable' | 'visible', AllowedNamespaces>;
+type StopCaller = Caller &
+  ContentAccess &
+  Record<'stoppable' | 'visible', AllowedNamespaces>;
 
 const SHOW_RELEASED_MS = 7 * 86_400_000;
 /** Every open page asks what remains, so they share the answer. */
@@ -212,7 +216,10 @@ export class AuthorizedStops {
   async #resolve({ credentials }: CallOptions): Promise<StopCaller> {
     const { callers, namespacePermissions } = this.#options;
     const [caller, namespaces] = await Promise.all([
-      callers.resolve(credentials, VIEW_PERMISSIONS),
+      callers.resolve(credentials, {
+        ...VIEW_PERMISSIONS,
+        ...CONTENT_PERMISSIONS,
+      }),
       namespacePermissions.authorize(credentials, {
         stoppable: PERMISSION,
         visible: agentWorkloadEnvironmentReadPermission,

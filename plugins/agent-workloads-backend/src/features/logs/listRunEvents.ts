@@ -3,13 +3,16 @@ import {
   type AttemptRef,
   type AttemptSnapshot,
   buildRunEvents,
+  CONTENT_PERMISSIONS,
   type CoreServices,
   type EventTarget,
+  getDisclosure,
   getLastEventTime,
   getLogMask,
   type HttpCaller,
   listRunPods,
   loadAttempt,
+  redactEvent,
 } from '../../core';
 
 /** Lists the Kubernetes and Argo events of an attempt, for callers who may read its workload. */
@@ -34,9 +37,14 @@ export async function listRunEvents(
       getLastEventTime(event).getTime() >= (Date.parse(startedAt) || 0),
   );
   const mask = await getLogMask(services, attempt);
+  const disclosure = getDisclosure(
+    await services.permissions.authorize(credentials, CONTENT_PERMISSIONS),
+    attempt.resource,
+    attempt.kind?.usesConnection ?? store.connections.has(ref.namespace),
+  );
   return buildRunEvents(own, { ...view, podNameFormat }, text =>
     mask.maskText(text),
-  );
+  ).map(event => redactEvent(event, disclosure));
 }
 
 /** The latest pods come first, because on a busy cluster only the events of the first objects are returned. */

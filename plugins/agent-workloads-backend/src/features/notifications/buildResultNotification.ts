@@ -28,6 +28,7 @@ import {
   type NotificationDraft,
   type Payload,
 } from './gateNotifications';
+import { toPublicText } from './toPublicText';
 
 /** If a run ends sooner, its requester is probably still watching its page. */
 const LONG_RUN_THRESHOLD_MS = 60_000;
@@ -107,7 +108,7 @@ export function buildResultNotification(
             buildRunResultPayload(
               run,
               getName,
-              gate && describeGateResult(gate, getName),
+              gate && describeGateResult(run, gate, getName),
             ),
         }
       : undefined;
@@ -138,7 +139,7 @@ export function buildResultNotification(
       description: joinSentences([
         task && 'Select Retry to continue your task',
         gate.state !== 'Approved' && describeEarlyActions(items),
-        describeGateResult(gate, getName),
+        describeGateResult(run, gate, getName),
       ]),
     }),
   };
@@ -231,6 +232,7 @@ function formatGateState({ state, resolution }: WorkloadGate): string {
 }
 
 function describeGateResult(
+  run: AttemptRecord,
   gate: WorkloadGate,
   getName: DisplayNameLookup,
 ): string {
@@ -241,6 +243,7 @@ function describeGateResult(
   const end = gateEndText(
     {
       ...gate,
+      reason: gate.reason && toPublicText(run, gate.reason),
       outcome: gate.resolution,
       given: approvals.map(({ by }) => by),
     },
@@ -268,7 +271,7 @@ function joinSentences(all: ReadonlyArray<string | false | undefined>): string {
 function describeRunResult(run: AttemptRecord): string {
   return differsFromApproval(run)
     ? 'The results differ from what was approved. Open the run for details.'
-    : run.status.message ?? run.phase;
+    : toPublicText(run, run.status.message ?? run.phase);
 }
 
 function differsFromApproval({ status }: AttemptRecord): boolean {

@@ -16,6 +16,7 @@ import type { NotifierContext } from './NotifierContext';
 import { workloadExists } from './readAttempt';
 import { getRequesterOrOwner } from './recipients';
 import { recordSent, sendNotification } from './sendNotification';
+import { toPublicText } from './toPublicText';
 
 export const BLOCKED_CONTENT = 'blocked';
 
@@ -57,7 +58,7 @@ export async function notifyBlockedStep(
       topic: TOPICS.runResult,
       severity: 'high',
       title: formatNotificationTitle('A step can’t start', run),
-      description: blocker.message,
+      description: toPublicText(run, blocker.message),
     }),
   };
   // An entry with people isn't pruned, however long the step waits.

@@ -16,6 +16,7 @@ import {
 import type { SentNotification } from './NotificationStore';
 import type { NotifierContext } from './NotifierContext';
 import { sendNotification } from './sendNotification';
+import { toPublicText } from './toPublicText';
 
 /** Tells somebody that a step of a team's workflow failed after a decision, such as a rollback. */
 export async function notifyFailedSteps(
@@ -28,7 +29,9 @@ export async function notifyFailedSteps(
   if (!getArchivedKind(run).usesConnection) return;
   const failed = listFailuresAfterDecision(run.nodes, gates);
   if (failed.length === 0) return;
-  const names = formatStepNames(failed.map(({ displayName }) => displayName));
+  const names = formatStepNames(
+    failed.map(({ displayName }) => toPublicText(run, displayName)),
+  );
   const draft: NotificationDraft = {
     scope: buildNotificationScope('failed', run.workloadUid, `${run.attempt}`),
     content: String(failed.length),

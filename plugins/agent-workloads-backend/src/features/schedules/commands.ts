@@ -20,6 +20,8 @@ import {
   computeScheduleDigest,
   generateWorkloadName,
   hasErrorName,
+  isOutsideEnvironment,
+  keepHiddenValues,
   listRepeatedSpecs,
   prepareLaunch,
   retryOnConflict,
@@ -30,7 +32,7 @@ import {
   type PreparedLaunch,
   type WorkloadRef,
 } from '../../core';
-import { toLiveSchedule } from './LiveSchedule';
+import { summarizeWorkloadTemplate, toLiveSchedule } from './LiveSchedule';
 import { followsPipeline, readScheduleDefaults } from './resolveScheduledSpec';
 import {
   assertGenerationMatches,
@@ -240,7 +242,10 @@ async function prepareWorkloadChange(
   const { store, workload, requestedSpec, problems, warnings } =
     await prepareLaunch(
       context,
-      { ...launch, name: generateDryRunName(ref.name) },
+      {
+        ...withHiddenValues(context, schedule, launch),
+        name: generateDryRunName(ref.name),
+      },
       person,
       credentials,
     );
@@ -262,6 +267,30 @@ async function prepareWorkloadChange(
       ...launch,
     }),
     warnings,
+  };
+}
+
+/** A value stays with its pipeline, because another one might show it to a caller who may not see it. */
+function withHiddenValues(
+  { clusters }: CallContext,
+  schedule: AgentWorkloadSchedule,
+  launch: LaunchRequest,
+): LaunchRequest {
+  const { cluster, namespace, pipeline, parameters } = launch;
+  const stored = summarizeWorkloadTemplate(schedule);
+  const isSamePipeline =
+    pipeline.name === stored.pipeline &&
+    (pipeline.kind === 'ClusterWorkflowTemplate') === stored.isClusterWide;
+  if (
+    !parameters ||
+    !isSamePipeline ||
+    !isOutsideEnvironment(clusters.get(cluster), namespace)
+  )
+    return launch;
+  const { orchestration } = schedule.spec.workloadTemplate.spec;
+  return {
+    ...launch,
+    parameters: keepHiddenValues(parameters, orchestration.parameters),
   };
 }
 

@@ -11,6 +11,7 @@ import {
   type ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  CONTENT_PERMISSIONS,
   findClusterProblem,
   findNamespaceGaps,
   getClusterOrThrow,
@@ -134,20 +135,23 @@ function listAll({ clusters, sealer }: CallContext): LiveSchedule[] {
 async function resolveViewer(context: CallContext): Promise<ScheduleViewer> {
   const { credentials, callers, namespacePermissions } = context;
   const { liveWorkloads, clock } = context;
-  const [{ person, readable }, { visible, ...permissions }] = await Promise.all(
-    [
-      callers.resolve(credentials, { readable: agentWorkloadReadPermission }),
+  const [{ person, readable, values }, { visible, ...permissions }] =
+    await Promise.all([
+      callers.resolve(credentials, {
+        readable: agentWorkloadReadPermission,
+        values: CONTENT_PERMISSIONS.values,
+      }),
       namespacePermissions.authorize(credentials, {
         visible: agentWorkloadEnvironmentReadPermission,
         schedulable: agentWorkloadSchedulePermission,
         launchable: agentWorkloadCreatePermission,
       }),
-    ],
-  );
+    ]);
   const isPerson = person !== undefined;
   const now = clock.now();
   return {
     readable,
+    values,
     visible,
     now,
     settings: context.settings,

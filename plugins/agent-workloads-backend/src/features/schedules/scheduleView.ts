@@ -8,12 +8,14 @@ import {
   createTemplateLookup,
   describeUnreadableTemplates,
   getClusterTemplates,
+  getDisclosure,
   isOutsideEnvironment,
   maskSpec,
   toKubeTimestamp,
   toResourceRef,
   truncateObjective,
   type AllowedNamespaces,
+  type ContentAccess,
   type LiveWorkload,
   type PipelineTitleLookup,
   type RunResult,
@@ -37,7 +39,7 @@ import {
 const NEXT_RUNS_COUNT = 5;
 
 /** The inputs of a view, besides the schedule. */
-export interface ScheduleContext {
+export interface ScheduleContext extends ContentAccess {
   now: Date;
   settings: ScheduledPipeline['settings'];
   /** Where the caller may read pipelines. */
@@ -122,11 +124,12 @@ export function toScheduleDetail(
 ): ScheduleView {
   const { store, schedule, resource } = live;
   const pipeline = findScheduledPipeline(store, schedule, context.settings);
-  // The form that edits a schedule sends all its values back.
-  const isMasked =
-    !context.mayEdit(live) && isOutsideEnvironment(store, resource.namespace);
+  const isConnected = isOutsideEnvironment(store, resource.namespace);
+  const disclosure = getDisclosure(context, resource, isConnected);
   const show = (spec: AgentWorkloadSpec) =>
-    isMasked ? maskSpec({ ...spec }) : spec;
+    isConnected
+      ? maskSpec({ ...spec }, disclosure, context.mayEdit(live))
+      : spec;
   return {
     ...toScheduleSummary(live, context),
     objective: summarizeWorkloadTemplate(schedule).objective,

@@ -17,6 +17,8 @@ import type {
   CallContext,
   CoreServices,
 } from '../../wiring/createCoreServices';
+import { redactName } from '../../domain/run/masking/redactText';
+import { CONTENT_PERMISSIONS, getDisclosure } from '../masking/disclosure';
 
 const DAY_MS = 86_400_000;
 /** Enough for a busy month. More would take long to add up. */
@@ -51,10 +53,11 @@ export async function listDecidedGates(
   context: CallContext,
   { cursor, cluster: clusterFilter, ...scope }: DecidedGatesQuery,
 ): Promise<{ items: DecidedGate[]; nextCursor?: string }> {
-  const { readable } = await context.permissions.authorize(
+  const { readable, ...access } = await context.permissions.authorize(
     context.credentials,
     {
       readable: agentWorkloadReadPermission,
+      ...CONTENT_PERMISSIONS,
     },
   );
   const names = getClusterNames(context);
@@ -79,7 +82,13 @@ export async function listDecidedGates(
       const { requester } = input;
       const { objective, owner, namespace, name } = input.workload;
       const ref = { cluster, namespace, name };
-      if (!readable.includes({ ...ref, owner, requester })) continue;
+      const resource = { ...ref, owner, requester };
+      if (!readable.includes(resource)) continue;
+      // Older releases didn't mark the gates of a connected namespace.
+      const isConnected =
+        gate.isConnected ??
+        context.clusters.get(cluster)?.connections.has(namespace);
+      const disclosure = getDisclosure(access, resource, Boolean(isConnected));
       items.push({
         ...ref,
         pipeline,
@@ -88,8 +97,8 @@ export async function listDecidedGates(
         ...(input.target && { target: input.target.entityRef }),
         uid: gate.workloadUid,
         nodeId: gate.nodeId,
-        gateName: gate.title ?? input.gate.name,
-        ...(gate.answers && { answers: gate.answers }),
+        gateName: redactName(gate.title ?? input.gate.name, disclosure),
+        ...(gate.answers && disclosure.values && { answers: gate.answers }),
         ...(input.nothingProposed &&
           gate.byPolicy &&
           gate.outcome === 'Approved' && { nothingProposed: true }),

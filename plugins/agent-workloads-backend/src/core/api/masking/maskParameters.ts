@@ -1,26 +1,52 @@
 import type { PipelineParameter } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Problem } from '../../domain/pipeline/problem';
 import { isRecord } from '../../domain/isRecord';
+import type { Disclosure } from '../../domain/run/masking/redactText';
 import { createRunMask } from './createRunMask';
 
+const MASK = '***';
 const HIDDEN_DEFAULT =
   "Leave it empty to use the template's default, which isn't shown.";
 /** Looks like a secret, but has no known format. */
 const PROBE = 'x7Qm2Zk9Lw4Rt8Vb';
 
-/** Masks the parameters of a connected workload's spec, or of a part of it. A schedule's spec may be malformed. */
-export function maskSpec<T extends { orchestration?: unknown }>(spec: T): T {
+/**
+ * Masks the parameters of a connected workload's spec, or of a part of it. A schedule's spec may be malformed. Secrets
+ * are only for callers who may also change the values.
+ */
+export function maskSpec<T extends { orchestration?: unknown }>(
+  spec: T,
+  disclosure: Disclosure,
+  mayChange: boolean,
+): T {
   const { orchestration } = spec;
-  if (!isRecord(orchestration) || !isRecord(orchestration.parameters))
-    return spec;
+  if (disclosure.values && mayChange) return spec;
+  if (!isRecord(orchestration) || !orchestration.parameters) return spec;
+  if (!isRecord(orchestration.parameters))
+    return { ...spec, orchestration: { ...orchestration, parameters: {} } };
   const values = Object.entries(orchestration.parameters).map(
     ([name, value]) => ({ name, value: String(value) }),
   );
-  const mask = createRunMask([], values);
+  const mask = disclosure.values ? createRunMask([], values) : () => MASK;
   const parameters = Object.fromEntries(
     values.map(({ name, value }) => [name, mask(value, name)]),
   );
   return { ...spec, orchestration: { ...orchestration, parameters } };
+}
+
+/** Puts back the stored values that a form has sent as it got them from `maskSpec`. */
+export function keepHiddenValues(
+  submitted: Readonly<Record<string, string>>,
+  stored: Readonly<Record<string, string>> = {},
+): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(submitted).map(([name, value]) => [
+      name,
+      value === MASK && Object.hasOwn(stored, name)
+        ? String(stored[name])
+        : value,
+    ]),
+  );
 }
 
 /** Leaves out a template's secret defaults, because a form would submit masked ones. */

@@ -72,12 +72,3 @@ function maskValue(value: string, name: string, mask: TextMask): string {
     ? `${trimBeforeCut(masked)}…`
     : masked;
 }
-
-export function withoutNodeValues({
-  inputs: _inputs,
-  outputs: _outputs,
-  suspend,
-  ...node
-}: NodeView): NodeView {
-  return { ...node, suspend: suspend && { ...suspend, questions: undefined } };
-}

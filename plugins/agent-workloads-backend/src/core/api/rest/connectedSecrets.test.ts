@@ -15,12 +15,16 @@ import { startApi } from '../../wiring/__testUtils__/startApi';
 
 /** Every secret ends with this, and none has a known format. */
 const MARK = 'Zq81xLw0';
+/** No mask knows these. */
+const VALUE = 'acme-4711';
+const LOG_LINE = 'The ledger is locked';
 const KEY = { namespace: 'demo', name: 'deploy' };
 const RUN = '/workloads/embedded/demo/deploy';
 const SCHEDULE = '/schedules/embedded/demo/deploy';
 const GIVEN = {
   'gh-token': `given${MARK}`,
   env: 'production',
+  customer: VALUE,
   'rotate-token': 'true',
 };
 const LAUNCH = {
@@ -32,6 +36,7 @@ const LAUNCH = {
 };
 const TIMING = { schedule: '0 3 * * *', timeZone: 'UTC' };
 const PRINTED = `Tried given${MARK}, default${MARK} and output${MARK}`;
+const FAILURE = `main: Error (exit code 1): ${PRINTED}. ${LOG_LINE}`;
 
 const toList = (values: Record<string, string>) => ({
   parameters: Object.entries(values).map(([name, value]) => ({ name, value })),
@@ -50,6 +55,7 @@ const aDeployment = (password: string, given = {}) =>
         dsn: `password=${password}`,
         'gh-token': '',
         env: 'staging',
+        customer: 'nobody',
         'rotate-token': 'false',
         ...given,
       }),
@@ -77,7 +83,7 @@ const aDeployment = (password: string, given = {}) =>
 const template = aDeployment(`default${MARK}`);
 
 let api: Awaited<ReturnType<typeof startApi>>;
-const call = (method: 'get' | 'post', path: string, body?: object) =>
+const call = (method: 'get' | 'post' | 'patch', path: string, body?: object) =>
   request(api.server)
     [method](`/api/agent-workloads${path}`)
     .set('Authorization', mockCredentials.user.header('user:default/ada'))
@@ -114,7 +120,8 @@ async function advance(phase: 'Running' | 'Failed'): Promise<void> {
     create: node('create', {
       phase: phase === 'Running' ? 'Succeeded' : phase,
       finishedAt: startedAt,
-      message: PRINTED,
+      displayName: `create(0:${VALUE})`,
+      ...(phase === 'Failed' && { message: FAILURE }),
       children: ['approve'],
       inputs: toList({ args: `-p default${MARK}` }),
       outputs: {
@@ -136,14 +143,14 @@ async function advance(phase: 'Running' | 'Failed'): Promise<void> {
       startedAt,
       nodes,
       storedWorkflowTemplateSpec: aDeployment(`default${MARK}`, GIVEN).spec,
-      ...(phase === 'Failed' && { message: PRINTED, finishedAt: startedAt }),
+      ...(phase === 'Failed' && { message: FAILURE, finishedAt: startedAt }),
     },
   });
   await settle();
 }
 
-/** Calls every GET route, except the download of a file, which is never changed. Returns those that have a secret. */
-async function findLeaks(): Promise<string[]> {
+/** Calls every GET route, except the download of a file, which is never changed. Returns those that have this text. */
+async function findLeaks(text = MARK): Promise<string[]> {
   const values: Record<string, string> = {
     ...KEY,
     cluster: 'embedded',
@@ -169,17 +176,21 @@ async function findLeaks(): Promise<string[]> {
       ({ mock }) => mock.calls,
     ),
   };
-  for (const path of [...paths, '/workloads?archived=true']) {
-    const { text, body } = await call('get', path);
-    answers[path] = body.dsseEnvelope ? atob(body.dsseEnvelope.payload) : text;
+  for (const path of [
+    ...paths,
+    '/workloads?archived=true',
+    '/workloads?withParameters=true',
+  ]) {
+    const { text: raw, body } = await call('get', path);
+    answers[path] = body.dsseEnvelope ? atob(body.dsseEnvelope.payload) : raw;
   }
   for (const archived of [false, true])
     expect(
-      (await call('get', `/workloads?q=${MARK}&archived=${archived}`)).body
+      (await call('get', `/workloads?q=${text}&archived=${archived}`)).body
         .items,
     ).toEqual([]);
   return Object.keys(answers).filter(name =>
-    JSON.stringify(answers[name]).includes(MARK),
+    JSON.stringify(answers[name]).includes(text),
   );
 }
 
@@ -190,7 +201,7 @@ beforeEach(async () => {
     'demo',
     aConnectedNamespace({
       approvers: ['group:default/risk'],
-      templates: [{ name: 'deploy', parameters: ['*'] }],
+      templates: [{ name: '*', parameters: ['*'] }],
       artifacts: { bucket: 'team', prefix: '' },
     }),
   );
@@ -200,6 +211,14 @@ beforeEach(async () => {
     'kubeconfig',
     `client-key-data: key${MARK}\ntoken: file${MARK}`,
   );
+  jest.spyOn(api.store, 'listEvents').mockResolvedValue([
+    {
+      metadata: {},
+      involvedObject: { kind: 'Workflow' },
+      reason: 'WorkflowFailed',
+      message: `main: Error (exit code 1): ${LOG_LINE} for ${VALUE}`,
+    },
+  ]);
   jest
     .spyOn(api.store, 'openPodLog')
     .mockImplementation(async () => Readable.from([Buffer.from(PRINTED)]));
@@ -250,10 +269,86 @@ it('gives secrets only to those whose form sends them back, also after disconnec
   expect(await findLeaks()).toEqual([]);
 }, 60_000);
 
+async function deny(name: string): Promise<void> {
+  api.decisions[`agentworkload.${name}`] = { result: AuthorizeResult.DENY };
+  await api.forget();
+}
+
+function editStoredSpec(values: Record<string, string>): void {
+  const [workload] = api.store.workloads.list();
+  if (!workload) throw new Error('There is no workload');
+  const parameters = { ...GIVEN, ...values };
+  const orchestration = { ...workload.spec.orchestration, parameters };
+  api.store.put({ ...workload, spec: { ...workload.spec, orchestration } });
+}
+
+it('shows no value without the permission for artifacts, even to those who may edit', async () => {
+  await deny('artifact.read');
+  await advance('Running');
+  expect(await findLeaks(VALUE)).toEqual([]);
+  await advance('Failed');
+  editStoredSpec({ customer: `${VALUE}-b` });
+  expect(await findLeaks(VALUE)).toEqual([]);
+  const hidden = { orchestration: { parameters: { customer: '***' } } };
+  expect((await call('get', RUN)).body.controls.specChanges).toMatchObject(
+    hidden,
+  );
+  const run = await call('post', `${SCHEDULE}/runs`, { generation: 1 }).expect(
+    201,
+  );
+  expect(run.body.spec).toMatchObject(hidden);
+}, 60_000);
+
+it('shows no line of a log without the permission for logs', async () => {
+  await advance('Running');
+  await advance('Failed');
+  expect(await findLeaks(LOG_LINE)).toContain(RUN);
+  await deny('log.read');
+  expect(await findLeaks(LOG_LINE)).toEqual([]);
+  expect((await call('get', RUN)).body.message).toContain(
+    `Step create(0:${VALUE}): *** (you need the permission agentworkload.log.read)`,
+  );
+}, 60_000);
+
+it('keeps the hidden values that a form sends back', async () => {
+  await advance('Failed');
+  await deny('artifact.read');
+  const { spec, controls } = (await call('get', RUN)).body;
+  const parameters = { ...spec.orchestration.parameters, env: 'staging' };
+  await call('post', `${RUN}/run-again`, {
+    attempt: 1,
+    specDigest: controls.specDigest,
+    changes: { parameters },
+  }).expect(200);
+  const change = {
+    generation: 1,
+    timing: TIMING,
+    launch: { ...LAUNCH, parameters },
+  };
+  api.store.put({
+    ...template,
+    metadata: { ...template.metadata, name: 'echo' },
+  });
+  const moved = await call('patch', SCHEDULE, {
+    ...change,
+    launch: { ...change.launch, pipeline: { name: 'echo' } },
+  });
+  expect(moved.body.error?.message).toContain('gh-token has "***"');
+  await call('patch', SCHEDULE, change).expect(200);
+  const expected = { ...GIVEN, env: 'staging' };
+  expect(api.store.workloads.get(KEY)?.status?.runRequests).toMatchObject([
+    { changes: { parameters: expected } },
+  ]);
+  const schedule = await api.store.schedules.read(KEY);
+  expect(schedule?.spec.workloadTemplate.spec.orchestration.parameters).toEqual(
+    expected,
+  );
+});
+
 it('refuses a mask in a launch, a schedule and a rerun, and warns of other asterisks', async () => {
   await advance('Failed');
   const { specDigest } = (await call('get', RUN)).body.controls;
-  const parameters = { 'gh-token': '***', dsn: 'postgres://shop:***@db' };
+  const parameters = { 'db-password': '***', dsn: 'postgres://shop:***@db' };
   const launch = { ...LAUNCH, name: 'copy', parameters };
   for (const [path, body] of Object.entries({
     '/workloads': launch,
@@ -261,7 +356,7 @@ it('refuses a mask in a launch, a schedule and a rerun, and warns of other aster
     [`${RUN}/run-again`]: { attempt: 1, specDigest, changes: { parameters } },
   }))
     expect((await call('post', path, body)).body.error?.message).toMatch(
-      /gh-token has "\*\*\*" in place of a secret.*dsn has/,
+      /db-password has "\*\*\*" in place of a secret.*dsn has/,
     );
   const { body } = await call('post', '/workloads', {
     ...launch,

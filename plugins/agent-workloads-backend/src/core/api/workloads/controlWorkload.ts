@@ -27,6 +27,8 @@ import { getStopIntent } from '../../domain/workload/stop';
 import { findWorkloadTemplate } from '../../kube/templates';
 import { stopWorkflow } from '../../kube/stopWorkflow';
 import { assertNotReplaced } from '../gates/withReplacement';
+import { isOutsideEnvironment } from '../masking/createRunMask';
+import { keepHiddenValues } from '../masking/maskParameters';
 import type { WorkloadRef } from '../permissions/resource';
 import { assertPerson, type CallerWith } from './CallerResolver';
 import { assertNoProblems, validateRunStart } from './validateRunStart';
@@ -349,11 +351,9 @@ async function buildRunRequest(
       "The workload's spec has changed since you loaded it. Reload the page and review what would run",
     );
   const template = findWorkloadTemplate(store, stored);
-  const requested = keepTarget(
-    request.changes,
-    nextSpec,
-    getTargetParameter(template),
-  );
+  const requested = isOutsideEnvironment(store, namespace)
+    ? keepHidden(request.changes, nextSpec)
+    : keepTarget(request.changes, nextSpec, getTargetParameter(template));
   const spec = applyRunChanges(nextSpec, requested);
   const records = await context.history.listAttempts(seals.scope);
   const repeated = computeNextValues(live, records, spec);
@@ -394,6 +394,18 @@ async function buildRunRequest(
     at,
   });
   return { next, notes: repeated.changes.map(describeParameterChange) };
+}
+
+function keepHidden(
+  changes: RunAgainRequest['changes'],
+  { orchestration }: Pick<LiveWorkload['spec'], 'orchestration'>,
+): RunAgainRequest['changes'] {
+  if (!changes?.parameters) return changes;
+  const parameters = keepHiddenValues(
+    changes.parameters,
+    orchestration.parameters,
+  );
+  return { ...changes, parameters };
 }
 
 /** New parameters replace the old ones, but the target can't change, so it needn't be repeated. */

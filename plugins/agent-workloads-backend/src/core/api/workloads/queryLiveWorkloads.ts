@@ -198,7 +198,10 @@ function buildRowFilters(
   return filters.flatMap(filter => filter || []);
 }
 
-function createSearchFilter(input: string, { values }: ViewContext): Filter {
+function createSearchFilter(
+  input: string,
+  { caller: { values } }: ViewContext,
+): Filter {
   const { text, workflowNames, attempts } = parseSearch(input);
   const needle = toSearchText(text);
   return ({ resource, spec, attempt, workflow }) => {

@@ -1,6 +1,5 @@
 import { NotFoundError } from '@backstage/errors';
 import {
-  agentWorkloadArtifactReadPermission,
   agentWorkloadReadPermission,
   LABELS,
   type AttemptView,
@@ -48,9 +47,15 @@ import type {
   CoreServices,
 } from '../../wiring/createCoreServices';
 import { limitToConnection } from '../artifacts/limitToConnection';
-import { maskNodeValues, withoutNodeValues } from '../masking/maskValues';
+import { getAttemptMask } from '../masking/createRunMask';
 import {
-  getValueAccess,
+  CONTENT_PERMISSIONS,
+  getDisclosure,
+  redactMessage,
+} from '../masking/disclosure';
+import { maskNodeValues } from '../masking/maskValues';
+import { redactNode } from '../masking/redactViews';
+import {
   showOutputs,
   showParameterChanges,
   showParameters,
@@ -65,10 +70,7 @@ type WorkloadLookup =
 /** The most combinations of cluster, namespace, owner and pipeline that are read for filters. */
 const MAX_FILTER_SCOPES = 5_000;
 
-const VALUE_PERMISSIONS = {
-  ...VIEW_PERMISSIONS,
-  values: agentWorkloadArtifactReadPermission,
-};
+const VALUE_PERMISSIONS = { ...VIEW_PERMISSIONS, ...CONTENT_PERMISSIONS };
 
 /** Returns only what the caller may read. That includes the counts. */
 export async function listWorkloads(
@@ -76,20 +78,16 @@ export async function listWorkloads(
   query: ListWorkloadsQuery,
 ): Promise<WorkloadPage> {
   const { audience, callers, history, liveWorkloads } = context;
-  const caller: Caller & { values?: AllowedWorkloads } = await callers.resolve(
-    context.credentials,
-    query.q || query.withParameters ? VALUE_PERMISSIONS : VIEW_PERMISSIONS,
-  );
-  const view = { ...buildViewContext(context, caller), values: caller.values };
+  const caller = await callers.resolve(context.credentials, VALUE_PERMISSIONS);
+  const view = buildViewContext(context, caller);
   audience.add(caller);
   const toItems = async (
     rows: WorkloadSnapshot[],
     records?: AttemptRecord[],
   ) => {
-    const values =
-      query.withParameters && caller.values
-        ? await listRowValues(context, rows, caller.values, records)
-        : [];
+    const values = query.withParameters
+      ? await listRowValues(context, rows, caller.values, records)
+      : [];
     return rows.map((snapshot, index) => ({
       ...toWorkloadSummary(snapshot, view),
       ...(values[index] && { parameters: values[index] }),
@@ -172,7 +170,7 @@ export async function getWorkload(
           gates: () => listAllGates(found.live, currentRecord),
         }
       : newest;
-  const detail = await withApproverProblems(context, {
+  const detail = await withApproverProblems(context, snapshot, {
     ...toWorkloadDetail(snapshot, attempts, buildViewContext(context, caller)),
     ...(usage && { usage }),
     ...(found.kind === 'live' && {
@@ -201,7 +199,7 @@ async function getEarlierAttempt(
   services: CoreServices,
   { clusterUid, uid, resource }: WorkloadSnapshot,
   attempt: number,
-  caller: Caller & CallerWith<'runAgain'>,
+  caller: Caller & CallerWith<'runAgain' | 'values' | 'logs'>,
 ): Promise<WorkloadDetail> {
   const { history, liveWorkloads } = services;
   const record = await history.get({ clusterUid, workloadUid: uid, attempt });
@@ -222,13 +220,14 @@ async function getEarlierAttempt(
 /** Adds problems with approvers to the gates that wait for people. */
 async function withApproverProblems(
   services: CoreServices,
+  { authors }: WorkloadSnapshot,
   detail: WorkloadDetail,
 ): Promise<WorkloadDetail> {
   const waiting = detail.gateHistory.filter(
     ({ state, terms }) => state === 'Waiting' && terms.mode !== 'Policy',
   );
   const checks = await services.approverValidator.check(
-    waiting.map(({ terms }) => terms),
+    waiting.map(({ terms }) => ({ ...terms, authors })),
   );
   return {
     ...detail,
@@ -245,9 +244,11 @@ export async function describeLaunched(
   { store, workload, person, warnings = [], isRemoved }: LaunchedWorkload,
 ): Promise<WorkloadDetail> {
   const { callers, liveWorkloads } = context;
-  const caller = await callers.resolve(context.credentials, VIEW_PERMISSIONS, {
-    person,
-  });
+  const caller = await callers.resolve(
+    context.credentials,
+    { ...VALUE_PERMISSIONS, runAgain: CONTROL_PERMISSIONS.runAgain },
+    { person },
+  );
   const record =
     isRemoved &&
     (await context.history.findByName({
@@ -259,8 +260,13 @@ export async function describeLaunched(
     : liveWorkloads.getSnapshot(store, workload);
   const { attempt, status } = snapshot;
   const attempts = [{ attempt, ...computeStanding(status) }];
+  const detail = toWorkloadDetail(
+    snapshot,
+    attempts,
+    buildViewContext(context, caller),
+  );
   return {
-    ...toWorkloadDetail(snapshot, attempts, buildViewContext(context, caller)),
+    ...withMaskedSpec(context, detail, { snapshot, caller }),
     ...(warnings.length > 0 && { warnings }),
   };
 }
@@ -297,10 +303,16 @@ export async function getAttemptView(
     ...(snapshot.hasPipelineChanged?.() && { pipelineChanged: true }),
   };
   if (snapshot.kind?.usesConnection) {
-    const { isPermitted, mask } = await getValueAccess(context, snapshot);
-    const nodes = isPermitted ? view.nodes : view.nodes.map(withoutNodeValues);
-    view.nodes = nodes.map(node => maskNodeValues(node, mask));
-    view.message &&= mask(view.message);
+    const access = await context.permissions.authorize(
+      context.credentials,
+      CONTENT_PERMISSIONS,
+    );
+    const disclosure = getDisclosure(access, snapshot.resource, true);
+    const mask = await getAttemptMask(context, snapshot);
+    view.nodes = view.nodes.map(node =>
+      redactNode(maskNodeValues(node, mask), disclosure),
+    );
+    view.message &&= redactMessage(mask(view.message), disclosure);
   }
   return {
     ...view,
@@ -350,7 +362,10 @@ async function assertMissing(
   }
 }
 
-function buildViewContext(services: CoreServices, caller: Caller): ViewContext {
+function buildViewContext(
+  services: CoreServices,
+  caller: ViewContext['caller'],
+): ViewContext {
   const { clock, liveWorkloads } = services;
   return {
     caller,

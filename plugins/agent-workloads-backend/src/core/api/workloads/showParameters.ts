@@ -23,6 +23,7 @@ import {
   getAttemptMask,
   isOutsideEnvironment,
 } from '../masking/createRunMask';
+import { getDisclosure, type ContentAccess } from '../masking/disclosure';
 import { maskSpec } from '../masking/maskParameters';
 import { createTextMask, type TextMask } from '../masking/maskValues';
 import type { AttemptSnapshot } from './AttemptReader';
@@ -122,7 +123,7 @@ export async function showParameterChanges(
   };
 }
 
-/** Only callers who may run a connected workload again get the secrets in its spec, because their form sends them back. */
+/** Hides the values in a connected workload's spec. Only callers who may run it again get its secrets. */
 export function withMaskedSpec(
   { clusters }: CoreServices,
   detail: WorkloadDetail,
@@ -133,7 +134,7 @@ export function withMaskedSpec(
   }: {
     snapshot: WorkloadSnapshot;
     records?: readonly AttemptRecord[];
-    caller: CallerWith<'runAgain'>;
+    caller: ContentAccess & Partial<CallerWith<'runAgain'>>;
   },
 ): WorkloadDetail {
   const { kind, resource, status } = snapshot;
@@ -141,14 +142,20 @@ export function withMaskedSpec(
     isConnectedRun(snapshot, records) ||
     (!status.argoWorkflow &&
       isOutsideEnvironment(clusters.get(resource.cluster), resource.namespace));
-  const mayRunAgain = kind.isLaunched && caller.runAgain.includes(resource);
-  if (!isConnected || mayRunAgain) return detail;
+  if (!isConnected) return detail;
+  const disclosure = getDisclosure(caller, resource, isConnected);
+  const mayRunAgain = Boolean(
+    kind.isLaunched && caller.runAgain?.includes(resource),
+  );
   const { spec, controls } = detail;
   return {
     ...detail,
-    spec: maskSpec(spec),
+    spec: maskSpec(spec, disclosure, mayRunAgain),
     ...(controls && {
-      controls: { ...controls, specChanges: maskSpec(controls.specChanges) },
+      controls: {
+        ...controls,
+        specChanges: maskSpec(controls.specChanges, disclosure, mayRunAgain),
+      },
     }),
   };
 }
@@ -163,7 +170,7 @@ function isConnectedRun(
   );
 }
 
-export async function getValueAccess(
+async function getValueAccess(
   context: CallContext,
   attempt: AttemptSnapshot,
 ): Promise<{ isPermitted: boolean; mask: TextMask }> {

@@ -13,7 +13,13 @@ import { toKubeTimestamp } from '../../domain/time';
 import { findBlockedMessage } from '../../domain/workload/blockedStep';
 import { computeStanding } from '../../domain/workload/standing';
 import { toGateViewer, type Caller } from './CallerResolver';
-import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
+import {
+  getDisclosure,
+  redactMessage,
+  type ContentAccess,
+} from '../masking/disclosure';
+import { redactGate, redactGateName } from '../masking/redactViews';
+import type { Disclosure } from '../../domain/run/masking/redactText';
 import { getViewerPermissions } from '../gates/viewer';
 import type { PipelineTitleLookup } from './collectFilterValues';
 import { toGateView } from './toGateView';
@@ -28,9 +34,7 @@ const MAX_OBJECTIVE_LENGTH = 200;
 
 /** The inputs of a view, besides the workload. */
 export interface ViewContext {
-  caller: Caller;
-  /** The workloads whose values the caller may see. Default: none. */
-  values?: AllowedWorkloads;
+  caller: Caller & ContentAccess;
   now: Date;
   getTitle: PipelineTitleLookup;
   getConnection?(ref: {
@@ -49,6 +53,9 @@ export function toWorkloadSummary(
     spec.orchestration.workflowTemplateRef;
   const { workflowRef } = spec.orchestration;
   const connection = context.getConnection?.(resource);
+  const disclosure = disclose(snapshot, context);
+  const redact = (text: string | undefined) =>
+    text && redactMessage(text, disclosure);
   return withoutUndefined({
     ...resource,
     uid: snapshot.uid,
@@ -79,16 +86,25 @@ export function toWorkloadSummary(
     }),
     ...computeStanding(status),
     argoPhase: status.argoPhase,
-    message: getStatusMessage(snapshot),
+    message: redact(getStatusMessage(snapshot)),
     progress: parseProgress(status.progress),
-    blocked: findBlockedMessage(status),
+    blocked: redact(findBlockedMessage(status)),
     attempt: snapshot.attempt,
     createdAt: snapshot.createdAt,
     startedAt: status.startedAt,
     finishedAt: status.finishedAt,
-    gates: summarizeWaitingGates(snapshot, context),
+    gates: summarizeWaitingGates(snapshot, context).map(gate =>
+      redactGateName(gate, disclosure),
+    ),
     archived: snapshot.archived,
   });
+}
+
+function disclose(
+  { resource, kind }: WorkloadSnapshot,
+  { caller }: ViewContext,
+): Disclosure {
+  return getDisclosure(caller, resource, kind.usesConnection);
 }
 
 /**
@@ -109,23 +125,29 @@ export function truncateObjective(objective: string): string {
   return truncate(objective, MAX_OBJECTIVE_LENGTH);
 }
 
-/** Everything about one workload except the graph of its run. */
+/** Everything about one workload except the graph of its run. Its spec needs `withMaskedSpec`. */
 export function toWorkloadDetail(
   snapshot: WorkloadSnapshot,
   attempts: AttemptSummary[],
   context: ViewContext,
 ): WorkloadDetail {
   const { spec, status, feedback, nextAttempt } = snapshot;
+  const disclosure = disclose(snapshot, context);
   return {
     ...toWorkloadSummary(snapshot, context),
     objective: spec.objective,
     ...(feedback && { feedback }),
     ...(nextAttempt && { nextAttempt }),
     spec: { ...spec },
-    conditions: status.conditions ?? [],
+    conditions: (status.conditions ?? []).map(condition => ({
+      ...condition,
+      message: redactMessage(condition.message, disclosure),
+    })),
     attempts,
-    gateHistory: buildGateHistory(snapshot, context),
-    workflowArtifacts: status.workflowArtifacts ?? {},
+    gateHistory: buildGateHistory(snapshot, context).map(gate =>
+      redactGate(gate, disclosure),
+    ),
+    workflowArtifacts: (disclosure.values && status.workflowArtifacts) || {},
   };
 }
 

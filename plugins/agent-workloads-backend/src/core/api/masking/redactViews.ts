@@ -1,0 +1,91 @@
+import type {
+  GateView,
+  NodeView,
+  RunEvent,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { hasFailed } from '../../domain/argo/nodes/hasFailed';
+import {
+  redactName,
+  type Disclosure,
+} from '../../domain/run/masking/redactText';
+import { describeHidden, redactMessage } from './disclosure';
+
+// Each function leaves out of a view what `getDisclosure` doesn't allow.
+
+export function redactGateName<T extends { name: string; title?: string }>(
+  gate: T,
+  disclosure: Disclosure,
+): T {
+  return {
+    ...gate,
+    name: redactName(gate.name, disclosure),
+    ...(gate.title && { title: redactName(gate.title, disclosure) }),
+  };
+}
+
+/** Answers become the outputs of the gate's step, and a policy's reasons can quote its input. */
+export function redactGate(gate: GateView, disclosure: Disclosure): GateView {
+  const { reason, problem, policy, outcome, revision } = gate;
+  const redact = (text: string) => redactMessage(text, disclosure);
+  const shown = {
+    ...redactGateName(gate, disclosure),
+    ...(reason && { reason: redact(reason) }),
+    ...(problem && { problem: redact(problem) }),
+  };
+  if (disclosure.values) return shown;
+  return {
+    ...shown,
+    missing: gate.missing.map(redact),
+    revision: revision && {
+      ...revision,
+      changes: revision.changes.map(redact),
+    },
+    policy: policy && { ...policy, reasons: [], deniedEdit: undefined },
+    outcome: outcome && { ...outcome, selection: undefined },
+    decisions: gate.decisions.map(each => ({ ...each, selection: undefined })),
+  };
+}
+
+export function redactNode(node: NodeView, disclosure: Disclosure): NodeView {
+  const { suspend, blocked } = node;
+  const hidden = describeHidden(disclosure);
+  const redact = <T extends Pick<NodeView, 'phase' | 'message'>>(
+    step: T,
+  ): T => {
+    if (!step.message) return step;
+    // A step that is tried again shows the message of its last try.
+    const mayBeLog = !suspend && (hasFailed(step) || node.tries !== undefined);
+    const isHidden = mayBeLog && !(disclosure.values && disclosure.logs);
+    return {
+      ...step,
+      message: isHidden ? hidden : redactMessage(step.message, disclosure),
+    };
+  };
+  const shown = { ...redact(node), tries: node.tries?.map(redact) };
+  if (disclosure.values) return shown;
+  return {
+    ...redactGateName(shown, disclosure),
+    displayName: redactName(node.displayName, disclosure),
+    inputs: undefined,
+    outputs: undefined,
+    blocked: blocked && { message: hidden },
+    // Argo fills parameters into the description of a Workflow.
+    suspend: suspend && {
+      ...suspend,
+      description: undefined,
+      questions: undefined,
+    },
+  };
+}
+
+export function redactEvent(event: RunEvent, disclosure: Disclosure): RunEvent {
+  if (disclosure.values && disclosure.logs) return event;
+  const { original, about, ...rest } = event;
+  // Our wording of a pod's event names its image or Secret without quoting it.
+  const isRaw = !disclosure.values && about.kind === 'Pod';
+  return {
+    ...rest,
+    about: { ...about, step: about.step && redactName(about.step, disclosure) },
+    message: redactMessage((isRaw && original) || event.message, disclosure),
+  };
+}

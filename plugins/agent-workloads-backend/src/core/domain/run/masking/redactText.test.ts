@@ -1,0 +1,33 @@
+import { redactText } from './redactText';
+
+it.each([
+  ['Step pay: No account 4711', 'Step pay: …'],
+  [
+    'Attempt 2: Step pay: a\nb. Step mail also failed',
+    'Attempt 2: Step pay: …',
+  ],
+  [
+    'Step pay failed once and is tried again: 4711',
+    'Step pay failed once and is tried again: …',
+  ],
+  ['main: Error (exit code 1): 4711', 'main: Error (exit code 1): …'],
+  ['The step failed: 4711', 'The step failed: …'],
+  ['Step pay can’t start: No such image', undefined],
+  ['The gate was rejected by user:default/ada: Too early', undefined],
+])('hides the log in %j', (text, shown = text) => {
+  expect(redactText(text, { values: true, logs: false }, '…')).toBe(shown);
+});
+
+it.each([
+  ['Step pay(0:acme: 4711): No account', 'Step pay(0:***): …'],
+  [
+    'The gate was answered by user:default/ada: id=4711',
+    'The gate was answered by user:default/ada: …',
+  ],
+  ["when ''4711' == 'eu'' evaluated false", 'when: …'],
+  ['Waiting for shop/Mutex/pay-4711 lock. Lock status: 0/1', 'Waiting for: …'],
+  ['"4711" is invalid', '…'],
+  ["Gate ok can't be approved, because it's too late", undefined],
+])('hides the values in %j', (text, shown = text) => {
+  expect(redactText(text, { values: false, logs: true }, '…')).toBe(shown);
+});

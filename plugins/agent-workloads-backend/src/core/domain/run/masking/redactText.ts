@@ -1,0 +1,37 @@
+/** What somebody may see of a run, or of a schedule. */
+export interface Disclosure {
+  values: boolean;
+  logs: boolean;
+}
+
+/** Argo names the steps of a loop after their items. A name that was cut lacks the parenthesis. */
+const ITEM = /\((\d+):[^()]*\)?/g;
+/** Our messages put a colon before whatever they quote. Argo's own also use quotation marks, and name locks. */
+const QUOTED_VALUE =
+  /: |(?:^| )(?=['"])| (?=\S+\/(?:Mutex|ConfigMap|Database)\/)/;
+/** A step's message can be the end of its log. Argo puts that after the exit code, and our messages after the step. */
+const QUOTED_LOG =
+  /^.*?(?:\bStep (?:(?!: ).)+(?<! can’t start)|\(exit code -?\d+\)|^The (?:step|run) failed)(?=: )/s;
+
+/** Hides the items of loops in the name of a step or gate. */
+export function redactName(name: string, { values }: Disclosure): string {
+  return values ? name : name.replace(ITEM, '($1:***)');
+}
+
+/**
+ * Replaces the part of a message that may quote a value or a log with `hint`. It goes by the message's form, because
+ * searching for values would miss those that a step has changed, and messages that older releases stored.
+ */
+export function redactText(
+  message: string,
+  disclosure: Disclosure,
+  hint: string,
+): string {
+  if (disclosure.values && disclosure.logs) return message;
+  const text = redactName(message, disclosure);
+  const end = disclosure.values
+    ? QUOTED_LOG.exec(text)?.[0].length
+    : QUOTED_VALUE.exec(text)?.index;
+  if (end === undefined) return text;
+  return end === 0 ? hint : `${text.slice(0, end)}: ${hint}`;
+}
