@@ -7955,10 +7955,9 @@ export const spec = {
                   "Approved",
                   "Answered",
                   "Rejected",
-                  "TimedOut",
-                  "Bypassed"
+                  "TimedOut"
                 ],
-                "description": "The final decision. `Answered` means that approvers supplied a suspend step's outputs, `TimedOut` that the gate expired without enough approvals, and `Bypassed` that the run was resumed or retried past it in Argo."
+                "description": "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that the gate expired without enough approvals."
               },
               "by": {
                 "type": "array",
@@ -9894,9 +9893,10 @@ export const spec = {
               "Approved",
               "Answered",
               "Rejected",
-              "TimedOut"
+              "TimedOut",
+              "Bypassed"
             ],
-            "description": "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that the gate expired without enough approvals."
+            "description": "The final decision. `Answered` means that approvers supplied a suspend step's outputs, `TimedOut` that the gate expired without enough approvals, and `Bypassed` that the run was resumed or retried past it in Argo."
           },
           "answers": {
             "type": "object",

@@ -2226,7 +2226,7 @@ components:
           description: How the gate ended, as recorded and sealed by the backend. Absent while it is undecided, if it was ended outside Backstage, or if its record was tampered with.
           required: [state, by]
           properties:
-            state: { type: string, enum: [Approved, Answered, Rejected, TimedOut, Bypassed], description: "The final decision. `Answered` means that approvers supplied a suspend step's outputs, `TimedOut` that the gate expired without enough approvals, and `Bypassed` that the run was resumed or retried past it in Argo." }
+            state: { type: string, enum: [Approved, Answered, Rejected, TimedOut], description: "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that the gate expired without enough approvals." }
             by: { type: array, items: { type: string }, description: 'Who decided: the entity refs of users, or `policy` for an automatic decision.' }
             comment: { type: string, description: "The explanation of the outcome: the approvers' comments joined by line breaks, the rejecting user's comment, or the policy's reason." }
             sentBack: { type: boolean, description: 'True if an approver sent the proposal back for revision, instead of rejecting it for good. `state` is then `Rejected`. Except for a request, the next attempt starts automatically. Approvers can send a workload back up to five times in a row.' }
@@ -2771,7 +2771,7 @@ components:
         nothingProposed: { type: boolean, description: True if the gate was auto-approved because the agent proposed no actions. }
         nodeId: { type: string, description: 'The Argo node ID of the gate, which identifies it within its run.' }
         attempt: { type: integer, description: "The number of the workload's attempt, starting at 1. Each rerun is a new attempt." }
-        outcome: { type: string, enum: [Approved, Answered, Rejected, TimedOut], description: "The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that the gate expired without enough approvals." }
+        outcome: { type: string, enum: [Approved, Answered, Rejected, TimedOut, Bypassed], description: "The final decision. `Answered` means that approvers supplied a suspend step's outputs, `TimedOut` that the gate expired without enough approvals, and `Bypassed` that the run was resumed or retried past it in Argo." }
         answers: { type: object, additionalProperties: { type: string }, description: "The values that approvers entered for a suspend step's outputs, by output name." }
         by: { type: array, description: 'Who decided: the entity refs of users, or `policy` for an automatic decision.', items: { type: string } }
         at: { type: string, format: date-time, description: When the gate was decided or expired. }

@@ -2746,10 +2746,10 @@ export interface components {
             /** @description How the gate ended, as recorded and sealed by the backend. Absent while it is undecided, if it was ended outside Backstage, or if its record was tampered with. */
             outcome?: {
                 /**
-                 * @description The final decision. `Answered` means that approvers supplied a suspend step's outputs, `TimedOut` that the gate expired without enough approvals, and `Bypassed` that the run was resumed or retried past it in Argo.
+                 * @description The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that the gate expired without enough approvals.
                  * @enum {string}
                  */
-                state: "Approved" | "Answered" | "Rejected" | "TimedOut" | "Bypassed";
+                state: "Approved" | "Answered" | "Rejected" | "TimedOut";
                 /** @description Who decided: the entity refs of users, or `policy` for an automatic decision. */
                 by: string[];
                 /** @description The explanation of the outcome: the approvers' comments joined by line breaks, the rejecting user's comment, or the policy's reason. */
@@ -3479,10 +3479,10 @@ export interface components {
             /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
             attempt: number;
             /**
-             * @description The final decision. `Answered` means that approvers supplied a suspend step's outputs, and `TimedOut` that the gate expired without enough approvals.
+             * @description The final decision. `Answered` means that approvers supplied a suspend step's outputs, `TimedOut` that the gate expired without enough approvals, and `Bypassed` that the run was resumed or retried past it in Argo.
              * @enum {string}
              */
-            outcome: "Approved" | "Answered" | "Rejected" | "TimedOut";
+            outcome: "Approved" | "Answered" | "Rejected" | "TimedOut" | "Bypassed";
             /** @description The values that approvers entered for a suspend step's outputs, by output name. */
             answers?: {
                 [key: string]: string;

@@ -50,7 +50,7 @@ export async function listAllApprovers(
     ...(gate.terms.rules ?? []).flatMap(({ approvers }) => approvers),
   ]);
   return [
-    ...new Set([...usersByRef.values()].flatMap(users => [...users])),
+    ...new Set([...usersByRef.values()].flatMap(users => [...(users ?? [])])),
   ].slice(0, MAX_NOTIFICATION_RECIPIENTS);
 }
 

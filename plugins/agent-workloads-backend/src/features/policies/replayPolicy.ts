@@ -69,6 +69,7 @@ export async function replayPolicy(
     team,
   })) {
     const { evaluation, finalVerdict, pipelineVerdict } = result;
+    if (evaluation.outcome === 'Bypassed') continue;
     if (pipelineVerdict.errors) onErrors?.(pipelineVerdict.errors);
     // In Manual mode, a policy only ends the runs that leave their target unchanged.
     const isManual =

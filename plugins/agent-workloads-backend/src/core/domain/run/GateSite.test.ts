@@ -1,5 +1,5 @@
 import { aWorkflow } from '../../../testUtils';
-import type { ArgoNode } from '../argo/types';
+import type { ArgoNode, WorkflowTemplate } from '../argo/types';
 import { readGateSite } from './GateSite';
 
 it('names the steps around a gate in a loop, and a template that was chosen at run time', () => {
@@ -62,3 +62,32 @@ it('names the steps around a gate in a loop, and a template that was chosen at r
     earlierOutputs: items,
   });
 });
+
+it.each([
+  ['stage', [{ name: 'release', steps: ['production', 'stage'] }]],
+  ['main', []],
+  ['rollback', []],
+])(
+  'tells whether a reference to %s enters its template at an inner group',
+  (template, expected) => {
+    const templates = [
+      { name: 'main', steps: [[{ name: 'production', template: 'stage' }]] },
+      { name: 'stage', suspend: {} },
+      { name: 'rollback', suspend: {} },
+    ];
+    const release = {
+      spec: { entrypoint: 'main', templates },
+    } as WorkflowTemplate;
+    const hotfix = { metadata: { name: 'run' }, spec: {} } as Workflow;
+    const gate = {
+      id: 'gate',
+      name: 'run.fix',
+      templateRef: { name: 'release', template },
+    } as ArgoNode;
+    const trace = { nodes: {}, steps: [], unreadArtifacts: [] };
+    expect(
+      readGateSite(hotfix, { gate }, 'gate', { trace, lookup: () => release })
+        .enteredInside,
+    ).toEqual(expected);
+  },
+);

@@ -1,5 +1,10 @@
 import { aWorkflow } from '../../../testUtils';
-import { buildCreatorLabels, CREATOR_LABELS, isCreator } from './creatorLabels';
+import {
+  buildCreatorLabels,
+  CREATOR_LABELS,
+  isNamedByLabels,
+  listCreatorValues,
+} from './creatorLabels';
 
 const ref = 'user:default/rita';
 
@@ -17,6 +22,10 @@ it.each([
   });
   const labels = { [CREATOR_LABELS.email]: value.toUpperCase() };
   const workflow = aWorkflow('waiting', { metadata: { labels } });
-  expect(isCreator(workflow, { ref, email })).toBe(true);
-  expect(isCreator(workflow, { ref, email: `${email}.au` })).toBe(false);
+  expect(isNamedByLabels(listCreatorValues(workflow), { ref, email })).toBe(
+    true,
+  );
+  expect(
+    isNamedByLabels(listCreatorValues(workflow), { ref, email: `${email}.au` }),
+  ).toBe(false);
 });

@@ -56,7 +56,7 @@ export function matchParameter(
   const [nearest] = around;
   const own = nearest?.trim() && findMatch([nearest]);
   if (own) return { reason: `${name} is ${own}` };
-  const outer = findMatch(around.filter(value => value?.trim()));
+  const outer = findMatch(around.slice(1));
   if (outer)
     return inDoubt(`${name} is ${outer} in an enclosing step or in the run`);
   if (around.includes(undefined))

@@ -9,7 +9,7 @@ import {
   hasQuorum,
   listPendingApprovers,
 } from '../../gate/evaluateGate';
-import { computeGateTerms } from './gateTerms';
+import { computeConfigDigest, computeGateTerms } from './gateTerms';
 import { describeMembership } from '../../gate/requirements';
 
 const PRODUCTION: ApprovalRule = {
@@ -32,6 +32,7 @@ function getTerms({
   requiredApprovals = 1,
   approvalFloor = {},
   sealed = {},
+  open = undefined as Parameters<typeof computeGateTerms>[2],
 }) {
   return computeGateTerms(
     {
@@ -73,6 +74,7 @@ function getTerms({
       },
     },
     { id: 'gate' },
+    open,
   );
 }
 
@@ -190,4 +192,129 @@ it('waits only for those whose approval is needed', () => {
   expect(listPendingApprovers(aGate({ terms: getTerms({}) }))).toEqual([
     'managers',
   ]);
+});
+
+const releasing = (
+  ...values: Array<string | undefined>
+): Partial<GateSite> => ({
+  listReleased: () => ({
+    steps: values.map(value => ({
+      path: ['run', 'deploy'],
+      arguments: new Map([['env', value]]),
+    })),
+    isComplete: true,
+  }),
+});
+const EXCEPT = matching({
+  parameters: { env: { except: ['dev', 'staging'] } },
+});
+const STAGE = matching({ template: ['release'], step: ['production'] });
+const INCOMPLETE = { listReleased: () => ({ steps: [], isComplete: false }) };
+
+it.each<[string, Options, 'applies' | 'in doubt' | 'exempt']>([
+  [
+    'a later step gets production',
+    { env: ['staging'], site: releasing('dev', 'production') },
+    'in doubt',
+  ],
+  [
+    'a later value is unknown',
+    { env: ['staging'], site: releasing(undefined) },
+    'in doubt',
+  ],
+  [
+    'the later steps are unknown',
+    { env: ['staging'], site: INCOMPLETE },
+    'in doubt',
+  ],
+  [
+    'later steps get staging',
+    { env: ['staging'], site: releasing('staging') },
+    'exempt',
+  ],
+  ['no exception', { rules: EXCEPT, env: ['production-eu'] }, 'applies'],
+  [
+    'an exception in another case',
+    { rules: EXCEPT, env: ['Staging'] },
+    'applies',
+  ],
+  [
+    'only exceptions',
+    { rules: EXCEPT, env: ['dev', 'staging'], site: releasing('dev') },
+    'exempt',
+  ],
+  [
+    'only exceptions, in later steps',
+    { rules: EXCEPT, env: [], site: releasing('dev') },
+    'exempt',
+  ],
+  ['no value for an exception', { rules: EXCEPT, env: [] }, 'in doubt'],
+  [
+    'an exception beside an outer value',
+    { rules: EXCEPT, env: ['dev', 'prod'] },
+    'in doubt',
+  ],
+  [
+    'an exception beside an empty value',
+    { rules: EXCEPT, env: ['dev', ''] },
+    'in doubt',
+  ],
+  [
+    'an exception beside a later value',
+    { rules: EXCEPT, env: ['dev'], site: releasing('prod') },
+    'in doubt',
+  ],
+  [
+    "an inner group of the rule's template",
+    { rules: STAGE, site: { enteredInside: [{ name: 'release' }] } },
+    'in doubt',
+  ],
+  [
+    'an inner group of another template',
+    { rules: STAGE, site: { enteredInside: [{ name: 'shared' }] } },
+    'exempt',
+  ],
+  [
+    'an inner group of a template that has the step',
+    {
+      rules: matching({ step: ['production'] }),
+      site: { enteredInside: [{ name: 'release', steps: ['production'] }] },
+    },
+    'in doubt',
+  ],
+])('judges a gate with %s', (_what, options, expected) => {
+  const [rule] = getTerms(options).rules ?? [];
+  const applies = rule?.uncertain ? 'in doubt' : 'applies';
+  expect(rule ? applies : 'exempt').toBe(expected);
+});
+
+describe('a gate that is open', () => {
+  const staging = { env: ['staging'] };
+  const beforeProduction = { ...staging, site: releasing('production') };
+  const getDigest = (approvalRules: ApprovalRule[]) =>
+    computeConfigDigest(
+      aConnectedNamespace({
+        approvers: ['team'],
+        approvalRules,
+        requiredApprovals: 1,
+      }),
+    );
+
+  it('keeps its rules when an argument becomes known', () => {
+    const terms = getTerms({ ...staging, site: releasing(undefined) });
+    const open = { terms, configDigest: getDigest([PRODUCTION]) };
+    expect(getTerms({ ...staging, site: releasing('staging'), open })).toEqual(
+      terms,
+    );
+  });
+
+  it('keeps the matching of 0.5.0 until the config changes', () => {
+    const terms = getTerms(staging);
+    for (const configDigest of [undefined, getDigest([PRODUCTION])])
+      expect(
+        getTerms({ ...beforeProduction, open: { terms, configDigest } }),
+      ).toEqual(terms);
+    const open = { terms, configDigest: getDigest([]) };
+    expect(getTerms({ ...beforeProduction, open }).rules).toHaveLength(1);
+  });
 });
