@@ -19,7 +19,10 @@ agentWorkloads:
         - { name: sales-report, parameters: [env, month, fail-first-try] }
       approvalRules:
         - name: production
-          match: { template: release, step: production }
+          match:
+            template: release
+            parameters:
+              env: { except: [dev, staging] }
           approvers: [group:default/release-managers]
           requiredApprovals: 2
       artifacts: { bucket: agent-artifacts, prefix: team-platform }

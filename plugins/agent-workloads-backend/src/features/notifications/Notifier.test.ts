@@ -147,14 +147,15 @@ it.each([
   },
 );
 
-it('tells an approver that Argo went on despite their rejection', async () => {
+it('tells each approver once that Argo went on despite a rejection', async () => {
   const cluster = await waitingCluster();
   await cluster.decide({ by: 'user:default/grace', decision: 'reject' });
   cluster.argo('succeeded');
   await cluster.settle();
   notify(cluster);
   await sees('grace', 'Rejection had no effect');
-  expect(await titles('linus')).toEqual([]);
+  await sees('linus', 'Gate bypassed');
+  expect(await titles('grace')).toHaveLength(1);
 });
 
 it.each([

@@ -16,6 +16,7 @@ import type { NotifierContext } from './NotifierContext';
 import { sendNotification } from './sendNotification';
 import { listAllApprovers } from './recipients';
 import { MAX_EVENT_AGE_MS, subtractMs } from './timing';
+import { toPublicText } from './toPublicText';
 
 /** Tells a gate's approvers that a run went around it. Whoever rejected it would otherwise believe that nothing ran. */
 export async function notifyBypasses(
@@ -51,6 +52,7 @@ function draftBypassed(
   run: AttemptRecord,
   gate: WorkloadGate,
 ): NotificationDraft {
+  const reason = (gate.reason ?? gate.state).replace(/\.$/, '');
   return {
     scope: buildNotificationScope(
       'bypassed',
@@ -64,10 +66,7 @@ function draftBypassed(
       topic: TOPICS.gateResult,
       severity: 'high',
       title: formatNotificationTitle('Gate bypassed', run, gate),
-      description: `${gate.reason?.replace(
-        /\.$/,
-        '',
-      )}. Check which steps have run.`,
+      description: `${toPublicText(run, reason)}. Check which steps have run.`,
     }),
   };
 }

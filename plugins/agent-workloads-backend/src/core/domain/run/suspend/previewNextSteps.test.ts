@@ -7,13 +7,16 @@ const APPROVE = { name: 'approve', template: 'gate' };
 const PROMOTE = { name: 'promote', depends: 'approve' };
 const ROLLBACK = { name: 'rollback', depends: 'approve.Failed' };
 const NOTIFY = { name: 'notify', depends: 'promote || rollback' };
-const dag = (...tasks: ArgoTask[]) => ({ dag: { tasks } });
-const steps = (...tasks: ArgoTask[]) => ({ steps: tasks.map(task => [task]) });
+const withPod = (task: ArgoTask) => ({ template: 'pod', ...task });
+const dag = (...tasks: ArgoTask[]) => ({ dag: { tasks: tasks.map(withPod) } });
+const steps = (...tasks: ArgoTask[]) => ({
+  steps: tasks.map(task => [withPod(task)]),
+});
 const DESTROY = { name: 'destroy', handler: 'clean' };
 const ALERT = { name: 'alert', handler: 'clean' };
 const IF_FAILED = '{{workflow.status}} != Succeeded';
 
-function forecast(main: object, { test = {}, root = 'run' } = {}) {
+function preview(main: object, { test = {}, root = 'run' } = {}) {
   const parameters = [
     { name: 'env', value: 'staging' },
     {
@@ -25,6 +28,7 @@ function forecast(main: object, { test = {}, root = 'run' } = {}) {
   const templates = [
     { name: 'main', ...main },
     { name: 'gate', suspend: {} },
+    { name: 'pod', container: {} },
     {
       name: 'clean',
       ...steps({ name: 'destroy' }, { name: 'alert', when: IF_FAILED }),
@@ -75,7 +79,7 @@ it('decides the conditions whose values are known, and fills in the others', () 
     },
   );
   const test = { phase: 'Succeeded', outputs: { result: 'b' } };
-  expect(forecast(main, { test }).afterApprove).toEqual([
+  expect(preview(main, { test }).afterApprove).toEqual([
     { name: 'group' },
     { name: 'open', when: 'b == {{workflow.parameters.tier}}' },
   ]);
@@ -91,11 +95,11 @@ it.each([
     { name: 'apply', depends: 'approve && test' },
     { name: 'undo', depends: 'apply.Failed' },
   );
-  expect(forecast(main, { test: { phase } }).afterApprove).toEqual(listed);
+  expect(preview(main, { test: { phase } }).afterApprove).toEqual(listed);
 });
 
 it("names the rollback that a stop skips, and the exit handler's steps", () => {
-  expect(forecast(dag(APPROVE, PROMOTE, ROLLBACK, NOTIFY))).toEqual({
+  expect(preview(dag(APPROVE, PROMOTE, ROLLBACK, NOTIFY))).toEqual({
     afterApprove: [{ name: 'promote' }, { name: 'notify' }],
     exitAfterApprove: [DESTROY, { ...ALERT, when: IF_FAILED }],
     afterReject: [],
@@ -111,7 +115,7 @@ it("names the rollback that a stop skips, and the exit handler's steps", () => {
 it("still stops for a step that the run's values rule out", () => {
   const when = '{{workflow.parameters.env}} == prod';
   expect(
-    forecast(dag(APPROVE, PROMOTE, ROLLBACK, { ...NOTIFY, when })),
+    preview(dag(APPROVE, PROMOTE, ROLLBACK, { ...NOTIFY, when })),
   ).toMatchObject({
     afterApprove: [{ name: 'promote' }],
     rejectStopsRun: true,
@@ -120,7 +124,7 @@ it("still stops for a step that the run's values rule out", () => {
 
 it("doesn't promise a task's exit handler in a stopped DAG", () => {
   const main = dag({ ...APPROVE, onExit: 'gate' }, PROMOTE, ROLLBACK, NOTIFY);
-  expect(forecast(main).exitAfterReject).toEqual([
+  expect(preview(main).exitAfterReject).toEqual([
     { name: 'gate', handler: 'gate', mayBeStopped: true },
     DESTROY,
     ALERT,
@@ -129,7 +133,7 @@ it("doesn't promise a task's exit handler in a stopped DAG", () => {
 
 it("knows the run's status at a gate in its exit handler", () => {
   const main = steps(APPROVE, { name: 'alert', when: IF_FAILED });
-  expect(forecast(main, { root: 'run.onExit' })).toMatchObject({
+  expect(preview(main, { root: 'run.onExit' })).toMatchObject({
     afterApprove: [],
     exitAfterApprove: [],
   });
