@@ -46,7 +46,7 @@ test('a release needs one approver for staging, and two release managers for pro
 
   await open(petra, gate);
   await expect(
-    petra.getByText(/because .* the step is production/),
+    petra.getByText(/because .* env is not dev or staging/),
   ).toBeVisible();
   await petra.getByRole('button', approve).click();
 
