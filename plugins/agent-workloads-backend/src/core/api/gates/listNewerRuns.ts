@@ -96,8 +96,8 @@ export async function listNewerRuns(
   );
   return Promise.all(
     found.map(async ({ record, nodeId, ...run }) => {
-      const other = await context.attempts.getRemoved(record, record.attempt);
-      if (!other || !readable.includes(other.resource)) return run;
+      const other = context.attempts.fromRecord(record);
+      if (!readable.includes(other.resource)) return run;
       const named = { ...run, ...toRunLink(record), nodeId };
       if (!permitted.includes(other.resource)) return named;
       const mask = await getAttemptMask(context, other);

@@ -133,7 +133,7 @@ export class AttemptReader {
       });
       return { ...snapshot, gates: () => listAllGates(live, record) };
     }
-    const archived = await this.#getArchived(
+    const archived = await this.getArchived(
       { clusterUid, workloadUid },
       attempt,
     );
@@ -141,17 +141,11 @@ export class AttemptReader {
     return isCurrent ? buildPlannedAttempt(live, attempt) : undefined;
   }
 
-  /** `newest` is the last attempt of a workload that has left the cluster. */
-  async getRemoved(
-    newest: AttemptRecord,
-    attempt: number,
-  ): Promise<AttemptSnapshot | undefined> {
-    return attempt === newest.attempt
-      ? buildArchivedAttempt(newest, this.#sealer)
-      : this.#getArchived(newest, attempt);
+  fromRecord(record: AttemptRecord): AttemptSnapshot {
+    return buildArchivedAttempt(record, this.#sealer);
   }
 
-  async #getArchived(
+  async getArchived(
     { clusterUid, workloadUid }: Omit<AttemptKey, 'attempt'>,
     attempt: number,
   ): Promise<AttemptSnapshot | undefined> {

@@ -287,9 +287,20 @@ export async function loadAttempt(
   const snapshot =
     found.kind === 'live'
       ? await attempts.getLive(found.live, ref.attempt)
-      : await attempts.getRemoved(found.record, ref.attempt);
+      : await readArchived(context, found.record, ref.attempt);
   if (!snapshot) throw attemptNotFoundError(ref.name, ref.attempt);
   return limitToConnection(snapshot, findConnection(context, ref));
+}
+
+/** A large record takes long to read, so this reuses the one that named the workload. */
+async function readArchived(
+  { attempts }: CoreServices,
+  newest: AttemptRecord,
+  attempt: number,
+): Promise<AttemptSnapshot | undefined> {
+  return attempt === newest.attempt
+    ? attempts.fromRecord(newest)
+    : attempts.getArchived(newest, attempt);
 }
 
 /** An attempt with its graph. Its parameters are protected like artifacts, as are the steps' values in a connected namespace. */

@@ -95,7 +95,12 @@ export function isFromBeforeRetry(
   node: ArgoNode,
   run: { startedAt?: string },
 ): boolean {
-  return node.phase !== 'Running' && isLater(run.startedAt, node.startedAt);
+  return (
+    node.phase !== 'Running' &&
+    node.phase !== 'Pending' &&
+    isLater(run.startedAt, node.startedAt) &&
+    !isLater(node.finishedAt, run.startedAt)
+  );
 }
 
 export function hasGateFromBeforeRetry(

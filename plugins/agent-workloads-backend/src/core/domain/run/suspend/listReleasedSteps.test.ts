@@ -243,3 +243,13 @@ it('joins the items of a loop for display, and shows no secret', () => {
     steps: [{ name: 'deploy', arguments: shown }],
   });
 });
+
+it('lists the items that wait for the place of the gate', () => {
+  const withItems = ['staging', 'production'];
+  const loop = call('group', '{{item}}', { name: 'approve', withItems });
+  expect(listValues(steps(loop))).toEqual([]);
+  expect(listValues({ ...steps(loop), parallelism: 1 })).toEqual([
+    'production',
+    'production',
+  ]);
+});

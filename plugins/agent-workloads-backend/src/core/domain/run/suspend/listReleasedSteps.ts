@@ -98,13 +98,17 @@ class ReleaseWalk {
     const { task, group, nodeName, scope, variables } = level;
     const place = { path: [nodeName], scope, variables, callers: [] };
     // A queued step or item starts when the gate makes room for it.
-    const hasQueue = Boolean(
-      group.parallelism ?? getEffectiveSpec(this.#workflow).parallelism,
-    );
-    if (hasQueue && isLoop(task)) this.#enter(task, place);
+    const hasQueue = Boolean(group.parallelism);
+    const started = listStartedTasks(level, phases, ANY);
+    const { withItems } = task;
+    const queued = Array.isArray(withItems)
+      ? withItems.slice(started.get(task.name)?.length)
+      : undefined;
+    if (hasQueue && isLoop(task) && queued?.length !== 0)
+      this.#enter({ ...task, withItems: queued }, place);
     this.followHooks(task, place);
     return this.#followGroup(group, place, {
-      started: listStartedTasks(level, phases, ANY),
+      started,
       after: hasQueue ? undefined : task.name,
     });
   }
