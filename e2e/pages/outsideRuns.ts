@@ -3,8 +3,10 @@ import {
   anOutsideRun,
   answeredBy,
   EMPTY_CONTEXT,
+  NEWER_RUN,
   OUTSIDE_RUN,
   QUESTIONS,
+  ROLLBACK,
 } from '../../plugins/agent-workloads/dev/outsideRun';
 
 /** A tab of a run that started outside Backstage, with the API's answers about it. */
@@ -39,6 +41,35 @@ export const OUTSIDE_RUN_PAGES = [
       suspend: { questions: QUESTIONS, continuesAt: IN_AN_HOUR },
     }),
     says: 'After Submit',
+  },
+  {
+    name: 'gate-beside-other-runs',
+    ...showRun('gate', {
+      suspend: {
+        next: {
+          ...ROLLBACK,
+          afterApprove: [
+            {
+              name: 'apply',
+              arguments: [
+                { name: 'region', values: ['eu-west-1', 'us-east-1'] },
+                {
+                  name: 'image',
+                  values: [`terraform@sha256:${'a'.repeat(64)}`],
+                },
+                { name: 'ticket', values: [], isOpen: true },
+              ],
+            },
+          ],
+        },
+      },
+      context: {
+        newerRuns: [NEWER_RUN],
+        locks: ['prod-database'],
+        artifactGC: { strategy: 'OnWorkflowCompletion' },
+      },
+    }),
+    says: 'Continue this older run anyway',
   },
   {
     name: 'gate-answered',

@@ -54,6 +54,16 @@ export const QUESTIONS: GateDossier['questions'] = [
   { id: 'ticket', text: 'ticket', type: 'string' },
 ];
 
+export const NEWER_RUN: NonNullable<Context['newerRuns']>[number] = {
+  state: 'Approved',
+  createdAt: DECIDED_AT,
+  name: 'terraform-m4q9z',
+  uid: 'newer',
+  attempt: 1,
+  nodeId: 'approve',
+  differences: [{ name: 'version', value: '1.1.0', ownValue: '1.0.0' }],
+};
+
 export const EMPTY_CONTEXT: Context = {
   inputs: [],
   parameters: [],

@@ -10099,6 +10099,10 @@ export const spec = {
             "type": "integer",
             "description": "The number of gates at which people supplied a suspend step's outputs. Absent if zero."
           },
+          "bypassed": {
+            "type": "integer",
+            "description": "The number of gates that a run went around in Argo. Absent if zero."
+          },
           "changed": {
             "type": "integer",
             "description": "The number of gates that people sent back, or approved with edited or excluded actions."

@@ -2824,6 +2824,7 @@ components:
         rejectedByPolicy: { type: integer, description: The number of gates that the policy rejected automatically. }
         approved: { type: integer, description: The number of gates that people approved without changes. }
         answered: { type: integer, description: The number of gates at which people supplied a suspend step's outputs. Absent if zero. }
+        bypassed: { type: integer, description: The number of gates that a run went around in Argo. Absent if zero. }
         changed: { type: integer, description: 'The number of gates that people sent back, or approved with edited or excluded actions.' }
         rejected: { type: integer, description: The number of gates that people rejected. }
         expired: { type: integer, description: The number of gates that expired without enough approvals. }

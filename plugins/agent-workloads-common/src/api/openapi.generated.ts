@@ -3563,6 +3563,8 @@ export interface components {
             approved: number;
             /** @description The number of gates at which people supplied a suspend step's outputs. Absent if zero. */
             answered?: number;
+            /** @description The number of gates that a run went around in Argo. Absent if zero. */
+            bypassed?: number;
             /** @description The number of gates that people sent back, or approved with edited or excluded actions. */
             changed: number;
             /** @description The number of gates that people rejected. */

@@ -18,6 +18,7 @@ import { getStoredItem } from '../shared/browserStorage';
 import { useUserEntityRef } from '../shared/hooks/usePeople';
 import { useText } from '../shared/hooks/useText';
 import type { InboxRow } from './inboxRows';
+import { NewerRunsLine } from './NewerRunsLine';
 import { ValueFacts } from '../list/ValueFacts';
 
 const useStyles = makeStyles(theme => ({
@@ -152,6 +153,7 @@ export const ApprovalRow = (props: {
           warning && <span className={classes.warning}>{warning}</span>,
         ]}
       />
+      <NewerRunsLine row={row} />
       {isApprovable && dossier && actions && (
         <ApprovableDetails dossier={dossier} actions={actions} />
       )}

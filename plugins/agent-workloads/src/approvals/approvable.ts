@@ -67,7 +67,7 @@ export function getReasonToOpenGate(
   if (gate.problem || gate.evidenceChanged) return 'problem';
   if (gate.policy?.reasons.some(({ code }) => code === POLICY_ERROR))
     return 'policyError';
-  // A row has no room for the values and files that such a gate asks about.
+  // A row has no room for the values and files that such a gate asks about, nor to confirm newer runs.
   if (!gate.proposalDigest)
     return questions.length > 0 ? 'question' : 'details';
   // An approval of everything would replace what another approver changed.

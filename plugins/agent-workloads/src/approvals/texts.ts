@@ -15,6 +15,8 @@ export const approvalMessages = {
   emptyPageText: 'The remaining approvals are on earlier pages.',
   keysHint: 'Press ? in the list for keyboard shortcuts.',
   keys: 'j and k: move · x: select · o: open · a: go to Approve · r: go to Reject',
+  newer: 'Newer:',
+  moreNewer: 'there are more newer runs',
   yours: 'Assigned to you',
   rejectedBy: 'rejected by {{people}}, without effect',
   by: 'by {{people}}',

@@ -6,6 +6,7 @@ import { Section } from '../shared/components/Section';
 import { useText } from '../shared/hooks/useText';
 import { ArgoDeadlineNotice } from './context/ArgoDeadlineNotice';
 import { ContextSection } from './context/ContextSection';
+import { OtherRunsNotices } from './context/OtherRunsNotices';
 import { GateLayout } from './GateLayout';
 import { GateNotices } from './GateNotices';
 import { GateSummary } from './GateSummary';
@@ -31,6 +32,7 @@ export const ConnectedGatePanel = (props: {
     >
       <PolicyErrorNotice gate={gate} />
       <RevisionNotice gate={gate} />
+      {isOpen && <OtherRunsNotices review={review} />}
       {isOpen && suspend && (
         <ArgoDeadlineNotice deadline={gate.deadline} suspend={suspend} />
       )}
@@ -42,8 +44,8 @@ export const ConnectedGatePanel = (props: {
           review={review}
           // Every gate here is manual, so only a denial needs an explanation.
           hidesReason={gate.policy?.verdict !== 'deny'}
-          // Without an outcome, the gate was ended outside Backstage.
-          showsState={!gate.outcome}
+          // An outcome names the state itself, and so does the reason of an inherited decision.
+          showsState={!gate.outcome && !gate.reason?.startsWith(gate.state)}
         />
         <ContextSection review={review} />
         <GateDetails review={review} />

@@ -121,6 +121,20 @@ export function getCommentProblem(
     : undefined;
 }
 
+/** True if a gate is from before the retry in Argo that began its attempt, so that the earlier attempt has its decisions. */
+export function isInherited(
+  { external, startedAt = '' }: Pick<WorkloadSummary, 'external' | 'startedAt'>,
+  { state, openedAt, outcome, decisions }: GateView,
+): boolean {
+  return (
+    external !== undefined &&
+    state !== 'Waiting' &&
+    !outcome &&
+    decisions.length === 0 &&
+    Date.parse(openedAt) < Date.parse(startedAt)
+  );
+}
+
 /** How a gate ended. `QuotingText` shows names and local times in it. */
 export function formatGateEnd(gate: GateView): string {
   // The list of decisions has the comment of each approver.

@@ -110,6 +110,39 @@ export const gateMessages = {
     continues:
       'If nobody decides by {{time}}, Argo continues the run without approval.',
     fails: 'Argo fails this run if it hasn’t finished by {{time}}.',
+    locks_one:
+      'This run holds the lock {{names}}, so other runs may be waiting for it.',
+    locks_other:
+      'This run holds the locks {{names}}, so other runs may be waiting for it.',
+    deletion: {
+      atEnd: 'Argo will delete files of this gate when the run ends.',
+      withWorkflow: 'Argo will delete files of this gate with the Workflow.',
+      afterTtl:
+        'Argo will delete files of this gate with the Workflow, as early as {{time}} after the run ends.',
+      digests: 'The signed record has only their digests.',
+    },
+  },
+  newer: {
+    passed_one: 'A newer run has already passed this gate',
+    passed_other: 'Newer runs have already passed this gate',
+    waiting_one: 'A newer run is waiting at this gate too',
+    waiting_other: 'Newer runs are waiting at this gate too',
+    state: {
+      Waiting: '{{run}} is waiting',
+      Approved: '{{run}} was approved',
+      Answered: '{{run}} was answered',
+      Bypassed: '{{run}} bypassed the gate',
+    },
+    unreadable: 'A run that you can’t view',
+    same: 'same values',
+    difference: '{{value}} (here: {{own}})',
+    risk_one:
+      'A newer run has passed this gate. This one may undo its changes.',
+    risk_other:
+      'Newer runs have passed this gate. This one may undo their changes.',
+    confirm: 'Continue this older run anyway',
+    justPassed:
+      'A newer run has just passed this gate. Check its values, and confirm if this run should still continue.',
   },
   next: {
     approve: 'After Approve',
@@ -121,6 +154,12 @@ export const gateMessages = {
     mayBeStopped: '(the stop may prevent it)',
     skipped: 'As a result, {{names}} won’t run.',
     handlerSteps: 'In the exit handler {{name}}:',
+    open: 'not known yet',
+    alsoOpen: 'and a value that isn’t known yet',
+    moreValues_one: 'and {{count}} more',
+    moreValues_other: 'and {{count}} more',
+    moreSteps_one: '{{count}} more step isn’t listed.',
+    moreSteps_other: '{{count}} more steps aren’t listed.',
     none: 'No steps follow this gate.',
     incomplete: 'Steps that aren’t listed here may run.',
     stops: 'The run stops.',
@@ -503,6 +542,9 @@ export const gateMessages = {
   decisions: {
     policy: 'Auto-approved by the policy.',
     nobody: 'No approver decided.',
+    inherited:
+      'The run was retried in Argo, which didn’t open this gate again. Any decisions and the signed record belong to the earlier attempt.',
+    earlierAttempt: 'View attempt {{attempt}}',
     unverified:
       'The decisions can’t be verified, so they no longer count. Their integrity key was removed, or the record was changed outside Backstage.',
     approve: 'approved',

@@ -54,7 +54,7 @@ export function useGateReview(
     () => (facts ? getEvaluatedActions(facts) : []),
     [facts],
   );
-  const decision = useDecision(workload, gate, actions);
+  const decision = useDecision(workload, gate, actions, dossier);
   const links = useLinks();
   return {
     workload,

@@ -24,6 +24,7 @@ export const insightMessages = {
     rejected: 'Rejected',
     rejectedByPolicy: 'Rejected by policy',
     expired: 'Expired',
+    bypassed: 'Bypassed',
     merged: 'Merged',
     medianSeconds: 'Median time to decide',
   },

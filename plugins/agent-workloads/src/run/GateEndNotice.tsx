@@ -20,6 +20,15 @@ export const GateEndNotice = ({ workload }: { workload: WorkloadDetail }) => {
   // A rejected run has its own notice.
   if (!gate || gate.state === 'Approved' || workload.state === 'Rejected')
     return null;
+  // A decision that Argo undid has its own notice too.
+  if (
+    gate.state === 'Bypassed' &&
+    workload.conditions.some(
+      ({ reason, message }) =>
+        reason === 'DecisionUndone' && message?.includes(formatGateEnd(gate)),
+    )
+  )
+    return null;
   const answers = getSuppliedAnswers(gate, gate.outcome);
   return (
     <Notice

@@ -29,13 +29,20 @@ export const RunNotices = (props: {
     workload.gates.length > 0 ||
     ['Rejected', 'Expired'].includes(getShownState(workload));
   const onlyGate = workload.gateHistory.length === 1 && workload.gateHistory[0];
+  const stopping = workload.conditions.find(
+    ({ reason }) => reason === 'Stopping',
+  )?.message;
   const blocked = workload.blocked && (
     <BlockedNotice workload={workload} reason={workload.blocked} />
   );
   return (
     <>
       <RevocationNotice workload={workload} />
-      {!(showsGate && isAboutGate) && <StateNotice workload={workload} />}
+      {stopping ? (
+        <Message severity="warning" text={stopping} />
+      ) : (
+        !(showsGate && isAboutGate) && <StateNotice workload={workload} />
+      )}
       {workload.connection && !showsGate && (
         <GateEndNotice workload={workload} />
       )}

@@ -124,6 +124,7 @@ export const workloadMessages = {
     closeMany: 'Close the list of steps',
     count: {
       failed: '{{number}} failed',
+      bypassed: '{{number}} bypassed',
       rejected: '{{number}} rejected',
       expired: '{{number}} expired',
       waiting: '{{number}} waiting',

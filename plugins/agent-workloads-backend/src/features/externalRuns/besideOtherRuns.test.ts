@@ -103,4 +103,10 @@ it("says that Argo hasn't carried out a stop", async () => {
   expect(run.status()?.message).toBe(
     "user:default/grace asked to stop the run, and Argo hasn't ended it yet. Argo may not stop a run that waits for a lock. To end it now, terminate it",
   );
+  expect(run.status()?.conditions).toContainEqual(
+    expect.objectContaining({
+      reason: 'Stopping',
+      message: run.status()?.message,
+    }),
+  );
 });

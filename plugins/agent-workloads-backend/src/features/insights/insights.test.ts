@@ -30,6 +30,7 @@ import {
   InMemoryClusterStore,
 } from '../../testUtils';
 import { InsightStore } from './InsightStore';
+import { listEvents, toFigures } from './sums';
 import {
   narrowFilter,
   SCOPE_COLUMNS,
@@ -80,6 +81,19 @@ function decided(minutes: number, changes: Partial<Resolution> = {}) {
     },
   };
 }
+
+it('counts a bypass once, also if a retry inherits it', () => {
+  const gates = [
+    { ...aGate(), state: 'Bypassed' as const, resolvedAt: OPENED },
+  ];
+  const events = ['2026-11-20T11:00:00Z', '2026-11-20T13:00:00Z'].flatMap(
+    startedAt => listEvents(anAttempt('a', { startedAt, status: { gates } })),
+  );
+  expect(toFigures(events.map(({ sums }) => sums))).toMatchObject({
+    runs: 2,
+    bypassed: 1,
+  });
+});
 
 describe.each(databases.eachSupportedId())('insights, %s', id => {
   let stop = async () => {};

@@ -7,6 +7,7 @@ import {
   type AttemptRecord,
   computeStanding,
   getSuppliedAnswers,
+  isBypassOfAttempt,
   POLICY_ACTOR,
   readSelection,
   type RecordedResolution,
@@ -16,7 +17,7 @@ import {
 const COUNTS = [
   ...(['runs', 'failed', 'autoApproved', 'rejectedByPolicy'] as const),
   ...(['approved', 'changed', 'rejected', 'expired', 'merged'] as const),
-  'answered' as const,
+  ...(['answered', 'bypassed'] as const),
 ];
 const AMOUNTS = [...COUNTS, 'costUsd'] as const;
 /** Each bucket of decision times is 10% longer than the last, so the median is off by at most 5%. */
@@ -69,6 +70,13 @@ export function listEvents(
       ? [event, correction]
       : [event];
   });
+  const bypasses = gates
+    .filter(gate => isBypassOfAttempt(gate, record))
+    .map(({ nodeId, openedAt, resolvedAt = openedAt }) => ({
+      id: `${nodeId} bypassed`,
+      at: resolvedAt,
+      sums: { bypassed: 1 },
+    }));
   const { state, standing = state } = computeStanding({
     ...record.status,
     phase: record.phase,
@@ -78,6 +86,7 @@ export function listEvents(
     { id: '', at, sums: { runs: 1 } },
     ...(hasFailed ? [{ id: ' failed', at, sums: { failed: 1 } }] : []),
     ...outcomes,
+    ...bypasses,
   ];
 }
 

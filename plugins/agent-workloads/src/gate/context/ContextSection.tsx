@@ -11,6 +11,7 @@ import { useText } from '../../shared/hooks/useText';
 import type { GateReview } from '../useGateReview';
 import { OmittedFiles, TextFiles } from './ContextFiles';
 import { ContextPart } from './ContextPart';
+import { FileDeletionNote } from './FileDeletionNote';
 import { NextSteps } from './NextSteps';
 import type { GateContext } from './plainGate';
 import { SHOWN_RUN_VALUES, ValueList } from './ValueList';
@@ -150,6 +151,9 @@ function Content(props: Props & { context: GateContext }) {
         <ContextPart title={t('gate.context.omitted')}>
           <OmittedFiles files={omitted} />
         </ContextPart>
+      )}
+      {context.artifactGC && context.files.length > 0 && (
+        <FileDeletionNote {...context.artifactGC} />
       )}
       {outputs.shown.map(({ nodeId, step, parameters: values }) => (
         <ContextPart key={nodeId} title={t('gate.context.outputs', { step })}>

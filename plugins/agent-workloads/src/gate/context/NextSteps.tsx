@@ -5,6 +5,7 @@ import { useShowMore } from '../../shared/hooks/useShowMore';
 import { useText } from '../../shared/hooks/useText';
 import { ContextPart } from './ContextPart';
 import type { SuspendDetails } from './plainGate';
+import { StepValues } from './StepValues';
 
 const INITIAL_COUNT = 5;
 const PAGE_SIZE = 100;
@@ -96,23 +97,24 @@ function StepNames({ steps }: { steps: Next['afterApprove'] }) {
   return (
     <>
       <BulletList
-        items={shown.map(({ name, when, depends, ...step }) => (
+        items={shown.map(step => (
           <>
-            <bdi>{name}</bdi>{' '}
-            {depends && (
+            <bdi>{step.name}</bdi>{' '}
+            {step.depends && (
               <Muted>
-                {t('gate.next.depends')} <code>{depends}</code>{' '}
+                {t('gate.next.depends')} <code>{step.depends}</code>{' '}
               </Muted>
             )}
-            {when && (
+            {step.when && (
               <Muted>
-                {t('gate.next.when')} <code>{when}</code>
+                {t('gate.next.when')} <code>{step.when}</code>
               </Muted>
             )}
             {step.startsWithSuspend && (
               <Muted> {t('gate.next.startsWithSuspend')}</Muted>
             )}
             {step.mayBeStopped && <Muted> {t('gate.next.mayBeStopped')}</Muted>}
+            <StepValues step={step} />
           </>
         ))}
       />

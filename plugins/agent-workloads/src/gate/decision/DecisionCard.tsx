@@ -10,6 +10,7 @@ import { Notice } from '../../shared/components/Notice';
 import { RefText } from '../../shared/components/RefText';
 import { Section } from '../../shared/components/Section';
 import { type Text, useText } from '../../shared/hooks/useText';
+import { isInherited } from '../gates';
 import { SignedRecordButton } from '../outcome/SignedRecordButton';
 import { gateMessages } from '../texts';
 import { DecisionForm } from './DecisionForm';
@@ -18,6 +19,7 @@ import { DecisionResult, NextGate } from './DecisionResult';
 import { DraftNotice } from './DraftNotice';
 import { DecisionError } from './DecisionError';
 import { formatRule } from './formatRule';
+import { InheritedNote } from './InheritedNote';
 import { RemindButton } from './RemindButton';
 import { AssignmentControls } from './AssignmentControls';
 import { UnsentText } from './UnsentText';
@@ -168,8 +170,14 @@ export const DecisionCard = (props: {
         {isOpen && !(saved && gate.viewer.mayDecide) && (
           <AssignmentControls workload={workload} gate={gate} />
         )}
-        <DecisionList gate={gate} proposal={proposal} />
-        <SignedRecordButton workload={workload} gate={gate} />
+        {isInherited(workload, gate) ? (
+          <InheritedNote workload={workload} gate={gate} />
+        ) : (
+          <>
+            <DecisionList gate={gate} proposal={proposal} />
+            <SignedRecordButton workload={workload} gate={gate} />
+          </>
+        )}
       </div>
     </Section>
   );

@@ -23,6 +23,7 @@ import {
 import { SelectionEffect } from './SelectionEffect';
 import { hasOwnAnswer, toChangeRequest } from './sendBack';
 import type { Decision } from './useDecision';
+import { NewerRunConfirmation } from './NewerRunConfirmation';
 import { LastApproval } from './LastApproval';
 import { formatEarlyActions } from '../proposal/early';
 import { isEarly, isSelectable } from '../proposal/proposal';
@@ -82,6 +83,7 @@ export const DecisionForm = (props: {
   const hasChanged = reviewed !== gate.revision?.number;
   const isBlocked =
     hasChanged ||
+    !props.decision.newerRuns.isConfirmed ||
     gate.problem !== undefined ||
     props.lacksContext ||
     (workload.connection && gate.evidenceChanged) ||
@@ -216,6 +218,7 @@ export const DecisionForm = (props: {
           </Button>
         </Notice>
       )}
+      <NewerRunConfirmation check={props.decision.newerRuns} />
       {props.lacksContext && (
         <Notice severity="warning">{t('gate.context.required')}</Notice>
       )}

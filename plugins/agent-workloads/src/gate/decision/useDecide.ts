@@ -36,8 +36,14 @@ export function useDecide<W extends DecisionType = Vote>(
     GateView,
     'nodeId' | 'workflowUid' | 'evidenceDigest' | 'revision'
   >,
-
-  onSaved?: () => void,
+  {
+    beforeApprove,
+    onSaved,
+  }: {
+    /** The approval isn't sent if this rejects. */
+    beforeApprove?(): Promise<void>;
+    onSaved?(): void;
+  } = {},
 ): DecideMutation<W> {
   const ref = useWorkloadRef();
   const [, setGateInUrl] = useSearchParam('gate');
@@ -54,6 +60,7 @@ export function useDecide<W extends DecisionType = Vote>(
     const idempotencyKey = keys.current.get(fingerprint) ?? newIdempotencyKey();
     keys.current.set(fingerprint, idempotencyKey);
     try {
+      if (input.decision === 'approve') await beforeApprove?.();
       const body = { ...input, evidenceDigest, onPage: true };
       const { id } = await api.decide(ref, nodeId, body, { idempotencyKey });
       keys.current.delete(fingerprint);

@@ -1,13 +1,16 @@
 import type {
+  GateDossier,
   GateView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useUserEntityRef } from '../../shared/hooks/usePeople';
+import type { ServerQuery } from '../../shared/hooks/useServerQuery';
 import type { EvaluatedAction } from '../proposal/proposal';
 import { getDraftKey, deleteDraft } from './draftStorage';
 import { findLastApproval } from './selection';
 import { useDecide } from './useDecide';
 import { useDraft } from './useDraft';
+import { useNewerRunCheck } from './useNewerRunCheck';
 
 export type Decision = ReturnType<typeof useDecision>;
 
@@ -16,10 +19,15 @@ export function useDecision(
   workload: WorkloadDetail,
   gate: GateView,
   actions: readonly EvaluatedAction[],
+  dossier: ServerQuery<GateDossier>,
 ) {
   const me = useUserEntityRef();
   const name = me && getDraftKey(me, workload, gate);
-  const decide = useDecide(gate, () => name && deleteDraft(name));
+  const newerRuns = useNewerRunCheck(workload, gate, dossier);
+  const decide = useDecide(gate, {
+    beforeApprove: newerRuns.assertConfirmed,
+    onSaved: () => name && deleteDraft(name),
+  });
   const last = findLastApproval(gate.decisions);
   const currentDecision = gate.outcome?.sentBack ? gate.outcome : last;
   const sent = decide.data;
@@ -33,5 +41,15 @@ export function useDecision(
   // Somebody may approve again after another approver changed the selection.
   const saved = isRecorded && gate.viewer.mayDecide ? undefined : sent;
   const mayDecide = gate.state === 'Waiting' && gate.viewer.mayDecide && !saved;
-  return { ...draft, me, name, actions, decide, last, saved, mayDecide };
+  return {
+    ...draft,
+    me,
+    name,
+    actions,
+    decide,
+    last,
+    saved,
+    mayDecide,
+    newerRuns,
+  };
 }

@@ -10,6 +10,7 @@ export type GateStates = ReadonlyMap<string, GateState>;
 /** The most urgent first. */
 const URGENCY: readonly StepTone[] = [
   'failed',
+  'bypassed',
   'rejected',
   'expired',
   'blocked',

@@ -24,6 +24,7 @@ const ICONS: Record<Tone, ComponentType<SvgIconProps>> = {
   waiting: PanToolIcon,
   blocked: WarningIcon,
   failed: ErrorIcon,
+  bypassed: WarningIcon,
   rejected: ThumbDownIcon,
   expired: TimerOffIcon,
   retrying: ReplayIcon,

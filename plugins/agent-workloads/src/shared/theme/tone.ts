@@ -16,6 +16,7 @@ export type Tone =
   | 'waiting'
   | 'blocked'
   | 'failed'
+  | 'bypassed'
   | 'rejected'
   | 'expired'
   | 'retrying'
@@ -86,7 +87,7 @@ const GATE_TONES: Record<GateState, StepTone> = {
   Answered: 'answered',
   Rejected: 'rejected',
   TimedOut: 'expired',
-  Bypassed: 'skipped',
+  Bypassed: 'bypassed',
   Cancelled: 'skipped',
 };
 

@@ -4,7 +4,7 @@ import type { Tone } from './tone';
 
 /*
  * Colours as in Argo: green succeeded, blue running or answered, amber waiting for a person or nothing found, orange can't start or tries again,
- * red failed, grey stopped or not started. Muted purple: nobody let it pass. Each has a contrast of at least 4.5:1 on its own tint.
+ * red failed or bypassed, grey stopped or not started. Muted purple: nobody let it pass. Each has a contrast of at least 4.5:1 on its own tint.
  */
 const COLORS = {
   green: { light: '#17703a', dark: '#7ddc9b', tint: '#e4f4e9' },
@@ -24,6 +24,7 @@ const TONES: Record<Tone, typeof COLORS.green> = {
   waiting: COLORS.amber,
   blocked: COLORS.orange,
   failed: COLORS.red,
+  bypassed: COLORS.red,
   rejected: COLORS.purple,
   expired: COLORS.purple,
   retrying: COLORS.orange,

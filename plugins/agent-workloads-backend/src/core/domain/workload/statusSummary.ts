@@ -234,6 +234,8 @@ function buildSucceededCondition(
     return condition('Unknown', effectProblem.code, effectProblem.message);
   if (run?.nodesProblem)
     return condition('Unknown', 'NodesOutOfReach', run.nodesProblem);
+  const stopping = describePendingStop(observed);
+  if (stopping) return condition('Unknown', 'Stopping', stopping);
   const blocked =
     findGateOpenBlocker(observed) ??
     describePausedAction(gates) ??
