@@ -133,7 +133,9 @@ describe.each(databases.eachSupportedId())('on %p', database => {
       await gate.settle();
       gate.write('waiting', PROPOSAL_FILES, { ...KEY, name: 'competitors-2' });
       await gate.settle();
-      expect(gate.gate()).toMatchObject({ attempt: 2, doneBefore: 'zz' });
+      // Only a copy from after the approval knows which actions attempt 1 had.
+      const doneBefore = copied === 'after the approval' ? 'ii' : 'zz';
+      expect(gate.gate()).toMatchObject({ attempt: 2, doneBefore });
     });
   });
 

@@ -457,7 +457,7 @@ describe('the author of a batch', () => {
   const refusal = (attempt: number) => [
     attempt,
     403,
-    expect.stringContaining("You created this run's batch"),
+    expect.stringContaining('created its batch'),
   ];
 
   it('cannot approve what a colleague launches, sends back or runs again', async () => {
