@@ -16,7 +16,7 @@ export const approvalMessages = {
   keysHint: 'Press ? in the list for keyboard shortcuts.',
   keys: 'j and k: move · x: select · o: open · a: go to Approve · r: go to Reject',
   newer: 'Newer:',
-  moreNewer: 'there are more newer runs',
+  moreNewer: 'more on the gate’s page',
   yours: 'Assigned to you',
   rejectedBy: 'rejected by {{people}}, without effect',
   by: 'by {{people}}',

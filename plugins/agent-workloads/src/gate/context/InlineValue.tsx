@@ -5,6 +5,8 @@ import { useText } from '../../shared/hooks/useText';
 
 const MAX_LENGTH = 80;
 const END_LENGTH = 30;
+/** A value of this length moves to the next line as a whole, instead of breaking at a hyphen. */
+const MAX_UNBROKEN = 24;
 
 // The background shows where a value ends, because it can contain commas.
 const CODE: CSSProperties = {
@@ -29,7 +31,12 @@ export const InlineValue = ({ value }: { value: string }) => {
       : letters;
   return (
     <>
-      <code style={CODE}>
+      <code
+        style={{
+          ...CODE,
+          display: letters.length > MAX_UNBROKEN ? 'inline' : 'inline-block',
+        }}
+      >
         <bdi>
           <MarkedValue value={shown.join('')} />
         </bdi>

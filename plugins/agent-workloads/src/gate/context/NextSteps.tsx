@@ -14,9 +14,12 @@ type Next = NonNullable<SuspendDetails['next']>;
 
 const useStyles = makeStyles(theme => ({
   columns: {
-    display: 'grid',
-    gridTemplateColumns: 'repeat(auto-fit, minmax(220px, 1fr))',
+    display: 'flex',
+    flexWrap: 'wrap',
     gap: theme.spacing(2),
+    '& > *': { flex: '1 1 200px', minWidth: 0 },
+    // Only an approval lists values.
+    '& > :first-child': { flex: '3 1 320px' },
   },
 }));
 
