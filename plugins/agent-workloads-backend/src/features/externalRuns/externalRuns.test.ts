@@ -1,6 +1,5 @@
 import { NO_DEADLINE } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Connection, Workflow } from '../../core';
-import { reconcile } from '../../core/reconciler/reconcile';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { until } from '../../testUtils/until';
 import { LATER, REF, start } from './__testUtils__/startExternalRun';

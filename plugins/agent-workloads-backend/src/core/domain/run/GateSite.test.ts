@@ -1,5 +1,5 @@
 import { aWorkflow } from '../../../testUtils';
-import type { ArgoNode, WorkflowTemplate } from '../argo/types';
+import type { ArgoNode, WorkflowTemplate, Workflow } from '../argo/types';
 import { readGateSite } from './GateSite';
 
 it('names the steps around a gate in a loop, and a template that was chosen at run time', () => {
