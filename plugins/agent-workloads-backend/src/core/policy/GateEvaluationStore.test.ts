@@ -70,6 +70,23 @@ describe.each(databases.eachSupportedId())('GateCases on %p', id => {
     ).toBe(false);
   });
 
+  it('keeps each try of a gate once, in whichever order two replicas write them', async () => {
+    const { gateEvaluations } = await open();
+    const add = (attempt: number) =>
+      gateEvaluations.add('cluster', PLACE, {
+        ...aCase(attempt),
+        workflowUid: 'retried',
+        input: { gate: { attempt, terms: { mode: 'Manual' } } } as PolicyInput,
+      });
+    await add(1);
+    await Promise.all([add(2), add(1)]);
+    await add(1);
+    const attempts: number[] = [];
+    for await (const page of gateEvaluations.listRecent('cluster', PLACE, 10))
+      attempts.push(...page.map(({ input }) => input.gate.attempt));
+    expect(attempts).toEqual([2, 1]);
+  });
+
   it('knows which steps people have approved', async () => {
     const { gateEvaluations } = await open();
     const approved = (number: number, place = PLACE) =>

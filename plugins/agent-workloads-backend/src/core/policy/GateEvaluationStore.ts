@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import type {
   PolicyInput,
   PolicyReason,
@@ -9,6 +8,7 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
+import { computeDigest } from '../domain/digest';
 import type { IsolatedSteps } from '../domain/pipeline/network/isolation';
 import { toStorableRow } from '../storage/history/storable';
 import type { PipelineKey } from './findPolicy';
@@ -106,6 +106,23 @@ export const AFTER_CURSOR_SQL = '(at, workflow_uid, node_id) < (?, ?, ?)';
  */
 const toOpenGateClusterKey = (clusterUid: string) => `open ${clusterUid}`;
 
+type GateTry = Pick<
+  GateEvaluation,
+  'workflowUid' | 'nodeId' | 'openedAt' | 'input' | 'workloadUid'
+>;
+
+/** Only connected namespaces allow a retry, and all their gates are manual. */
+const mayBeRetried = ({ input }: GateTry): boolean =>
+  input.gate.terms.mode === 'Manual';
+
+const toSetAsideKey = ({
+  nodeId,
+  openedAt,
+  input,
+  workloadUid,
+}: GateTry): string =>
+  computeDigest({ nodeId, openedAt, workloadUid, attempt: input.gate.attempt });
+
 /** Stores the policy input of past gates: for policy trials, and to know which steps people approved. */
 export class GateEvaluationStore {
   readonly #db: Knex;
@@ -123,7 +140,7 @@ export class GateEvaluationStore {
       'workflowUid' | 'nodeId' | 'openedAt' | 'input' | 'isolated'
     >,
   ): Promise<void> {
-    await this.#setAsideEarlierTry(gate);
+    if (mayBeRetried(gate)) await this.#setAsideEarlierTry(gate);
     await this.#db('gate_cases')
       .insert({
         workflow_uid: gate.workflowUid,
@@ -179,13 +196,11 @@ export class GateEvaluationStore {
       list(clusterUid, ['Approved', 'Answered', 'Bypassed']),
       list(toOpenGateClusterKey(clusterUid), ['Open']),
     ]);
-    return rows
-      .flat()
-      .map(row => ({
-        ...JSON.parse(row.record),
-        workflowUid: row.workflow_uid,
-        isOpen: String(row.outcome) === 'Open',
-      }));
+    return rows.flat().map(row => ({
+      ...JSON.parse(row.record),
+      workflowUid: row.workflow_uid,
+      isOpen: String(row.outcome) === 'Open',
+    }));
   }
 
   /** True if the end of this gate is recorded, and not only that of its try before an `argo retry`. */
@@ -201,16 +216,19 @@ export class GateEvaluationStore {
     return row !== undefined;
   }
 
-  /** Idempotent. */
+  /** Idempotent, also if a replica that has lost its Lease calls it after the run was retried. */
   async add(
     clusterUid: string,
     { namespace, pipeline }: PipelineKey,
     evaluation: GateEvaluation,
   ): Promise<void> {
-    await this.#setAsideEarlierTry(evaluation);
+    const found = mayBeRetried(evaluation)
+      ? await this.#setAsideEarlierTry(evaluation)
+      : undefined;
+    if (found?.isSetAside) return;
     const decision = evaluation.answers ? 'Answered' : evaluation.outcome;
     const outcome = evaluation.isBypassed ? 'Bypassed' : decision;
-    await this.#db<GateEvaluationRow>('gate_cases')
+    const upsert = this.#db<GateEvaluationRow>('gate_cases')
       .insert(
         toStorableRow({
           workflow_uid: evaluation.workflowUid,
@@ -233,37 +251,44 @@ export class GateEvaluationStore {
       )
       .onConflict(['workflow_uid', 'node_id'])
       .merge();
+    if (found) upsert.where('gate_cases.record', found.record ?? '');
+    const written = await upsert.returning('node_id');
+    // Another replica has written the row since it was read.
+    if (written.length === 0)
+      await this.add(clusterUid, { namespace, pipeline }, evaluation);
   }
 
-  /** After `argo retry`, a gate has the same key again. The earlier decision stays, under a key of its own. */
-  async #setAsideEarlierTry({
-    workflowUid,
-    nodeId,
-    openedAt,
-    input,
-    workloadUid,
-  }: Pick<
-    GateEvaluation,
-    'workflowUid' | 'nodeId' | 'openedAt' | 'input' | 'workloadUid'
-  >): Promise<void> {
-    // Only connected namespaces allow a retry, and all their gates are manual.
-    if (input.gate.terms.mode !== 'Manual') return;
-    const key = { workflow_uid: workflowUid, node_id: nodeId };
-    const row = await this.#db<GateEvaluationRow>('gate_cases')
-      .where(key)
-      .whereNot('outcome', 'Open')
-      .first('record');
-    if (!row) return;
-    const earlier: GateEvaluation = JSON.parse(row.record);
-    if (
+  /**
+   * After `argo retry`, a gate has the same key again. The earlier decision stays, under a key of its own. Returns the
+   * record that had the gate's key, and whether a later try has already set this one aside.
+   */
+  async #setAsideEarlierTry(
+    gate: GateTry,
+  ): Promise<{ record?: string; isSetAside?: boolean }> {
+    const { workflowUid, nodeId, openedAt, input, workloadUid } = gate;
+    const selectRows = () =>
+      this.#db<GateEvaluationRow>('gate_cases').where({
+        workflow_uid: workflowUid,
+      });
+    const rows = await selectRows()
+      .whereIn('node_id', [nodeId, toSetAsideKey(gate)])
+      .select('node_id', 'outcome', 'record');
+    if (rows.some(row => row.node_id !== nodeId)) return { isSetAside: true };
+    const [row] = rows;
+    if (!row || String(row.outcome) === 'Open') return { record: row?.record };
+    const { record } = row;
+    const earlier: GateEvaluation = JSON.parse(record);
+    const isSameTry =
       earlier.openedAt === openedAt &&
       earlier.workloadUid === (workloadUid ?? earlier.workloadUid) &&
-      earlier.input.gate.attempt === input.gate.attempt
-    )
-      return;
-    await this.#db<GateEvaluationRow>('gate_cases')
-      .where({ ...key, record: row.record })
-      .update({ node_id: randomUUID() });
+      earlier.input.gate.attempt === input.gate.attempt;
+    const setAside = { node_id: toSetAsideKey(earlier) };
+    if (!isSameTry)
+      await selectRows()
+        .where({ node_id: nodeId, record })
+        .whereNotExists(selectRows().where(setAside))
+        .update(setAside);
+    return { record };
   }
 
   /** Undefined until the gate has ended. */
