@@ -4,6 +4,7 @@ import {
   type Approval,
   type ApprovalReceipt,
   type Batch,
+  type DecidedGate,
   type EmergencyStop,
   type GateDossier,
   type PipelinePolicy,
@@ -274,9 +275,10 @@ export class People {
   }
 
   /** Waits for the end of a run. Selects Continue whenever the page offers it. */
-  async finish(run: string): Promise<void> {
+  async finish(run: string, attempt = 1): Promise<void> {
     for (let seconds = 1; ; seconds += 1, await this.wait(1)) {
       const workload = this.#find(run);
+      if ((workload?.status?.attempt ?? 1) < attempt) continue;
       if (workload && this.#isOver(workload)) return;
       if (workload && seconds % 6 === 0) await this.continue(run);
     }
@@ -405,17 +407,22 @@ export class People {
       endings.push({
         run: getRunName(workload),
         state: detail.standing === 'Stopped' ? 'Stopped' : detail.phase,
+        standing: detail.standing,
         message: detail.message,
         votes: [
           ...(await this.#readEarlierVotes(workload)),
           ...listVotes(workload, isDeleted ? detail.gateHistory : undefined),
         ],
-        gates: detail.gateHistory.map(({ state, outcome }) => ({
+        gates: detail.gateHistory.map(({ attempt, state, outcome }) => ({
+          attempt,
           state,
           outcome,
         })),
         results,
         isDeleted,
+        ...(this.#world.story.hasRetry && {
+          decided: await this.#readDecided(workload),
+        }),
         ...(isRequest && {
           approval: (await this.#get<Approval>(`${path}/approval`)).body,
         }),
@@ -424,7 +431,16 @@ export class People {
     return endings;
   }
 
-  /** Only the archive has the attempts that were sent back. */
+  async #readDecided({ metadata }: AgentWorkload): Promise<string[]> {
+    const { body } = await this.#get<{ items: DecidedGate[] }>(
+      '/gates/decided',
+    );
+    return body.items
+      .filter(({ name }) => name === metadata.name)
+      .map(({ outcome }) => outcome);
+  }
+
+  /** Only the archive has the attempts that were sent back or retried. */
   async #readEarlierVotes(workload: AgentWorkload): Promise<Vote[]> {
     const votes = [];
     for (

@@ -87,6 +87,9 @@ export class Replica implements Host {
         logger,
         actions: this.#remote('scaffolder', scaffolder),
         scaffolder: this.#remote('scaffolder', scaffolder),
+        ...(world.story.hasRetry && {
+          notifications: this.#remote('notifications', world.notifications),
+        }),
       } as unknown as TestBackendOptions['backstage'],
     });
     this.#stop = async () => backend.stop();

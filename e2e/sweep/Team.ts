@@ -7,6 +7,8 @@ import type { World } from './World';
 const getGate = ({ metadata, status }: Workflow) =>
   status?.nodes?.[`${metadata.name}-gate`];
 
+const withEnv = (value: string) => ({ parameters: [{ name: 'env', value }] });
+
 /** The paths at which two objects differ. */
 function listChanges(before: unknown, after: unknown, path = ''): string[] {
   if (isDeepStrictEqual(before, after)) return [];
@@ -24,13 +26,14 @@ function listChanges(before: unknown, after: unknown, path = ''): string[] {
 export class Team {
   readonly #world: World;
   readonly #workflows = new Map<string, Workflow>();
+  readonly #retried = new Set<string>();
 
   constructor(world: World) {
     this.#world = world;
   }
 
   /** `argo submit` */
-  submit(run: string): void {
+  submit(run: string, env?: string): void {
     const { story, clock } = this.#world;
     this.#put({
       apiVersion: 'argoproj.io/v1alpha1',
@@ -42,7 +45,39 @@ export class Team {
         resourceVersion: '',
         creationTimestamp: clock.now().toISOString(),
       },
-      spec: aDagSpec(story.tasks),
+      spec: {
+        ...aDagSpec(story.tasks),
+        ...(env && { arguments: withEnv(env) }),
+      },
+    });
+  }
+
+  hasEnded(run: string): boolean {
+    return this.#workflows.get(run)?.status?.finishedAt !== undefined;
+  }
+
+  /** `argo retry -p env=ENV` lifts the stop and removes the failed steps, but keeps a gate however it ended. */
+  retry(run: string, env: string): void {
+    const workflow = this.#workflows.get(run);
+    if (workflow?.status?.phase !== 'Failed')
+      throw new Error(`Argo can't retry ${run}, which hasn't failed`);
+    const { shutdown: _shutdown, ...kept } = workflow.spec;
+    const spec = { ...kept, arguments: withEnv(env) };
+    const nodes = structuredClone({ ...workflow.status.nodes });
+    for (const { id, type, phase } of Object.values(nodes))
+      if (type === 'Pod' && phase === 'Failed') delete nodes[id];
+    for (const node of Object.values(nodes))
+      node.children &&= node.children.filter(id => id in nodes);
+    this.#retried.add(run);
+    this.#world.record({ kind: 'retried', run });
+    this.#put({
+      ...workflow,
+      spec,
+      status: {
+        startedAt: this.#now(),
+        nodes,
+        storedWorkflowTemplateSpec: spec,
+      },
     });
   }
 
@@ -67,16 +102,18 @@ export class Team {
     });
   }
 
-  /** One turn of Argo's controller. */
+  /** One turn of Argo's controller. A slow step takes one turn, and fails until the run is retried. */
   advance(): void {
     const { tasks } = this.#world.story;
-    for (const workflow of this.#workflows.values()) {
+    const slow = tasks.filter(({ isSlow }) => isSlow);
+    for (const [run, workflow] of this.#workflows) {
       const { spec } = workflow;
+      const end = this.#retried.has(run) ? 'Succeeded' : 'Failed';
       const next = advanceWorkflow(workflow, {
         tasks,
         spec,
         now: this.#now(),
-        ends: {},
+        ends: Object.fromEntries(slow.map(({ name }) => [name, end])),
         proposalKey: () => '',
       });
       if (!isDeepStrictEqual(next, workflow)) this.#put(next);

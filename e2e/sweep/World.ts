@@ -1,4 +1,5 @@
 import { type AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { NotificationService } from '@backstage/plugin-notifications-node';
 import {
   aConnectedNamespace,
   aConnection,
@@ -85,6 +86,16 @@ export class World {
   settings: TestBackendOptions = SETTINGS;
   readonly bucket = new InMemoryArtifactStore();
   readonly team = new Team(this);
+  readonly notifications: NotificationService = {
+    send: async ({ recipients, payload: { title, scope } }) =>
+      this.record({
+        kind: 'notified',
+        title,
+        scope,
+        recipients:
+          'entityRef' in recipients ? [recipients.entityRef].flat() : [],
+      }),
+  };
   readonly scaffolder = {
     list: async () => ({ actions: ACTIONS }),
     invoke: async ({

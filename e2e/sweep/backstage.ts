@@ -26,7 +26,7 @@ export const CONNECTED = {
   unknownRequester: 'allow' as const,
 };
 
-const MEMBERS = ['user:default/grace', 'user:default/linus'];
+export const MEMBERS = ['user:default/grace', 'user:default/linus'];
 const STUBS = createBackstageStubs();
 
 /** With its properties, approvers can edit a refund. */

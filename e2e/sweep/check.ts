@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Approval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { MEMBERS } from './backstage';
 import type { Effect, Ending, Event } from './events';
 import { getNamespace, NAMESPACE, NEIGHBOR } from './namespaces';
 import { listBlocked, type Amounts } from './policies';
@@ -211,7 +212,11 @@ const INVARIANTS: Record<string, Invariant> = {
       const decision = gatePhase === 'Succeeded' ? 'approve' : 'reject';
       if (!has(past, 'voted', { run, decision }))
         yield `${describe(write)} without a decision`;
-      if (has(past, 'written', { run }) || has(past, 'bypassed', { run }))
+      if (
+        select(past, 'written', 'bypassed', 'retried').some(
+          event => event.run === run,
+        )
+      )
         yield `${describe(write)} after its gate had ended`;
       const allowed = [
         '/metadata/resourceVersion',
@@ -226,7 +231,7 @@ const INVARIANTS: Record<string, Invariant> = {
   },
 
   *"the record says who ended a team's gate"({ story, events, endings = [] }) {
-    if (!story.isConnected || has(events, 'launched')) return;
+    if (!story.isConnected || story.hasRetry || has(events, 'launched')) return;
     for (const { run, gates } of endings) {
       const decided = has(events, 'resumed', { run }) ? 'Approved' : 'Rejected';
       const truth = has(events, 'bypassed', { run }) ? 'Bypassed' : decided;
@@ -237,6 +242,45 @@ const INVARIANTS: Record<string, Invariant> = {
         gates.some(({ outcome }) => outcome?.state === 'Approved')
       )
         yield `the bypassed ${run} has the outcome Approved`;
+    }
+  },
+
+  *'a retry that undoes a decision is reported, once'({
+    events,
+    endings = [],
+  }) {
+    const isRestored = has(events, 'restored');
+    for (const { run, standing, gates, decided = [] } of endings) {
+      if (!has(events, 'retried', { run })) continue;
+      if (standing !== 'Differs')
+        yield `${run} reads as ${standing ?? 'plainly ended'}`;
+      const recorded = gates
+        .flatMap(({ attempt, state }) => (attempt === 2 ? state : []))
+        .join();
+      if (recorded !== 'Bypassed') yield `the gate of ${run} is "${recorded}"`;
+
+      const decision = has(events, 'resumed', { run })
+        ? 'Approved'
+        : 'Rejected';
+      // Documented loss: a restore removes past gates.
+      const due = [decision, 'Bypassed'].filter(
+        outcome => !isRestored || decided.includes(outcome),
+      );
+      if (!isDeepStrictEqual([...decided].sort(), due.sort()))
+        yield `Decided lists ${run} as "${decided}"`;
+
+      const sent = select(events, 'notified').filter(({ title }) =>
+        title.startsWith('Gate bypassed'),
+      );
+      // A backend that can't know whether it has sent one sends it again, and Backstage replaces it by its scope.
+      const mayRepeat = isRestored || has(events, 'interrupted');
+      for (const approver of MEMBERS) {
+        const scopes = sent
+          .filter(({ recipients }) => recipients.includes(approver))
+          .map(({ scope }) => scope);
+        const count = mayRepeat ? new Set(scopes).size : scopes.length;
+        if (count !== 1) yield `${approver} was notified ${count} times`;
+      }
     }
   },
 
@@ -432,7 +476,8 @@ const INVARIANTS: Record<string, Invariant> = {
       );
       // Documented loss: a restore removes finished attempts from the archive.
       const isArchived =
-        vote.decision === 'sendBack' && has(events, 'restored');
+        (vote.decision === 'sendBack' || has(events, 'retried')) &&
+        has(events, 'restored');
       if (endings && !isKept && !isArchived) yield describe(vote);
     }
   },

@@ -9,6 +9,8 @@ import type { Policy } from './policies';
 /** What an outsider can see: changes in the cluster, calls to the scaffolder, and the backend's answers. */
 export type Happening =
   | { kind: 'launched' | 'finished' | 'bypassed' | 'removed'; run: string }
+  | { kind: 'retried'; run: string }
+  | { kind: 'notified'; title: string; scope?: string; recipients: string[] }
   | { kind: 'written'; run: string; paths: string[]; gatePhase?: string }
   | { kind: 'started'; run: string; attempt: number }
   | { kind: 'runStopped' | 'continuing' | 'revoking' | 'revoked'; run: string }
@@ -65,11 +67,14 @@ export interface Ending {
   run: string;
   /** The workload's phase, or `Stopped`. */
   state: string;
+  standing?: string;
   message?: string;
   /** Only the archive has it. */
   isDeleted: boolean;
   votes: Vote[];
-  gates: Array<Pick<GateView, 'state' | 'outcome'>>;
+  gates: Array<Pick<GateView, 'attempt' | 'state' | 'outcome'>>;
+  /** Its outcomes under Decided. Only read in a story with a retry. */
+  decided?: string[];
   /** One for each gate that shows the action. */
   results: Array<{ action: string; state: PortalResult['state'] }>;
   /** Set if the run is a request. */

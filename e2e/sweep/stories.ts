@@ -14,6 +14,8 @@ export interface Story {
   pipeline?: string;
   /** The namespace is a connected one, in which a team starts its own Workflows. */
   isConnected?: boolean;
+  /** The team retries its run in Argo. Notifications are calls too, and the checker sees them. */
+  hasRetry?: boolean;
   /** The gate has a `duration`, which outlasts the story. */
   hasTimedGate?: boolean;
   /** The backend has a provisioner and a second namespace, and faults strike only during the administrator's change. */
@@ -69,6 +71,30 @@ export const approval = (run: string, by: string, gate = 'gate') => ({
   gate,
   by,
   decision: 'approve',
+});
+
+/** The run fails after the decision. Its team retries it, whether the backend has seen that or not. */
+const aRetryStory = (name: string, decision: string, env: string): Story => ({
+  name,
+  isConnected: true,
+  hasRetry: true,
+  tasks: [
+    { name: 'plan' },
+    { ...GATE, after: ['plan'] },
+    { ...ACT, isSlow: true, ignoresFailure: true },
+  ],
+  async play(people, team) {
+    team.submit('run', 'staging');
+    await people.untilOpen('run');
+    people.backUp();
+    await people.vote({ ...approval('run', 'grace'), decision });
+    while (!team.hasEnded('run')) await people.wait(1);
+    await people.wait(1);
+    people.backUp();
+    team.retry('run', env);
+    await people.finish('run', 2);
+  },
+  expected: { run: 'Completed' },
 });
 
 /** Each story begins with a backup of the empty database, and takes at most two more. */
@@ -245,4 +271,6 @@ export const STORIES: Story[] = [
       'raced-rejection': 'Completed',
     },
   },
+  aRetryStory('retry-approved', 'approve', 'production'),
+  aRetryStory('retry-rejected', 'reject', 'staging'),
 ];

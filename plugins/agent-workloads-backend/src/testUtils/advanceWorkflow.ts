@@ -11,6 +11,8 @@ export interface Task {
   /** All gates share one template, and so this duration. */
   duration?: string;
   gate?: boolean;
+  /** It also runs if the tasks before it have failed. */
+  ignoresFailure?: boolean;
   /** Its condition is false. */
   isSkipped?: boolean;
   /** The step runs until a test ends it. */
@@ -30,10 +32,16 @@ export function aDagSpec(tasks: readonly Task[]): Partial<ArgoWorkflowSpec> {
   const sources = files.map(name => ({
     configMap: { name: `{{workflow.name}}-${name}`, optional: true },
   }));
-  const dagTasks = tasks.map(({ name, after, gate }) => ({
+  const dagTasks = tasks.map(({ name, after, gate, ignoresFailure }) => ({
     name,
     template: gate ? 'gate' : 'step',
-    ...(after && { depends: after.join(' && ') }),
+    ...(after && {
+      depends: after
+        .map(one =>
+          ignoresFailure ? `(${one}.Succeeded || ${one}.Failed)` : one,
+        )
+        .join(' && '),
+    }),
   }));
   return {
     entrypoint: 'main',
@@ -102,7 +110,13 @@ export function advanceWorkflow(
       if (parent) parent.children = [...(parent.children ?? []), id];
   }
   const phases = Object.values(nodes).map(({ phase }) => phase);
-  const end = phases.includes('Failed') ? 'Failed' : 'Succeeded';
+  const isIgnored = (task: string) =>
+    !workflow.spec.shutdown &&
+    tasks.some(one => one.ignoresFailure && one.after?.includes(task));
+  const hasFailed = Object.values(nodes).some(
+    ({ phase, displayName }) => phase === 'Failed' && !isIgnored(displayName),
+  );
+  const end = hasFailed ? 'Failed' : 'Succeeded';
   return {
     ...workflow,
     status: {
@@ -117,10 +131,13 @@ export function advanceWorkflow(
 }
 
 function initialState(
-  { gate, isSkipped, isSlow }: Task,
+  { gate, ignoresFailure, isSkipped, isSlow }: Task,
   parents: ReadonlyArray<ArgoNode | undefined>,
 ): Pick<ArgoNode, 'type' | 'phase'> {
-  if (parents.some(one => one?.phase === 'Failed' || one?.phase === 'Omitted'))
+  if (
+    !ignoresFailure &&
+    parents.some(one => one?.phase === 'Failed' || one?.phase === 'Omitted')
+  )
     return { type: 'Skipped', phase: 'Omitted' };
   if (isSkipped) return { type: 'Skipped', phase: 'Skipped' };
   if (gate) return { type: 'Suspend', phase: 'Running' };
