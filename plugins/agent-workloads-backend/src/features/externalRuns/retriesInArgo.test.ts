@@ -1,9 +1,15 @@
 import { until } from '../../testUtils/until';
-import { LATER, REF, start, STARTED } from './__testUtils__/startExternalRun';
+import { REF, start, STARTED } from './__testUtils__/startExternalRun';
 
-const FAILED = { phase: 'Failed', finishedAt: '2026-11-23T12:05:00Z' };
-const SUCCEEDED = { phase: 'Succeeded', finishedAt: '2026-11-23T12:10:00Z' };
-const RETRIED = { phase: 'Running', startedAt: LATER, finishedAt: undefined };
+// The backend decides at 12:10.
+const FAILED = { phase: 'Failed', finishedAt: '2026-11-23T12:11:00Z' };
+const RETRIED_AT = '2026-11-23T12:12:00Z';
+const SUCCEEDED = { phase: 'Succeeded', finishedAt: '2026-11-23T12:13:00Z' };
+const RETRIED = {
+  phase: 'Running',
+  startedAt: RETRIED_AT,
+  finishedAt: undefined,
+};
 const DEPLOY = {
   name: 'deploy',
   depends: 'approve',
@@ -25,7 +31,7 @@ function retry(
     type: 'Pod',
     phase: 'Running',
     boundaryID: REF.name,
-    startedAt: LATER,
+    startedAt: RETRIED_AT,
   };
   const nodes = {
     ...run.workflow().status?.nodes,
