@@ -8500,7 +8500,7 @@ export const spec = {
             "items": {
               "$ref": "#/components/schemas/NewerRun"
             },
-            "description": "Up to three newer runs that passed this gate, then up to three that wait at it. Only at a waiting gate of a connected namespace."
+            "description": "Up to three newer runs that passed this gate, then up to three that wait at it, the most similar first. Only at a waiting gate of a connected namespace."
           },
           "locks": {
             "type": "array",

@@ -2382,7 +2382,7 @@ components:
             properties:
               nodeId: { type: string, description: 'The Argo node ID of the step, which identifies it within its run.' }
               step: { type: string, description: "The step's name with the groups around it, such as `region(0:eu) / plan`." }
-        newerRuns: { type: array, items: { $ref: '#/components/schemas/NewerRun' }, description: 'Up to three newer runs that passed this gate, then up to three that wait at it. Only at a waiting gate of a connected namespace.' }
+        newerRuns: { type: array, items: { $ref: '#/components/schemas/NewerRun' }, description: 'Up to three newer runs that passed this gate, then up to three that wait at it, the most similar first. Only at a waiting gate of a connected namespace.' }
         locks: { type: array, items: { type: string }, description: 'The mutexes and semaphores that the run holds while it waits, so that other runs may be waiting for it.' }
         artifactGC:
           type: object

@@ -2949,7 +2949,7 @@ export interface components {
                 /** @description The step's name with the groups around it, such as `region(0:eu) / plan`. */
                 step: string;
             }[];
-            /** @description Up to three newer runs that passed this gate, then up to three that wait at it. Only at a waiting gate of a connected namespace. */
+            /** @description Up to three newer runs that passed this gate, then up to three that wait at it, the most similar first. Only at a waiting gate of a connected namespace. */
             newerRuns?: components["schemas"]["NewerRun"][];
             /** @description The mutexes and semaphores that the run holds while it waits, so that other runs may be waiting for it. */
             locks?: string[];

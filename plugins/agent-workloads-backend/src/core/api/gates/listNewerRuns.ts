@@ -7,16 +7,22 @@ import {
 import {
   describeNewerGate,
   listDifferences,
-  toGatePath,
 } from '../../domain/gate/newerRuns';
 import type { AttemptRecord } from '../../storage/history/History';
 import type { ReadContext } from '../artifacts/readArtifacts';
 import { type GateValues, showGateValues } from '../artifacts/showGateValues';
 import { getAttemptMask } from '../masking/createRunMask';
 import type { AttemptSnapshot } from '../workloads/AttemptReader';
+import { groupBy } from '../../domain/groupBy';
+import { type GateEvaluationStore } from '../../policy/GateEvaluationStore';
+import { type LiveWorkload } from '../workloads/LiveWorkloads';
 
 type NewerRun = NonNullable<
   NonNullable<GateDossier['context']>['newerRuns']
+>[number];
+
+type Candidate = Awaited<
+  ReturnType<GateEvaluationStore['listOpenedSince']>
 >[number];
 
 /** Of the runs that passed the gate, and of those that wait. */
@@ -24,69 +30,54 @@ const MAX_RUNS = 3;
 /** A candidate may be an older run, a stopped one, or another gate of the same name. */
 const MAX_READS = 20;
 
-/** The newer runs of a team's pipeline that passed a waiting gate or wait at it too, those that passed first. */
+/**
+ * The newer runs of a team's pipeline that passed a waiting gate or wait at it too. Those that passed come first, and
+ * then the most similar, so that runs for other stages don't hide the one that replaces this one.
+ */
 export async function listNewerRuns(
   context: ReadContext,
   {
     snapshot,
     gate,
     values,
-  }: {
-    snapshot: AttemptSnapshot;
-    gate: WorkloadGate;
-    values: GateValues;
-  },
+  }: { snapshot: AttemptSnapshot; gate: WorkloadGate; values: GateValues },
 ): Promise<NewerRun[]> {
-  const { liveWorkloads, gateEvaluations, history } = context;
-  const own = liveWorkloads.find(snapshot.resource);
-  const createdAt = own?.status.argoWorkflow?.createdAt;
-  const node = snapshot.view.nodes.find(({ id }) => id === gate.nodeId);
-  if (!own?.kind.usesConnection || !createdAt || !node) return [];
-  const path = toGatePath(snapshot.view.workflowName ?? '', node.name);
-  const { clusterUid, resource } = own;
-  const candidates = await gateEvaluations.listOpenedSince(
-    clusterUid,
-    {
-      namespace: resource.namespace,
-      pipeline: own.spec.orchestration.workflowTemplateRef.name,
-    },
+  const own = context.liveWorkloads.find(snapshot.resource);
+  const workflow = own?.status.argoWorkflow;
+  if (!own?.kind.usesConnection || !workflow?.createdAt) return [];
+  const { name: workflowName, createdAt } = workflow;
+  const records = await listCandidateRecords(context, own, gate, createdAt);
+  if (records.length === 0) return [];
+  const unmasked = (attempt: AttemptSnapshot, nodeId: string) =>
+    showGateValues(attempt, nodeId, text => text);
+  const ownValues = unmasked(snapshot, gate.nodeId);
+  const ownGate = {
+    nodeId: gate.nodeId,
+    nodes: snapshot.view.nodes,
+    workflowName,
     createdAt,
-  );
-  const others = candidates.filter(
-    ({ input, workflowUid }) =>
-      workflowUid !== gate.workflowUid &&
-      withoutItem(input.gate.name) === withoutItem(gate.name),
-  );
-  const read = async (isOpen: boolean) => {
-    const records = await Promise.all(
-      others
-        .filter(candidate => candidate.isOpen === isOpen)
-        .slice(0, MAX_READS)
-        .map(({ workloadUid, input }) => {
-          const { name } = input.workload;
-          const uid =
-            workloadUid ?? liveWorkloads.find({ ...resource, name })?.uid;
-          const { attempt } = input.gate;
-          return uid
-            ? history.get({ clusterUid, workloadUid: uid, attempt })
-            : undefined;
-        }),
-    );
-    const byWorkflow = new Map(
-      records.map(record => [record?.workflow?.uid, record]),
-    );
-    return [...byWorkflow.values()]
-      .flatMap(record => {
-        const newer = record && describeNewerGate(record, { path, createdAt });
-        return record && newer && (newer.state === 'Waiting') === isOpen
-          ? { record, ...newer }
-          : [];
-      })
-      .sort((a, b) => b.createdAt.localeCompare(a.createdAt))
-      .slice(0, MAX_RUNS);
   };
-  const found = [...(await read(false)), ...(await read(true))];
-  if (found.length === 0) return [];
+  const ranked = records
+    .flatMap(record => {
+      const run = describeNewerGate(record, ownGate);
+      if (!run) return [];
+      const attempt = context.attempts.fromRecord(record);
+      const distance = listDifferences(
+        ownValues,
+        unmasked(attempt, run.nodeId),
+      ).length;
+      return { run, attempt, distance };
+    })
+    .sort(
+      (a, b) =>
+        a.distance - b.distance ||
+        b.run.createdAt.localeCompare(a.run.createdAt),
+    );
+  const shown = [false, true].flatMap(isWaiting =>
+    ranked
+      .filter(({ run }) => (run.state === 'Waiting') === isWaiting)
+      .slice(0, MAX_RUNS),
+  );
   const { readable, permitted } = await context.permissions.authorize(
     context.credentials,
     {
@@ -95,30 +86,63 @@ export async function listNewerRuns(
     },
   );
   return Promise.all(
-    found.map(async ({ record, nodeId, ...run }) => {
-      const other = context.attempts.fromRecord(record);
-      if (!readable.includes(other.resource)) return run;
-      const named = { ...run, ...toRunLink(record), nodeId };
-      if (!permitted.includes(other.resource)) return named;
-      const mask = await getAttemptMask(context, other);
-      const differences = listDifferences(
-        values,
-        showGateValues(other, nodeId, mask),
-      );
-      return { ...named, differences };
+    shown.map(async ({ run: { nodeId, ...run }, attempt }) => {
+      const { resource, view, workloadUid: uid } = attempt;
+      if (!readable.includes(resource)) return run;
+      const link = { name: resource.name, uid, attempt: view.attempt, nodeId };
+      const named = { ...run, ...link, workflowName: view.workflowName };
+      if (!permitted.includes(resource)) return named;
+      const mask = await getAttemptMask(context, attempt);
+      const theirs = showGateValues(attempt, nodeId, mask);
+      return { ...named, differences: listDifferences(values, theirs) };
     }),
   );
 }
 
-function withoutItem(gateName: string): string {
-  return gateName.replace(/\(.*/s, '');
+/** The last attempt of each other run in which a gate of this name has opened since this run began. */
+async function listCandidateRecords(
+  { gateEvaluations, history, liveWorkloads }: ReadContext,
+  { clusterUid, resource, spec }: LiveWorkload,
+  gate: WorkloadGate,
+  since: string,
+): Promise<AttemptRecord[]> {
+  const pipeline = spec.orchestration.workflowTemplateRef.name;
+  const candidates = await gateEvaluations.listOpenedSince(
+    clusterUid,
+    { namespace: resource.namespace, pipeline },
+    since,
+  );
+  const others = candidates.filter(
+    ({ input, workflowUid }) =>
+      workflowUid !== gate.workflowUid &&
+      withoutItem(input.gate.name) === withoutItem(gate.name),
+  );
+  const read = async ({ workloadUid, input }: Candidate) => {
+    const { name } = input.workload;
+    const uid = workloadUid ?? liveWorkloads.find({ ...resource, name })?.uid;
+    const { attempt } = input.gate;
+    return uid
+      ? history.get({ clusterUid, workloadUid: uid, attempt })
+      : undefined;
+  };
+  const latest = [false, true].flatMap(isOpen =>
+    [
+      ...groupBy(
+        others.filter(each => each.isOpen === isOpen),
+        each => each.workflowUid,
+      ).values(),
+    ]
+      .flatMap(([first]) => first ?? [])
+      .slice(0, MAX_READS),
+  );
+  const records = await Promise.all(latest.map(read));
+  // A retry that opens the gate again comes after the attempt that passed it.
+  const byWorkflow = new Map(
+    records.map(record => [record?.workflow?.uid, record]),
+  );
+  return [...byWorkflow.values()].flatMap(record => record ?? []);
 }
 
-function toRunLink({
-  name,
-  workloadUid: uid,
-  attempt,
-  workflow,
-}: AttemptRecord): Partial<NewerRun> {
-  return { name, uid, attempt, workflowName: workflow?.name };
+function withoutItem(gateName: string): string {
+  return gateName.replace(/\(.*/s, '');
 }

@@ -13,37 +13,70 @@ interface GateValues {
   parameters: Values;
 }
 
+type GatePath = Record<'id' | 'byItem' | 'byIndex', string>;
+
+const LOOP_ITEM = /\((\d+):([^()]*)\)/g;
 const STATES = ['Waiting', 'Approved', 'Answered', 'Bypassed'] as const;
 const MAX_DIFFERENCES = 10;
 const MAX_VALUE_LENGTH = 200;
 
-/** The same for a gate in each run of its pipeline. It has no rows, which edits shift, and no items, which can be versions. */
-export function toGatePath(workflowName: string, nodeName: string): string {
-  return withoutTries(nodeName.slice(workflowName.length))
-    .replace(/\((\d+):[^()]*\)/g, '($1)')
-    .replace(/\[\d+\]/g, '');
+/** A gate, and the run that it is in. */
+interface GateInRun {
+  nodeId: string;
+  workflowName: string;
+  createdAt: string;
+  nodes: readonly NodeView[];
 }
 
-/** How the gate with this path stands in another run. Undefined unless that run is newer, and passed it or waits there. */
+/** How a gate stands in another run. Undefined unless that run is newer, and passed it or waits there. */
 export function describeNewerGate(
   {
     status,
     nodes,
   }: { status: AgentWorkloadStatus; nodes: readonly NodeView[] },
-  own: { path: string; createdAt: string },
+  own: GateInRun,
 ):
   | { nodeId: string; state: (typeof STATES)[number]; createdAt: string }
   | undefined {
   const { name = '', createdAt = '' } = status.argoWorkflow ?? {};
-  if (!(Date.parse(createdAt) > Date.parse(own.createdAt))) return undefined;
-  const ids = new Set(
-    nodes
-      .filter(node => node.suspend && toGatePath(name, node.name) === own.path)
-      .map(({ id }) => id),
-  );
-  const gate = status.gates?.findLast(({ nodeId }) => ids.has(nodeId));
+  // Kubernetes records only seconds, so a run with the same time may be newer.
+  if (!(Date.parse(createdAt) >= Date.parse(own.createdAt))) return undefined;
+  const ids = findSameGates(own, listGatePaths(name, nodes));
+  const gate = status.gates?.findLast(({ nodeId }) => ids.includes(nodeId));
   const state = STATES.find(known => known === gate?.state);
   return gate && state && { nodeId: gate.nodeId, state, createdAt };
+}
+
+/** In a loop, the same item counts. An item that this run lacks can be another version, so its position counts instead. */
+function findSameGates(own: GateInRun, others: readonly GatePath[]): string[] {
+  const paths = listGatePaths(own.workflowName, own.nodes);
+  const path = paths.find(({ id }) => id === own.nodeId);
+  const items = new Set(paths.map(({ byItem }) => byItem));
+  const same = others.filter(({ byItem }) => byItem === path?.byItem);
+  const similar = others.filter(
+    ({ byItem, byIndex }) => byIndex === path?.byIndex && !items.has(byItem),
+  );
+  return (same.length > 0 ? same : similar).map(({ id }) => id);
+}
+
+/** The paths have no rows, because an edit of the template shifts those. */
+function listGatePaths(
+  workflowName: string,
+  nodes: readonly NodeView[],
+): GatePath[] {
+  return nodes
+    .filter(({ suspend }) => suspend)
+    .map(({ id, name }) => {
+      const path = withoutTries(name.slice(workflowName.length)).replace(
+        /\[\d+\]/g,
+        '',
+      );
+      return {
+        id,
+        byItem: path.replace(LOOP_ITEM, '($2)'),
+        byIndex: path.replace(LOOP_ITEM, '($1)'),
+      };
+    });
 }
 
 /** The values of the other gate that differ from this one's. Of two with the same name, the nearer one counts. */

@@ -26,9 +26,15 @@ export function matchApprovalRules(
   let released: ReleasedSteps | undefined;
   const listReleased = () => (released ??= site.listReleased());
   return rules.flatMap(({ match: { template, step, parameters }, ...rule }) => {
+    const atGate = template && matchTemplate(template, site);
+    // The gate then stands in for the template's own, so its steps' names say nothing.
+    const afterGate =
+      template && !atGate
+        ? matchReleasedTemplate(template, listReleased())
+        : undefined;
     const conditions = [
-      ...(template ? [matchTemplate(template, site)] : []),
-      ...(step ? [matchStep(step, template, site)] : []),
+      ...(template ? [atGate ?? afterGate] : []),
+      ...(step && !afterGate ? [matchStep(step, template, site)] : []),
       ...Object.entries(parameters).map(([name, condition]) =>
         matchParameter(name, condition, { ...site, values, listReleased }),
       ),
@@ -52,6 +58,15 @@ function matchTemplate(
   if (found) return { reason: `the template is ${found}` };
   if (!hasTemplate) return inDoubt('the run references no template');
   return isComplete ? undefined : inDoubt("the gate's template is unknown");
+}
+
+function matchReleasedTemplate(
+  patterns: readonly string[],
+  { steps }: ReleasedSteps,
+): Match | undefined {
+  const references = steps.flatMap(({ reference }) => reference ?? []);
+  const found = findMatchingPattern(patterns, references.map(String));
+  return found ? inDoubt(`a step after the gate calls ${found}`) : undefined;
 }
 
 function matchStep(

@@ -77,13 +77,19 @@ export function matchParameter(
     );
 
   const { steps, isComplete } = site.listReleased();
-  const later = steps
-    .filter(step => step.arguments.has(name))
-    .map(step => step.arguments.get(name));
-  const passed = findMatch(later);
-  if (passed) return inDoubt(`${name} is ${passed} in a step after the gate`);
-  if (later.includes(undefined))
-    return inDoubt(`${name} isn't known yet for a step after the gate`);
+  const later = steps.filter(step => step.arguments.has(name));
+  for (const step of later) {
+    const passed = findMatch([step.arguments.get(name)]);
+    if (passed)
+      return inDoubt(
+        `${name} is ${passed} in the later step ${step.path.at(-1)}`,
+      );
+  }
+  const open = later.find(step => step.arguments.get(name) === undefined);
+  if (open)
+    return inDoubt(
+      `${name} isn't known yet for the later step ${open.path.at(-1)}`,
+    );
   if (!isComplete) return inDoubt('not all steps after the gate are known');
   return around.length + later.length === 0 ? missing : undefined;
 }

@@ -40,6 +40,13 @@ const TEMPLATES = [
     ),
   },
   {
+    name: 'verify',
+    ...steps(
+      { name: 'smoke', template: 'test', continueOn: { failed: true } },
+      { ...CONFIRM, when: '{{steps.smoke.status}} == Succeeded' },
+    ),
+  },
+  {
     name: 'poll',
     ...takesEnv,
     ...steps(
@@ -49,7 +56,7 @@ const TEMPLATES = [
   },
 ];
 
-function release(main: object, spec = {}) {
+function release(main: object, spec = {}, test = { phase: 'Succeeded' }) {
   const parameters = [
     { name: 'env', value: 'staging' },
     { name: 'password', value: 'swordfish' },
@@ -80,6 +87,7 @@ function release(main: object, spec = {}) {
   const nodes = {
     run: aNode('run', { templateName: 'main' }),
     [gate.id]: gate,
+    test: aNode('run.test', { boundaryID: 'run', ...test }),
   };
   return listReleasedSteps(workflow, nodes, gate, {
     connection: aConnectedNamespace({ excludedSteps: ['callback'] }),
@@ -164,6 +172,11 @@ it.each<[string, object[], string[]]>([
       { name: 'a', template: 'checked', continueOn: { failed: true } },
       PRODUCTION,
     ],
+    ['production'],
+  ],
+  [
+    'what follows a group whose gate a failure can skip',
+    [{ name: 'a', template: 'verify' }, PRODUCTION],
     ['production'],
   ],
   [
@@ -252,4 +265,13 @@ it('lists the items that wait for the place of the gate', () => {
     'production',
     'production',
   ]);
+});
+
+it('lists a task that a retry would start, because only a failed one beside the gate holds it back', () => {
+  const main = dag(
+    APPROVE,
+    { name: 'test', template: 'test' },
+    { ...PRODUCTION, depends: 'approve && test' },
+  );
+  expect(listValues(main, {}, { phase: 'Failed' })).toEqual(['production']);
 });

@@ -44,6 +44,8 @@ export interface ReleasedStep {
   /** The node name of a group around the gate, then the names of the steps that lead from there to this one. */
   path: string[];
   arguments: Arguments;
+  /** The other WorkflowTemplate that it calls. */
+  reference?: string;
 }
 
 export interface ReleasedSteps {
@@ -65,12 +67,37 @@ const SUCCESS: Phases = ['Succeeded'];
 const FAILURE: Phases = ['Failed', 'Error'];
 const ANY: Phases = [...SUCCESS, ...FAILURE];
 const WAITS: Phases = [];
+const UNDONE_BY_RETRY: Phases = [...FAILURE, 'Omitted'];
 const MAX_DEPTH = 32;
 /** A loop counts its template's tasks for each item. */
 const MAX_VISITS = 5 * MAX_TASKS;
 
 const withoutFailures = (phases: Phases): Phases =>
   phases.filter(phase => !FAILURE.includes(phase));
+
+/** True for a DAG with a gate that only a failure can omit, if that failure also fails the DAG. */
+function isHeldUnlessItFails(
+  group: ArgoTemplate,
+  { started, ...state }: Pick<GroupState, 'started' | 'after' | 'variables'>,
+  endings: ReadonlyMap<ArgoTask, Phases>,
+): boolean {
+  const mayTolerateFailure = ({ continueOn, when }: ArgoTask) =>
+    continueOn || String(when).includes('status');
+  if (!group.dag || group.dag.tasks.some(mayTolerateFailure)) return false;
+  const { phases, tasks } = followGroupInRun(group, {
+    ...state,
+    started: new Map(
+      [...started].map(([name, items]) => [
+        name,
+        items.map(item => (item === FAILURE ? WAITS : item)),
+      ]),
+    ),
+    later: SUCCESS,
+    getEnding: task => withoutFailures(endings.get(task) ?? ANY),
+  });
+  // Any other task starts only after a failure, and may handle it.
+  return phases.length === 0 && tasks.length === endings.size;
+}
 
 /** Follows a run as if one gate were approved, and nobody ever decided at another. */
 class ReleaseWalk {
@@ -99,7 +126,16 @@ class ReleaseWalk {
     const place = { path: [nodeName], scope, variables, callers: [] };
     // A queued step or item starts when the gate makes room for it.
     const hasQueue = Boolean(group.parallelism);
-    const started = listStartedTasks(level, phases, ANY);
+    // A retry in Argo keeps the approval, and gives a failed step beside the gate another chance.
+    const siblings = level.siblings.map(sibling =>
+      UNDONE_BY_RETRY.includes(sibling.node.phase)
+        ? { ...sibling, node: { ...sibling.node, phase: 'Running' as const } }
+        : sibling,
+    );
+    const started = listStartedTasks({ ...level, siblings }, phases, [
+      ...ANY,
+      'Omitted',
+    ]);
     const { withItems } = task;
     const queued = Array.isArray(withItems)
       ? withItems.slice(started.get(task.name)?.length)
@@ -144,21 +180,10 @@ class ReleaseWalk {
         return ending;
       },
     });
-    // A gate that only a failure can omit still keeps the group from succeeding.
-    const expected = followGroupInRun(group, {
-      started: new Map(
-        [...started].map(([name, items]) => [
-          name,
-          items.map(item => (item === FAILURE ? WAITS : item)),
-        ]),
-      ),
-      after,
-      variables,
-      later: SUCCESS,
-      getEnding: task => withoutFailures(endings.get(task) ?? ANY),
-    });
-    const handlesFailure = possible.tasks.length > expected.tasks.length;
-    if (expected.phases.length > 0 || handlesFailure) return ANY;
+    const isHeld =
+      !possible.phases.includes('Succeeded') ||
+      isHeldUnlessItFails(group, { started, after, variables }, endings);
+    if (!isHeld) return ANY;
     const mayFail = [...endings.values(), ...[...started.values()].flat()].some(
       phases => phases.includes('Failed'),
     );
@@ -193,6 +218,7 @@ class ReleaseWalk {
     }
     const step = {
       path: [...place.path, task.name],
+      reference: task.templateRef?.name,
       arguments: this.#hideSecrets(
         readArguments(task, template, place.variables),
       ),

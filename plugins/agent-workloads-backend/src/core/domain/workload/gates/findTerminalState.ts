@@ -27,12 +27,7 @@ export function findTerminalState(
   gate: ObservedGate,
 ): TerminalState | undefined {
   const { nodeResolution, inherited } = gate;
-  if (inherited) {
-    const record = gate.state === 'opening' ? undefined : gate.record;
-    // More steps may start, but people were told this reason.
-    const reason = record?.state === 'Bypassed' ? record.reason : undefined;
-    return reason ? { ...inherited, state: 'Bypassed', reason } : inherited;
-  }
+  if (inherited) return inherited;
   if (!isNodeRunning(gate)) {
     const known = nodeResolution
       ? { state: nodeResolution.state, reason: nodeResolution.text }

@@ -200,6 +200,7 @@ const releasing = (
   listReleased: () => ({
     steps: values.map(value => ({
       path: ['run', 'deploy'],
+      reference: 'shared',
       arguments: new Map([['env', value]]),
     })),
     isComplete: true,
@@ -231,6 +232,14 @@ it.each<[string, Options, 'applies' | 'in doubt' | 'exempt']>([
     'later steps get staging',
     { env: ['staging'], site: releasing('staging') },
     'exempt',
+  ],
+  [
+    "a later step that calls the rule's template",
+    {
+      rules: matching({ template: ['shared'], step: ['production'] }),
+      site: releasing('production'),
+    },
+    'in doubt',
   ],
   ['no exception', { rules: EXCEPT, env: ['production-eu'] }, 'applies'],
   [

@@ -3,7 +3,6 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isInExitHandler } from '../../argo/nodes/locateNode';
-import { withoutTries } from '../../argo/nodes/tries';
 import { walkUpstream } from '../../argo/nodes/upstreamNodes';
 import type { ArgoNode } from '../../argo/types';
 import { findReachable } from '../../findReachable';
@@ -104,15 +103,24 @@ function describeStartedSteps(
   const rollback = run.suspends.get(node.id)?.next?.skippedRollback ?? [];
   const names = run.graph
     .filter(step => hasStartedSinceRetry(step, run) && isHeldBack(step))
-    // The name of a loop's node contains its item.
-    .map(({ displayName }) => withoutTries(displayName).replace(/\(.*/s, ''))
-    .filter(name => !rollback.includes(name));
+    .filter(
+      ({ name }) => !listStepNames(name).some(each => rollback.includes(each)),
+    )
+    .map(({ displayName }) => displayName.replace(/\(.*/s, ''));
   if (names.length === 0) return undefined;
   const despite =
     state === 'Rejected' ? 'the gate was rejected' : 'nobody had approved';
   return `${RETRIED}, which started ${formatStepNames([
     ...new Set(names),
   ])} although ${despite}`;
+}
+
+/** The step of a node and the groups around it, without rows, tries and the items of loops. */
+function listStepNames(nodeName: string): string[] {
+  return nodeName
+    .replace(/\([^()]*\)|\[\d+\]/g, '')
+    .split('.')
+    .slice(1);
 }
 
 /** A rejection stops the whole run. A gate that ended in another way only held back the steps after it. */
