@@ -1,7 +1,12 @@
 import type { Workflow } from '../../core';
 import { reconcile } from '../../core/reconciler/reconcile';
 import { until } from '../../testUtils/until';
-import { LATER, REF, start } from './__testUtils__/startExternalRun';
+import {
+  LATER,
+  REF,
+  start,
+  stopBackends,
+} from './__testUtils__/startExternalRun';
 
 type Run = Awaited<ReturnType<typeof start>>;
 
@@ -15,6 +20,8 @@ async function readContext(run: Run, path = run.path) {
   const { body } = await run.call('get', `${path}/attempts/1/gates/gate-0`);
   return body.context;
 }
+
+afterEach(stopBackends);
 
 it('names a newer run that waits at the gate or has passed it, with the values that differ', async () => {
   const run = await start({ labels, parameters: withVersion('1.0.0') });

@@ -2,7 +2,12 @@ import { NO_DEADLINE } from '@agent-workloads/backstage-plugin-agent-workloads-c
 import type { Connection, Workflow } from '../../core';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { until } from '../../testUtils/until';
-import { LATER, REF, start } from './__testUtils__/startExternalRun';
+import {
+  LATER,
+  REF,
+  start,
+  stopBackends,
+} from './__testUtils__/startExternalRun';
 
 const DAY_MS = 86_400_000;
 const REJECT = { decision: 'reject', comment: 'Not today' } as const;
@@ -16,6 +21,8 @@ const QUESTIONS = {
     ],
   },
 };
+
+afterEach(stopBackends);
 
 it("is found by Argo's title and its label, but not by its values", async () => {
   const run = await start({

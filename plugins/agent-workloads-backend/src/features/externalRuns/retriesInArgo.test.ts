@@ -1,5 +1,10 @@
 import { until } from '../../testUtils/until';
-import { REF, start, STARTED } from './__testUtils__/startExternalRun';
+import {
+  REF,
+  start,
+  STARTED,
+  stopBackends,
+} from './__testUtils__/startExternalRun';
 
 // The backend decides at 12:10.
 const FAILED = { phase: 'Failed', finishedAt: '2026-11-23T12:11:00Z' };
@@ -61,6 +66,8 @@ async function listDecided(run: Run) {
   const { body } = await run.call('get', '/gates/decided');
   return body.items.map((item: { outcome: string }) => item.outcome).sort();
 }
+
+afterEach(stopBackends);
 
 it('keeps an approval for a retry with the same values', async () => {
   const run = await failAfter('approve');

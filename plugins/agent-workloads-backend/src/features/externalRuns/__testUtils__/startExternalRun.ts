@@ -15,7 +15,8 @@ export const STARTED = '2026-11-23T12:00:00Z';
 export const LATER = '2026-11-23T12:09:00Z';
 
 const cleanups: Array<() => unknown> = [];
-afterEach(() => Promise.all(cleanups.splice(0).map(cleanup => cleanup())));
+export const stopBackends = () =>
+  Promise.all(cleanups.splice(0).map(cleanup => cleanup()));
 
 /** Starts a backend, and submits a Workflow that waits at its gate. */
 export async function start({
