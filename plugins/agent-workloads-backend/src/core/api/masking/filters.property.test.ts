@@ -187,7 +187,7 @@ it('keeps the evidence digest of 0.4.0, so that open gates can be decided after 
     artifacts: [],
     graph: [],
     gates: [],
-    kind: RUN_KINDS.connected,
+    kind: RUN_KINDS.environment,
     nodes: trace.nodes,
     trace,
   };
