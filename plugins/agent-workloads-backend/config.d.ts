@@ -229,7 +229,7 @@ export interface Config {
               | number
               | boolean
               | Array<string | number>
-              | { except: string | number | boolean | Array<string | number> };
+              | { except?: string | number | boolean | Array<string | number> };
           };
         };
         /**

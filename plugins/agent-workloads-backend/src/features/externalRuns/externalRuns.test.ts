@@ -1,5 +1,5 @@
 import { NO_DEADLINE } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Connection, Workflow } from '../../core';
+import type { Connection } from '../../core';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { until } from '../../testUtils/until';
 import {

@@ -56,7 +56,7 @@ const TEMPLATES = [
   },
 ];
 
-function release(main: object, spec = {}, test = { phase: 'Succeeded' }) {
+function release(main: object, spec = {}, test?: object) {
   const parameters = [
     { name: 'env', value: 'staging' },
     { name: 'password', value: 'swordfish' },
@@ -87,7 +87,7 @@ function release(main: object, spec = {}, test = { phase: 'Succeeded' }) {
   const nodes = {
     run: aNode('run', { templateName: 'main' }),
     [gate.id]: gate,
-    test: aNode('run.test', { boundaryID: 'run', ...test }),
+    ...(test && { test: aNode('run.test', { boundaryID: 'run', ...test }) }),
   };
   return listReleasedSteps(workflow, nodes, gate, {
     connection: aConnectedNamespace({ excludedSteps: ['callback'] }),
