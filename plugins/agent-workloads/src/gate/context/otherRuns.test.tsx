@@ -58,12 +58,10 @@ describe('a gate beside other runs', () => {
     });
     fireEvent.click(screen.getByLabelText(CONFIRM));
     const newerRuns = [{ ...NEWER_RUN, uid: 'newest' }, NEWER_RUN];
-    jest
-      .spyOn(RecordedPortal.prototype, 'getGate')
-      .mockResolvedValue({
-        ...outsideRun.dossier,
-        context: anOutsideRun({ context: { newerRuns } }).dossier.context,
-      });
+    jest.spyOn(RecordedPortal.prototype, 'getGate').mockResolvedValue({
+      ...outsideRun.dossier,
+      context: anOutsideRun({ context: { newerRuns } }).dossier.context,
+    });
     fireEvent.click(await findButton('Approve'));
     await screen.findByText(/has just passed this gate/);
     await screen.findByText('Newer runs have already passed this gate');
