@@ -152,8 +152,9 @@ async function startRun({ shape, isConnected }: Case, steps: number) {
   };
 
   async function send(path: string, body?: object): Promise<void> {
-    // Only the small run would fit into the cache.
-    backend.services.artifactCache = new ArtifactReadCache(clock);
+    // Only the small run would fit into the cache. Some routers keep the cache that they were created with.
+    const empty = new ArtifactReadCache(clock);
+    backend.services.artifactCache.get = empty.get.bind(empty);
     const response = await fetch(backend.url + path, {
       ...(body && { method: 'POST', body: JSON.stringify(body) }),
       headers: {

@@ -113,9 +113,18 @@ export function assertCanReadArtifacts(
 export async function listArtifacts(
   context: ReadContext,
   ref: AttemptRef,
-  { unpack = true, ...only }: ArtifactQuery = {},
+  query?: ArtifactQuery,
 ): Promise<ArtifactView[]> {
   const attempt = await getReadableAttempt(context, ref);
+  return listAttemptArtifacts(context, attempt, query);
+}
+
+/** Like `listArtifacts`, for an attempt that the request has already loaded with `getReadableAttempt`. */
+export async function listAttemptArtifacts(
+  context: ReadContext,
+  attempt: AttemptSnapshot,
+  { unpack = true, ...only }: ArtifactQuery = {},
+): Promise<ArtifactView[]> {
   if (!attempt.files) {
     return [];
   }
@@ -247,6 +256,8 @@ async function listStoredFiles(
     ),
     ({ nodeId }) => nodeId,
   );
+  // Other callers may share a read, so it must not abort with this one.
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
   const perStep = await mapLimited(
     [...steps],
     READ_CONCURRENCY,
@@ -255,12 +266,7 @@ async function listStoredFiles(
       const locations = artifacts.map(artifact => artifact.key);
       const key = `list ${attempt.workloadUid}/${attempt.view.attempt}/${attempt.view.workflowUid}/${nodeId} ${locations}`;
       return artifactCache.get(key, toCacheOptions(attempt), () =>
-        listBrowsableFiles(
-          store,
-          attempt,
-          artifacts,
-          AbortSignal.timeout(TIMEOUT_MS),
-        ),
+        listBrowsableFiles(store, attempt, artifacts, signal),
       );
     },
   );

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { GatePreview } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getErrorMessage } from '../../domain/text';
 import {
-  listArtifacts,
+  listAttemptArtifacts,
   type ReadContext,
   readRunFiles,
 } from '../artifacts/readArtifacts';
@@ -62,7 +62,9 @@ async function readPreview(
   }
   if (connection) return preview;
   try {
-    const artifacts = await listArtifacts(context, ref, { unpack: false });
+    const artifacts = await listAttemptArtifacts(context, run.snapshot, {
+      unpack: false,
+    });
     return { ...preview, artifacts };
   } catch (error) {
     return { ...preview, problem: getErrorMessage(error) };
