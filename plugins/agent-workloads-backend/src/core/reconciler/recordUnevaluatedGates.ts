@@ -46,12 +46,14 @@ export async function recordUnevaluatedGates(
       (gate.state === 'opening' ? undefined : findOutcome(gate, next));
     if (!outcome) continue;
     const record = gate.state === 'opening' ? next : gate.record;
-    await recordOutcome(ports, observed, record, outcome).catch(error =>
+    await recordOutcome(ports, observed, record, outcome).catch(error => {
+      // Once the status shows a bypass, no later reconcile would record it.
+      if (outcome.isBypassed) throw error;
       ports.logger.warn('Failed to record decided gate', {
         gate: gate.nodeId,
         error: stringifyError(error),
-      }),
-    );
+      });
+    });
   }
 }
 
