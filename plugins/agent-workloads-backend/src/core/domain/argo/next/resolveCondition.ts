@@ -31,6 +31,7 @@ export function resolveCondition(
     used.add(name);
     return variables(name);
   });
+  if (text.length > MAX_LENGTH) return { text: when, holds: undefined };
   let cases: Array<Record<string, string[]>> = [{}];
   for (const name of used) {
     // Argo pastes a value in as text, so an unknown one can change the whole condition.

@@ -29,7 +29,8 @@ export interface GateSurroundings {
 
 type Values = ReadonlyArray<{ name: string; value?: string }>;
 
-const MAX_VALUE_LENGTH = 200;
+/** Bounds what filling values into other values can produce. */
+export const MAX_VALUE_LENGTH = 4096;
 /** Matches a task and a loop's item, but no try or hook. */
 const TASK_SUFFIX = /^(?:\[\d+\])?\.([-\w]+)(?:\(\d+:[^()]*\))?$/;
 

@@ -3,6 +3,7 @@ import { fillIn, type Variables } from '../../argo/next/resolveCondition';
 import { isLoop } from '../../argo/templates/calls';
 import type { ArgoTask, ArgoTemplate } from '../../argo/types';
 import { isRecord } from '../../isRecord';
+import { MAX_VALUE_LENGTH } from './readGateSurroundings';
 
 /** The values that a step will receive, by name. Undefined for one that isn't known yet. */
 export type Arguments = ReadonlyMap<string, string | undefined>;
@@ -60,5 +61,7 @@ export function toInnerVariables(
 function substitute(value: unknown, variables: Variables): string | undefined {
   const text = toText(value);
   const filled = text && fillIn(text, variables);
+  if (filled && filled !== text && filled.length > MAX_VALUE_LENGTH)
+    return undefined;
   return filled?.replaceAll(SECRET, '').includes('{{') ? undefined : filled;
 }
