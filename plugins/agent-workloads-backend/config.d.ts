@@ -272,6 +272,13 @@ export interface Config {
              * Default: none.
              */
             parameters?: string[] | '*';
+            /**
+             * Who may launch the template, schedule it, run it again or retry it. Each entry is the
+             * entity ref of a user or group, or the subject of a service's token, such as
+             * `nightly-job`. If several entries with `launchers` match a template, a launcher must
+             * be in all of them. Default: every user with the permission, and no service.
+             */
+            launchers?: string[];
           }
       >;
       /**

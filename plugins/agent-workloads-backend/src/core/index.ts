@@ -111,6 +111,7 @@ export {
   generateWorkloadName,
 } from './api/workloads/buildLaunchSpec';
 export type { PipelineTitleLookup } from './api/workloads/collectFilterValues';
+export { assertLauncher } from './api/workloads/assertLauncher';
 export { createWorkload } from './api/workloads/createWorkload';
 export { hasClaim } from './api/workloads/hasClaim';
 export { paginateRows } from './api/workloads/paginateRows';
@@ -232,8 +233,15 @@ export {
 } from './domain/pipeline/budget';
 export {
   findTemplateEntries,
+  listMatchingEntries,
   type TemplateEntry,
+  type TemplateName,
 } from './domain/pipeline/connected/listedTemplates';
+export {
+  findLauncherDenial,
+  isUserOrGroup,
+  listLaunchers,
+} from './domain/pipeline/connected/launchers';
 export { findRiskyParameters } from './domain/pipeline/connected/findRiskyParameters';
 export {
   checkConnectedParameters,

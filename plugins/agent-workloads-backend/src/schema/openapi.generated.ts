@@ -2410,7 +2410,7 @@ export const spec = {
           "Workloads"
         ],
         "summary": "Launch a workload",
-        "description": "Creates an `AgentWorkload` that runs a pipeline, with the caller as its requester. Requires a user with `agentworkload.create` in the namespace.",
+        "description": "Creates an `AgentWorkload` that runs a pipeline, with the caller as its requester. Requires a user with `agentworkload.create` in the namespace. If the pipeline has `launchers`, the caller must be among them, and can then also be a service, whose run has no known requester.",
         "parameters": [
           {
             "name": "Idempotency-Key",
@@ -6793,6 +6793,20 @@ export const spec = {
             "type": "boolean",
             "description": "True if the pipeline is a team's existing Argo template in a namespace listed in `agentWorkloads.connectedNamespaces`. Its owner and approvers are then set in app-config, and Backstage gives it no pipeline policy, budget or timeouts. The platform policy can still block approval, but never auto-approves."
           },
+          "launchers": {
+            "type": "array",
+            "items": {
+              "type": "array",
+              "items": {
+                "type": "string"
+              }
+            },
+            "description": "Who may launch the pipeline, schedule it, run it again or retry it. There is one list for each matching entry of the connected namespace's `templates` that has `launchers`, and a launcher must be in all of them. A list has entity refs of users and groups, and subjects of services. Absent if permissions alone decide."
+          },
+          "isLauncher": {
+            "type": "boolean",
+            "description": "Whether the caller is among `launchers`. Absent if the pipeline has none."
+          },
           "mayChange": {
             "type": "boolean",
             "description": "Whether the caller may change the pipeline, as its author, as a member of its owner, or with `agentworkload.pipeline.govern`. If `partOfEnvironment` is true, whether they may change the environment."
@@ -6863,7 +6877,7 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "Why the caller can't launch the pipeline: a missing permission, or errors in the pipeline. If it is empty, a launch can still be refused, for example during an emergency stop."
+            "description": "Why the caller can't launch the pipeline: a missing permission, its `launchers`, or errors in the pipeline. If it is empty, a launch can still be refused, for example during an emergency stop."
           }
         }
       },

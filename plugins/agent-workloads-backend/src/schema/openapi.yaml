@@ -705,7 +705,7 @@ paths:
       operationId: createWorkload
       tags: [Workloads]
       summary: Launch a workload
-      description: Creates an `AgentWorkload` that runs a pipeline, with the caller as its requester. Requires a user with `agentworkload.create` in the namespace.
+      description: Creates an `AgentWorkload` that runs a pipeline, with the caller as its requester. Requires a user with `agentworkload.create` in the namespace. If the pipeline has `launchers`, the caller must be among them, and can then also be a service, whose run has no known requester.
       parameters:
         - { name: Idempotency-Key, in: header, description: 'A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original workload, also after the cleanup has removed it, until somebody deletes it or the archive is pruned. Without a key, every call launches a new one.', schema: { type: string, minLength: 8, maxLength: 128 } }
         - { name: dryRun, in: query, allowReserved: true, description: 'If true, runs the checks of the backend and of Kubernetes, and returns a preview without creating anything. Failed checks are listed in `problems`, with status 200.', schema: { type: boolean, default: false } }
@@ -1893,6 +1893,8 @@ components:
         targetParameter: { type: string, description: "The name of the pipeline parameter that takes the entity ref of the catalog component to work on, such as `component:default/shop`. That component's owner must approve the run. Absent if the pipeline doesn't work on a component." }
         launchable: { type: boolean, description: True if the pipeline is also offered as a software template in the catalog. }
         connected: { type: boolean, description: "True if the pipeline is a team's existing Argo template in a namespace listed in `agentWorkloads.connectedNamespaces`. Its owner and approvers are then set in app-config, and Backstage gives it no pipeline policy, budget or timeouts. The platform policy can still block approval, but never auto-approves." }
+        launchers: { type: array, items: { type: array, items: { type: string } }, description: "Who may launch the pipeline, schedule it, run it again or retry it. There is one list for each matching entry of the connected namespace's `templates` that has `launchers`, and a launcher must be in all of them. A list has entity refs of users and groups, and subjects of services. Absent if permissions alone decide." }
+        isLauncher: { type: boolean, description: Whether the caller is among `launchers`. Absent if the pipeline has none. }
         mayChange: { type: boolean, description: 'Whether the caller may change the pipeline, as its author, as a member of its owner, or with `agentworkload.pipeline.govern`. If `partOfEnvironment` is true, whether they may change the environment.' }
         mayRemove: { type: boolean, description: Whether the caller may remove the pipeline. }
         managedBy: { type: string, description: 'The field manager of the GitOps tool that applies the pipeline, such as `argocd-controller`. Backstage does not remove such a pipeline, and its edit form only produces a manifest for you to commit.' }
@@ -1912,7 +1914,7 @@ components:
             monthUsd: { type: number, description: "The monthly budget for the model cost of all of the pipeline's runs, in US dollars." }
         runSeconds: { type: integer, description: "The default time limit of a run in seconds, not counting time at gates. Used if a launch omits `timeouts.execution`. Absent if the pipeline sets no default." }
         gateSeconds: { type: integer, description: "How many seconds approvers should have at each gate: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`, or else 259200 (3 days). The first two apply to every launch without `timeouts.suspendGate`. The last applies to batches, and to launches that send it as `fallbackGateSeconds`, as the UI does." }
-        problems: { type: array, items: { type: string }, description: "Why the caller can't launch the pipeline: a missing permission, or errors in the pipeline. If it is empty, a launch can still be refused, for example during an emergency stop." }
+        problems: { type: array, items: { type: string }, description: "Why the caller can't launch the pipeline: a missing permission, its `launchers`, or errors in the pipeline. If it is empty, a launch can still be refused, for example during an emergency stop." }
     ApprovalRules:
       type: object
       description: Who approves at a workload's gates, and what happens at the deadline. The approval floors (minimum requirements) in app-config and on the pipeline override less strict values.

@@ -748,7 +748,7 @@ export interface paths {
         put?: never;
         /**
          * Launch a workload
-         * @description Creates an `AgentWorkload` that runs a pipeline, with the caller as its requester. Requires a user with `agentworkload.create` in the namespace.
+         * @description Creates an `AgentWorkload` that runs a pipeline, with the caller as its requester. Requires a user with `agentworkload.create` in the namespace. If the pipeline has `launchers`, the caller must be among them, and can then also be a service, whose run has no known requester.
          */
         post: operations["createWorkload"];
         delete?: never;
@@ -2258,6 +2258,10 @@ export interface components {
             launchable?: boolean;
             /** @description True if the pipeline is a team's existing Argo template in a namespace listed in `agentWorkloads.connectedNamespaces`. Its owner and approvers are then set in app-config, and Backstage gives it no pipeline policy, budget or timeouts. The platform policy can still block approval, but never auto-approves. */
             connected?: boolean;
+            /** @description Who may launch the pipeline, schedule it, run it again or retry it. There is one list for each matching entry of the connected namespace's `templates` that has `launchers`, and a launcher must be in all of them. A list has entity refs of users and groups, and subjects of services. Absent if permissions alone decide. */
+            launchers?: string[][];
+            /** @description Whether the caller is among `launchers`. Absent if the pipeline has none. */
+            isLauncher?: boolean;
             /** @description Whether the caller may change the pipeline, as its author, as a member of its owner, or with `agentworkload.pipeline.govern`. If `partOfEnvironment` is true, whether they may change the environment. */
             mayChange?: boolean;
             /** @description Whether the caller may remove the pipeline. */
@@ -2287,7 +2291,7 @@ export interface components {
             runSeconds?: number;
             /** @description How many seconds approvers should have at each gate: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`, or else 259200 (3 days). The first two apply to every launch without `timeouts.suspendGate`. The last applies to batches, and to launches that send it as `fallbackGateSeconds`, as the UI does. */
             gateSeconds?: number;
-            /** @description Why the caller can't launch the pipeline: a missing permission, or errors in the pipeline. If it is empty, a launch can still be refused, for example during an emergency stop. */
+            /** @description Why the caller can't launch the pipeline: a missing permission, its `launchers`, or errors in the pipeline. If it is empty, a launch can still be refused, for example during an emergency stop. */
             problems: string[];
         };
         /** @description Who approves at a workload's gates, and what happens at the deadline. The approval floors (minimum requirements) in app-config and on the pipeline override less strict values. */

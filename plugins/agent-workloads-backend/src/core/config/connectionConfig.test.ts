@@ -36,6 +36,16 @@ it.each([
     '[0].approvers[0] must be a full entity ref',
   ],
   [[{ template: ['deploy'] }], undefined, 'unknown setting: template'],
+  [
+    [{ templates: [{ name: 'deploy', launchers: ['group:risk'] }] }],
+    undefined,
+    'launchers[0] must be a full entity ref',
+  ],
+  [
+    [{ templates: [{ name: 'deploy', launchers: [] }] }],
+    undefined,
+    'launchers must name at least one',
+  ],
   [[{}, {}], undefined, '[1].namespace is connected twice'],
   [[{}], ['prod', 'test'], '[0].cluster must be one of prod, test'],
 ])('refuses %j', (entries, clusters, message) => {

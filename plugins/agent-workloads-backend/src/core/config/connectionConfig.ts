@@ -8,6 +8,7 @@ import {
   text,
 } from './configValues';
 import type { Connection } from '../domain/pipeline/connected/Connection';
+import { isUserOrGroup } from '../domain/pipeline/connected/launchers';
 import type { ApprovalFloor } from '../domain/pipeline/floor';
 import { isRecord } from '../domain/isRecord';
 
@@ -19,6 +20,11 @@ const entityRef = text.regex(
 export const unknownRequesterSchema = z.enum(
   ['allow', 'twoApprovers', 'refuse'],
   'must be one of allow, twoApprovers, refuse',
+);
+
+const launcher = text.refine(
+  value => !isUserOrGroup(value) || entityRef.safeParse(value).success,
+  "must be a full entity ref, such as group:default/platform, or the subject of a service's token",
 );
 
 const templateSchema = z.preprocess(
@@ -33,6 +39,10 @@ const templateSchema = z.preprocess(
       names => (names === '*' ? [names] : names),
       z.array(text, 'must be a list of names, or "*"').default([]),
     ),
+    launchers: z
+      .array(launcher, 'must be a list of users, groups and services')
+      .min(1, 'must name at least one user, group or service')
+      .optional(),
   }),
 );
 

@@ -219,7 +219,7 @@ async function launchTarget(
     ...markRequested(context, 1),
     ...(uid && { otherUids: [uid] }),
     uid: workload.metadata.uid,
-    launchedBy: person.userEntityRef,
+    launchedBy: person?.userEntityRef,
     launchingBy: undefined,
   };
 }

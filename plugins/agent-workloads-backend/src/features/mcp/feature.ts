@@ -1,5 +1,6 @@
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  findLauncherDenial,
   findPipelineTemplate,
   getWorkload,
   launchWorkload,
@@ -20,6 +21,7 @@ export function initMcp(services: CoreServices): void {
 
 function registerListEnvironments({
   actionsRegistry,
+  callers,
   clusters,
   namespacePermissions,
 }: CoreServices): void {
@@ -93,15 +95,21 @@ function registerListEnvironments({
           mayLaunch: environment.mayLaunch,
         }),
       );
+      const launcher = await callers.resolveLauncher(credentials);
       const connectedNamespaces = [...clusters.values()]
         .filter(({ name }) => name === (input.cluster ?? name))
         .flatMap(({ connections }) => [...connections.values()])
         .filter(connection => view.visible.includes(connection))
-        .map(({ cluster, namespace, templates }) => ({
-          cluster,
-          namespace,
-          pipelines: templates.map(({ name }) => name),
-          mayLaunch: view.launchable.includes({ cluster, namespace }),
+        .map(connection => ({
+          cluster: connection.cluster,
+          namespace: connection.namespace,
+          pipelines: connection.templates
+            .filter(({ name, clusterScope }) => {
+              const kind = clusterScope ? 'ClusterWorkflowTemplate' : undefined;
+              return !findLauncherDenial(connection, { name, kind }, launcher);
+            })
+            .map(({ name }) => name),
+          mayLaunch: view.launchable.includes(connection),
         }));
       return {
         output: {

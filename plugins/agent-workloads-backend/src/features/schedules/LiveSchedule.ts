@@ -8,6 +8,7 @@ import {
   type ClusterStore,
   type ScheduleRequester,
   type Sealer,
+  type TemplateName,
   type WorkloadRef,
   type WorkloadResource,
 } from '../../core';
@@ -56,6 +57,17 @@ export function findScheduledPipeline(
     isClusterWide,
   );
   return { template, settings, connection: store.connections.get(namespace) };
+}
+
+/** The template that a schedule launches, whether or not it exists. */
+export function getScheduledTemplateName(
+  schedule: AgentWorkloadSchedule,
+): TemplateName {
+  const { pipeline, isClusterWide } = summarizeWorkloadTemplate(schedule);
+  return {
+    name: pipeline,
+    kind: isClusterWide ? 'ClusterWorkflowTemplate' : 'WorkflowTemplate',
+  };
 }
 
 /** The same error for missing schedules and for those that the caller may not see. */

@@ -8,6 +8,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Permission } from '@backstage/plugin-permission-common';
 import {
+  findLauncherDenial,
   getClusterOrThrow,
   type AllowedNamespaces,
   type CallContext,
@@ -18,6 +19,7 @@ import {
   type WorkloadRef,
 } from '../../core';
 import {
+  getScheduledTemplateName,
   scheduleNotFoundError,
   toLiveSchedule,
   type LiveSchedule,
@@ -87,7 +89,8 @@ function requirePermission(permission: NamespacePermission) {
 
 /** What a caller may do with schedules. */
 export interface SchedulePermissions {
-  isPerson: boolean;
+  /** Absent for services. */
+  person?: Person;
   /** Where the caller has `agentworkload.schedule`. */
   schedulable: AllowedNamespaces;
   /** Where the caller has `agentworkload.create`. */
@@ -97,11 +100,11 @@ export interface SchedulePermissions {
 /** The operations that the caller can't perform on a schedule, with the reasons that the API would give. */
 export function getScheduleDenials(
   { store, schedule, resource }: LiveSchedule,
-  { isPerson, schedulable, launchable }: SchedulePermissions,
+  { person, schedulable, launchable }: SchedulePermissions,
 ): ScheduleView['refusals'] {
   const reason = (allowed: AllowedNamespaces, permission: Permission) => {
     if (store.writeProblem) return store.writeProblem;
-    if (!isPerson) return USER_REQUIRED_MESSAGE;
+    if (!person) return USER_REQUIRED_MESSAGE;
     if (!allowed.includes(resource))
       return `You need the permission ${permission.name} in this namespace`;
     return schedule.metadata.deletionTimestamp
@@ -109,8 +112,15 @@ export function getScheduleDenials(
       : undefined;
   };
   const remove = reason(schedulable, agentWorkloadSchedulePermission);
-  const run = reason(launchable, agentWorkloadCreatePermission);
-  // A caller without permission to launch can still suspend a schedule.
+  const run =
+    reason(launchable, agentWorkloadCreatePermission) ??
+    (person &&
+      findLauncherDenial(
+        store.connections.get(resource.namespace),
+        getScheduledTemplateName(schedule),
+        person,
+      ));
+  // A caller who may not launch can still suspend a schedule.
   const change = remove ?? (schedule.spec.suspend ? run : undefined);
   return {
     ...(change && { change }),

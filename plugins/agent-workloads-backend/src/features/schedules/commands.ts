@@ -15,6 +15,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findTimingProblem } from './planSchedule';
 import {
+  assertLauncher,
   assertNoProblems,
   computeLaunchId,
   computeScheduleDigest,
@@ -32,7 +33,11 @@ import {
   type PreparedLaunch,
   type WorkloadRef,
 } from '../../core';
-import { summarizeWorkloadTemplate, toLiveSchedule } from './LiveSchedule';
+import {
+  getScheduledTemplateName,
+  summarizeWorkloadTemplate,
+  toLiveSchedule,
+} from './LiveSchedule';
 import { followsPipeline, readScheduleDefaults } from './resolveScheduledSpec';
 import {
   assertGenerationMatches,
@@ -167,7 +172,7 @@ function hasCreated(
 }
 
 /**
- * A caller without permission to launch can still suspend a schedule: it launches nothing until someone else changes
+ * A caller who may not launch can still suspend a schedule: it launches nothing until someone else changes
  * it.
  */
 export async function updateSchedule(
@@ -180,6 +185,14 @@ export async function updateSchedule(
     const { store, schedule } = await readSchedule(context, ref);
     await assertMaySchedule(context, ref);
     if (!timing.suspend) await assertMayLaunch(context, ref);
+    // The caller becomes the author. A changed workload gets this check as a launch.
+    if (!timing.suspend && !launch)
+      await assertLauncher(
+        context,
+        context.credentials,
+        store.connections.get(ref.namespace),
+        getScheduledTemplateName(schedule),
+      );
     assertValid(findTimingProblem(timing));
     assertGenerationMatches(schedule, generation);
     const { workloadTemplate, annotations, warnings }: WorkloadChange = launch

@@ -175,6 +175,7 @@ function requiresUserAction(error: unknown): error is Error {
   return (
     hasErrorName(error, 'ConflictError') ||
     hasErrorName(error, 'InputError') ||
+    hasErrorName(error, 'NotAllowedError') ||
     error instanceof ForwardedError
   );
 }

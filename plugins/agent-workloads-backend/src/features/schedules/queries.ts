@@ -147,7 +147,6 @@ async function resolveViewer(context: CallContext): Promise<ScheduleViewer> {
         launchable: agentWorkloadCreatePermission,
       }),
     ]);
-  const isPerson = person !== undefined;
   const now = clock.now();
   return {
     readable,
@@ -163,8 +162,7 @@ async function resolveViewer(context: CallContext): Promise<ScheduleViewer> {
     mayEdit: ({ resource }) =>
       permissions.schedulable.includes(resource) &&
       permissions.launchable.includes(resource),
-    getRefusals: entry =>
-      getScheduleDenials(entry, { isPerson, ...permissions }),
+    getRefusals: entry => getScheduleDenials(entry, { person, ...permissions }),
   };
 }
 

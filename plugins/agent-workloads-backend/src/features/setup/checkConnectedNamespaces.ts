@@ -11,6 +11,7 @@ import {
   getErrorMessage,
 } from '../../core';
 import { skippedCheck } from '../provisioning';
+import { checkLaunchers } from './checkLaunchers';
 import { checkListedTemplates } from './checkListedTemplates';
 import { checkApprovalRules } from './checkApprovalRules';
 import { checkConnectedRbac } from './checkRbac';
@@ -73,6 +74,7 @@ async function checkConnection(context: Context): Promise<SetupLine[]> {
     run('Approval rules', checkApprovalRules(context)),
     run('Files', checkArtifacts(context)),
     run('Templates', checkListedTemplates(context)),
+    run('Launchers', checkLaunchers(context)),
     run('Rollbacks', checkRollbacks(context)),
   ]);
   const findings = results

@@ -32,6 +32,15 @@ it('warns about a pattern or parameter that no template matches', async () => {
   ]);
 });
 
+it('accepts a pattern that only restricts who launches', async () => {
+  expect(
+    await check([
+      { name: 'deploy-*', parameters: [] },
+      { name: '*-shop', parameters: [], launchers: ['group:default/shop'] },
+    ]),
+  ).toEqual([]);
+});
+
 it('names the missing role, and not a missing ClusterWorkflowTemplate', async () => {
   const entry = { name: 'shared', clusterScope: true, parameters: [] };
   expect(await check([entry], 'forbidden')).toMatchObject([

@@ -10,6 +10,7 @@ import {
   findTemplateEntries,
   getErrorMessage,
   listConnectedTemplates,
+  listMatchingEntries,
   listTemplateParameters,
   type TemplateEntry,
   type WorkflowTemplate,
@@ -44,13 +45,14 @@ export async function checkListedTemplates(
   );
   const lines = unreadable ? [explainUnreadable(context)] : [];
   const names = new Set<string>();
+  const restricting = new Set<TemplateEntry>();
   for (const template of listConnectedTemplates(store, connection)) {
     const { name } = template.metadata;
-    for (const entry of findTemplateEntries(connection, {
-      name,
-      kind: template.kind,
-    }))
+    const ref = { name, kind: template.kind };
+    for (const entry of findTemplateEntries(connection, ref))
       byEntry.get(entry)?.push(template);
+    for (const entry of listMatchingEntries(connection, ref))
+      if (entry.launchers) restricting.add(entry);
     if (names.has(name))
       lines.push({
         ...WARNING,
@@ -62,7 +64,10 @@ export async function checkListedTemplates(
   return [
     ...lines,
     ...[...byEntry].flatMap(([entry, templates]) =>
-      checkEntry(context, entry, templates),
+      // A pattern's launchers also apply to the templates that other entries list.
+      templates.length === 0 && restricting.has(entry)
+        ? []
+        : checkEntry(context, entry, templates),
     ),
   ];
 }

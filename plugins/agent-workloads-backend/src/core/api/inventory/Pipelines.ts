@@ -45,6 +45,11 @@ import {
   getClusterTemplates,
 } from '../../kube/templates';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
+import {
+  findLauncherDenial,
+  listLaunchers,
+  type Launcher,
+} from '../../domain/pipeline/connected/launchers';
 import { isConnectedPipeline } from '../../domain/pipeline/connected/listedTemplates';
 import { readTemplateKubernetesId } from '../../domain/run/kubernetesId';
 import { toConnectedPipelineView } from './toConnectedPipelineView';
@@ -69,7 +74,8 @@ export function listPipelines(
     visible,
     launchable,
     settings,
-  }: NamespaceAccess & { settings: LaunchSettings },
+    launcher,
+  }: NamespaceAccess & { settings: LaunchSettings; launcher: Launcher },
 ): PipelineView[] {
   return [...clusters.values()]
     .filter(({ name }) => where.cluster === undefined || name === where.cluster)
@@ -96,7 +102,11 @@ export function listPipelines(
         visible.includes({ cluster: store.name, namespace }),
     )
     .map(({ store, template, namespace }) => {
-      const view = toPipelineViewSafely(store, template, namespace, settings);
+      const view = withLaunchers(
+        toPipelineViewSafely(store, template, namespace, settings),
+        store.connections.get(namespace),
+        launcher,
+      );
       return launchable.includes(view)
         ? view
         : {
@@ -113,6 +123,22 @@ export function isPipeline(
   return connection
     ? isConnectedPipeline(connection, template)
     : template.metadata.labels?.[LABELS.pipeline] === 'true';
+}
+
+function withLaunchers(
+  view: PipelineView,
+  connection: Connection | undefined,
+  launcher: Launcher,
+): PipelineView {
+  const launchers = listLaunchers(connection, view);
+  if (launchers.length === 0) return view;
+  const denial = findLauncherDenial(connection, view, launcher);
+  return {
+    ...view,
+    launchers,
+    isLauncher: !denial,
+    problems: denial ? [denial, ...view.problems] : view.problems,
+  };
 }
 
 function formatLaunchDenial(namespace: string): string {

@@ -112,13 +112,17 @@ export function addClusterRoutes(
       );
       const view = await namespacePermissions.getView(credentials);
       const access = await authorizePipelineEditor(services, credentials);
+      const launcher =
+        access.person ?? services.callers.toServiceLauncher(credentials);
       return {
-        items: listPipelines(clusters, where, { ...view, settings }).map(
-          pipeline => ({
-            ...pipeline,
-            ...describePipelineAccess(services, access, pipeline),
-          }),
-        ),
+        items: listPipelines(clusters, where, {
+          ...view,
+          settings,
+          launcher,
+        }).map(pipeline => ({
+          ...pipeline,
+          ...describePipelineAccess(services, access, pipeline),
+        })),
         incomplete: findInventoryGaps(clusters, where, view.visible),
       };
     }),

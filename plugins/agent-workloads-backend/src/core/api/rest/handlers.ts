@@ -22,16 +22,14 @@ export interface HttpCaller<
 type HttpUserCaller = HttpCaller<BackstageUserPrincipal>;
 type Handler = (req: Request, res: Response) => Promise<void>;
 
-/**
- * A mutation that only users may perform. It is audited with its path parameters, even if it fails.
- */
-interface AuditedMutation<T> {
+/** A mutation is audited with its path parameters, even if it fails. */
+interface AuditedMutation<T, Caller> {
   eventId: string;
   /** Default: medium. */
   severityLevel?: AuditorServiceEventSeverityLevel;
   /** Additional audit metadata about the request. */
   meta?: JsonObject;
-  act(caller: HttpUserCaller): Promise<T>;
+  act(caller: Caller): Promise<T>;
   /** Audit metadata about the result. */
   resultMeta?(result: T): JsonObject;
   /** Default: 200. */
@@ -61,6 +59,21 @@ export function createHandlers({
     const credentials = await httpAuth.credentials(req, { allow: ['user'] });
     return { credentials, signal: createDisconnectSignal(res) };
   };
+  const createMutate =
+    <Caller>(identify: (req: Request, res: Response) => Promise<Caller>) =>
+    <T>(describe: (req: Request) => AuditedMutation<T, Caller>): Handler =>
+    async (req, res) => {
+      const { eventId, severityLevel = 'medium', ...mutation } = describe(req);
+      const { act, resultMeta, status = 200 } = mutation;
+      const meta = { ...req.params, ...mutation.meta };
+      const result = await withAuditEvent(
+        auditor,
+        { eventId, severityLevel, request: req, meta },
+        async () => act(await identify(req, res)),
+        resultMeta,
+      );
+      res.status(status).json(result);
+    };
   return {
     /** Handles a read by a user or a service. */
     read:
@@ -87,24 +100,10 @@ export function createHandlers({
         { ...event, severityLevel: 'low', request: req },
         async () => open(await authenticate(req, res)),
       ),
-    mutate:
-      <T>(describe: (req: Request) => AuditedMutation<T>): Handler =>
-      async (req, res) => {
-        const {
-          eventId,
-          severityLevel = 'medium',
-          ...mutation
-        } = describe(req);
-        const { act, resultMeta, status = 200 } = mutation;
-        const meta = { ...req.params, ...mutation.meta };
-        const result = await withAuditEvent(
-          auditor,
-          { eventId, severityLevel, request: req, meta },
-          async () => act(await authenticateUser(req, res)),
-          resultMeta,
-        );
-        res.status(status).json(result);
-      },
+    /** Handles a mutation by a user, or by a service on a user's behalf. */
+    mutate: createMutate(authenticateUser),
+    /** Also admits services with their own token, so the mutation must check which ones. */
+    mutateAsUserOrService: createMutate(authenticate),
   };
 }
 

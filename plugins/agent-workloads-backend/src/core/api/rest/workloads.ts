@@ -24,7 +24,7 @@ import { listPipelineActivity } from '../workloads/listPipelineActivity';
 export function addWorkloadRoutes(
   services: CoreServices,
   router: Router,
-  { mutate, read, readAsUser }: RouteHelpers,
+  { mutateAsUserOrService, read }: RouteHelpers,
 ): void {
   const as = (caller: HttpCaller) => ({ ...services, ...caller });
   router.get(
@@ -47,10 +47,10 @@ export function addWorkloadRoutes(
     }),
   );
 
-  const preview = readAsUser((req, caller) =>
+  const preview = read((req, caller) =>
     previewLaunch(as(caller), req.body, req.get('Idempotency-Key')),
   );
-  const launch = mutate(req => {
+  const launch = mutateAsUserOrService(req => {
     const request: LaunchRequest = req.body;
     const { cluster, namespace, name = '', pipeline } = request;
     const key = req.get('Idempotency-Key');

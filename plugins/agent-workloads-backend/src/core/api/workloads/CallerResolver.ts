@@ -13,6 +13,7 @@ import {
 import type { GroupMembership } from '../gates/GroupMembership';
 import { findTokenDenial, type Viewer } from '../gates/viewer';
 import type { ApprovalsConfig } from '../../config/approvalsConfig';
+import type { Launcher } from '../../domain/pipeline/connected/launchers';
 import type {
   AllowedWorkloads,
   WorkloadPermission,
@@ -88,6 +89,27 @@ export class CallerResolver {
       { person: await this.resolvePerson(credentials) },
       message,
     );
+  }
+
+  /** A service that acts for a user counts as that user, so that listing it doesn't admit everybody who can use it. */
+  async resolveLauncher(
+    credentials: BackstageCredentials,
+    fresh = false,
+  ): Promise<Launcher> {
+    return (
+      (await this.resolvePerson(credentials, fresh)) ??
+      this.toServiceLauncher(credentials)
+    );
+  }
+
+  /** For a request without a user. An anonymous one gets a subject that no list can contain. */
+  toServiceLauncher(credentials: BackstageCredentials): { service: string } {
+    const { auth } = this.#options;
+    return {
+      service: auth.isPrincipal(credentials, 'service')
+        ? credentials.principal.subject
+        : '',
+    };
   }
 
   /** Undefined for services. */

@@ -5,6 +5,7 @@ import {
   type AgentWorkloadSpec,
   type RunControls,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findLauncherDenial } from '../../domain/pipeline/connected/launchers';
 import {
   getNextAttemptSpec,
   evaluateRunAgain,
@@ -48,6 +49,12 @@ export function buildRunControls(
   };
   const runAgain =
     findDenial('runAgain', evaluateRunAgain(stored, requests, attempt)) ??
+    (caller.person &&
+      findLauncherDenial(
+        store.connections.get(stored.metadata.namespace),
+        stored.spec.orchestration.workflowTemplateRef,
+        caller.person,
+      )) ??
     describeMissingPipeline(live);
   const stop = findDenial(
     'stop',

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { ConflictError } from '@backstage/errors';
+import { ConflictError, NotAllowedError } from '@backstage/errors';
 import {
   ANNOTATIONS,
   API_VERSION,
@@ -12,6 +12,8 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { verifyLaunchRequester } from '../../domain/workload/seals/launch';
 import { computeDigest } from '../../domain/digest';
+import { listLaunchers } from '../../domain/pipeline/connected/launchers';
+import { areSpecsEquivalent } from '../../domain/workload/spec';
 import { listRepeatedSpecs } from '../../domain/workload/launch/listRepeatedSpecs';
 import { findEnvironment, findWorkloadTemplate } from '../../kube/templates';
 import type { ClusterStore } from '../../kube/ClusterStore';
@@ -29,7 +31,7 @@ import type {
 
 interface Launch extends PreparedLaunch {
   id: string;
-  person: Person;
+  person?: Person;
   /** The caller chose the name, and may rely on a conflict to launch only once. */
   needsUnusedName: boolean;
 }
@@ -46,7 +48,8 @@ interface EarlierLaunch {
 export interface LaunchedWorkload {
   store: ClusterStore;
   workload: AgentWorkload;
-  person: Person;
+  /** Absent if a service among the template's launchers did. */
+  person?: Person;
   warnings?: string[];
   /** An earlier call has launched it, and the cleanup has removed it since. */
   isRemoved?: boolean;
@@ -105,21 +108,22 @@ async function prepare(
   request: LaunchRequest,
   key: string = randomUUID(),
 ): Promise<Launch> {
-  const person = await context.callers.assertPerson(
-    context.credentials,
-    'Only users, or services acting for a user, can launch workloads here. Apply the resource to the cluster instead',
-  );
-  const { userEntityRef: by } = person;
+  const { callers, clusters, credentials } = context;
   const { cluster, namespace, pipeline } = request;
+  const person = await callers.resolvePerson(credentials);
+  const connection = clusters.get(cluster)?.connections.get(namespace);
+  // If the template has launchers, the check of those decides about a service.
+  if (!person && listLaunchers(connection, pipeline).length === 0)
+    throw new NotAllowedError(
+      "Only users, or services acting for a user, can launch workloads here. Apply the resource to the cluster instead. In a connected namespace, an administrator can also list the service in the template's launchers",
+    );
+  const by =
+    person?.userEntityRef ??
+    `service ${callers.toServiceLauncher(credentials).service}`;
   const id = computeLaunchId({ by, cluster, namespace, key });
   const name = request.name || generateWorkloadName(pipeline.name, id);
   const named = { ...request, name };
-  const launch = await prepareLaunch(
-    context,
-    named,
-    person,
-    context.credentials,
-  );
+  const launch = await prepareLaunch(context, named, person, credentials);
   return { ...launch, id, person, needsUnusedName: Boolean(request.name) };
 }
 
@@ -185,6 +189,8 @@ function hasCreated(
     return false;
   }
   const isSame = listRepeatedSpecs(launch, existing).some(spec => {
+    // A service's launch has no requester, and so no seal.
+    if (by === undefined) return areSpecsEquivalent(existing.spec, spec);
     const requester = verifyLaunchRequester(services.sealer, store.clusterUid, {
       ...existing,
       spec,
@@ -198,7 +204,7 @@ function hasCreated(
     existing,
   );
   throw new ConflictError(
-    kind === 'known'
+    kind === 'known' || by === undefined
       ? `This Idempotency-Key has already launched the workload ${name} with other content. Use a new key for another launch`
       : `The workload ${name} has this Idempotency-Key, but it was changed outside Backstage, or its integrity key was removed. Check what it has done before you launch again with a new key`,
   );

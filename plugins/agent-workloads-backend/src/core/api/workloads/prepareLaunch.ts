@@ -29,17 +29,17 @@ import type { TargetResolver } from '../../reconciler/resolveTarget';
 import type { NamespacePermissions } from '../permissions';
 import { includesRef } from '../permissions/refs';
 import type { ApproverValidator } from './ApproverValidator';
-import type { CallerResolver, Person } from './CallerResolver';
+import type { LauncherServices } from './assertLauncher';
+import type { Person } from './CallerResolver';
 import type { AuthorSource } from './findAuthors';
 import { validateRunStart, type RunStartValidation } from './validateRunStart';
 import { buildLaunchSpec } from './buildLaunchSpec';
 import type { Admit } from '../../admission/admission';
 
 /** Dependencies of everything that launches workloads for people. */
-export interface LaunchOptions {
+export interface LaunchOptions extends LauncherServices {
   clusters: Clusters;
   namespacePermissions: Pick<NamespacePermissions, 'assertAllowed'>;
-  callers: Pick<CallerResolver, 'assertPerson'>;
   approverValidator: Pick<ApproverValidator, 'check'>;
   admit: Admit;
   authorSources: readonly AuthorSource[];

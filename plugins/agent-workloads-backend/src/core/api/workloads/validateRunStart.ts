@@ -30,6 +30,11 @@ import {
 } from '../../reconciler/resolveTarget';
 import { checkSubmittedMasks } from '../masking/maskParameters';
 import type { ApproverValidator } from './ApproverValidator';
+import {
+  assertAuthorIsLauncher,
+  assertLauncher,
+  type LauncherServices,
+} from './assertLauncher';
 import { findAuthors, type AuthorSource } from './findAuthors';
 import { findQuorumWarning } from '../../domain/gate/quorumWarnings';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
@@ -64,14 +69,14 @@ export interface NextRun {
   template: WorkflowTemplate | undefined;
   /** The requester, if known. */
   by: string | undefined;
-  /** Of the caller, who must be able to read the run's target. Absent at a scheduled time. */
+  /** Of the caller, who must be among the template's launchers, and able to read the run's target. Absent at a scheduled time. */
   credentials?: BackstageCredentials;
 }
 
 /** Validates a run before the backend requests it. */
 export async function validateRunStart(
   { store, workload, template, by, credentials }: NextRun,
-  options: {
+  options: LauncherServices & {
     settings: TermsSettings;
     approverValidator: Pick<ApproverValidator, 'check'>;
     targets: TargetResolver;
@@ -81,16 +86,16 @@ export async function validateRunStart(
   const { settings, approverValidator } = options;
   const { metadata, spec } = workload;
   const { namespace } = metadata;
-  const readProblem = describeUnreadableTemplates(
-    store,
-    namespace,
-    spec.orchestration.workflowTemplateRef,
-  );
+  const connection = store.connections.get(namespace);
+  const ref = spec.orchestration.workflowTemplateRef;
+  if (credentials) await assertLauncher(options, credentials, connection, ref);
+  // A schedule from kubectl has no author, and is bound only by RBAC.
+  else if (by) await assertAuthorIsLauncher(options, by, connection, ref);
+  const readProblem = describeUnreadableTemplates(store, namespace, ref);
   if (readProblem) throw new ServiceUnavailableError(readProblem);
   const lookup = createTemplateLookup(store, namespace);
   const configMap = findEnvironment(store, namespace);
   const environment = configMap?.data;
-  const connection = store.connections.get(namespace);
   const termsOptions = {
     connection,
     spec: applySpecDefaults(spec),

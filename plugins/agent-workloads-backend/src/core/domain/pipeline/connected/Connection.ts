@@ -13,6 +13,8 @@ export interface Connection {
     name: string;
     clusterScope?: boolean;
     parameters: string[];
+    /** Entity refs of users and groups, and subjects of services. Without it, permissions alone decide. */
+    launchers?: string[];
   }>;
   /** Suspend steps that are gates although they have a duration. */
   timedGates: string[];

@@ -4,9 +4,21 @@ import type { WorkflowTemplate } from '../../argo/types';
 
 export type TemplateEntry = Connection['templates'][number];
 
-interface TemplateName {
+export interface TemplateName {
   name: string;
   kind?: string;
+}
+
+/** Every entry whose name or pattern fits a template. */
+export function listMatchingEntries(
+  { templates }: Connection,
+  { name, kind }: TemplateName,
+): TemplateEntry[] {
+  return templates.filter(
+    ({ name: pattern, clusterScope = false }) =>
+      clusterScope === (kind === 'ClusterWorkflowTemplate') &&
+      matchesPattern(pattern, name),
+  );
 }
 
 /**
@@ -14,15 +26,11 @@ interface TemplateName {
  * template can allow fewer parameters than the pattern around it.
  */
 export function findTemplateEntries(
-  { templates }: Connection,
-  { name, kind }: TemplateName,
+  connection: Connection,
+  ref: TemplateName,
 ): TemplateEntry[] {
-  const matching = templates.filter(
-    ({ name: pattern, clusterScope = false }) =>
-      clusterScope === (kind === 'ClusterWorkflowTemplate') &&
-      matchesPattern(pattern, name),
-  );
-  const exact = matching.filter(entry => entry.name === name);
+  const matching = listMatchingEntries(connection, ref);
+  const exact = matching.filter(entry => entry.name === ref.name);
   return exact.length > 0 ? exact : matching.slice(0, 1);
 }
 

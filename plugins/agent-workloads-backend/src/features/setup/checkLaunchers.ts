@@ -1,0 +1,54 @@
+import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  type ClusterStore,
+  type Connection,
+  type CoreServices,
+  isUserOrGroup,
+  listConnectedTemplates,
+  listLaunchers,
+} from '../../core';
+
+const ADVICE =
+  'Correct the catalog, or launchers in agentWorkloads.connectedNamespaces';
+
+/** Names the launchers that the catalog doesn't know, and the templates whose overlapping entries leave no launcher. */
+export async function checkLaunchers(context: {
+  services: { members: Pick<CoreServices['members'], 'expandToUsers'> };
+  store: ClusterStore;
+  connection: Connection;
+}): Promise<SetupLine[]> {
+  const { services, store, connection } = context;
+  const all = connection.templates.flatMap(({ launchers = [] }) => launchers);
+  if (all.length === 0) return [];
+  const users = await services.members.expandToUsers(all.filter(isUserOrGroup));
+  const lines: SetupLine[] = [];
+  const report = (name: string, problems: string[]) =>
+    lines.push({
+      what: `Launchers of ${name}`,
+      healthy: false,
+      reason: [...problems, ADVICE].join('. '),
+    });
+  for (const { name, launchers = [] } of connection.templates) {
+    const problems = launchers.filter(isUserOrGroup).flatMap(ref => {
+      const found = users.get(ref);
+      if (!found) return [`${ref} is not in the catalog`];
+      return found.size === 0 ? [`${ref} has no members`] : [];
+    });
+    if (problems.length > 0) report(name, problems);
+  }
+  // Otherwise the lines above have named the cause.
+  if (lines.length > 0) return lines;
+  const expand = (list: string[]) =>
+    new Set(list.flatMap(entry => [...(users.get(entry) ?? [entry])]));
+  for (const { kind, metadata } of listConnectedTemplates(store, connection)) {
+    const { name } = metadata;
+    const [first, ...others] = listLaunchers(connection, { kind, name }).map(
+      expand,
+    );
+    if (first && ![...first].some(one => others.every(set => set.has(one))))
+      report(name, [
+        'Several entries with launchers match this template, and nobody is in all of them',
+      ]);
+  }
+  return lines;
+}
