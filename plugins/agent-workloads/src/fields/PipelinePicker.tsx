@@ -21,8 +21,9 @@ export const PipelinePicker = (props: FieldProps<string>) => {
         failed: t('fields.pipeline.failed'),
       }}
       getOptions={({ items, incomplete }) => ({
-        choices: (mayLaunch ? filterPipelines(items, linked) : []).map(
-          ({ name, title, description, problems }) => ({
+        choices: (mayLaunch ? filterPipelines(items, linked) : [])
+          .filter(({ isLauncher }) => isLauncher !== false)
+          .map(({ name, title, description, problems }) => ({
             value: name,
             title,
             detail:
@@ -30,8 +31,7 @@ export const PipelinePicker = (props: FieldProps<string>) => {
                 ? `${t('launch.pipeline.problems')}: ${problems.join(' ')}`
                 : description,
             disabled: problems.length > 0,
-          }),
-        ),
+          })),
         waitsFor: namespace ? undefined : t('fields.pipeline.first'),
         emptyState: mayLaunch
           ? {

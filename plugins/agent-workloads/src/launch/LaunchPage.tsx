@@ -67,7 +67,11 @@ export const LaunchPage = () => {
                 })}
               </Notice>
             )}
-            {items.some(each => !each.forPrograms || params.has('pipeline')) ? (
+            {items.some(
+              each =>
+                (!each.forPrograms && each.isLauncher !== false) ||
+                params.has('pipeline'),
+            ) ? (
               <LaunchPanel
                 key={getFormParams(params).toString()}
                 pipelines={items}
@@ -79,7 +83,11 @@ export const LaunchPage = () => {
             ) : (
               <EmptyState
                 title={t('launch.pipeline.empty')}
-                text={t('launch.pipeline.emptyText')}
+                text={t(
+                  items.some(each => each.isLauncher === false)
+                    ? 'launch.pipeline.restrictedText'
+                    : 'launch.pipeline.emptyText',
+                )}
               />
             )}
           </>

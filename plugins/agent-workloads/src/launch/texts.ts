@@ -35,6 +35,8 @@ export const launchMessages = {
     changed:
       'The pipeline has changed since you opened this form. Check the parameters and approval rules, then try again. Your input is kept.',
     empty: 'No pipelines available',
+    restrictedText:
+      'You aren’t among the launchers of any pipeline. Each pipeline’s page says who can launch it.',
     emptyText:
       'Create one with the “Agent pipeline” template, or label a WorkflowTemplate agent-workloads.io/pipeline="true". If pipelines exist, check on the Setup page that you have the agentworkload.environment.read permission.',
     noMatch: 'No matching pipelines',

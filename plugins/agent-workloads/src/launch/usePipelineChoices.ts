@@ -29,6 +29,7 @@ export function usePipelineChoices(
   const refused = useEnvironments().data?.items.filter(each => !each.mayLaunch);
   const isOffered = (pipeline: PipelineView) =>
     !pipeline.forPrograms &&
+    pipeline.isLauncher !== false &&
     !refused?.some(each => isSameEnvironment(each, pipeline));
   const isNamed = (pipeline: PipelineView) =>
     inUrl === pipeline.name || inUrl === toPipelineKey(pipeline);

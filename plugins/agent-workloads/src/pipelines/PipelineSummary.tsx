@@ -50,6 +50,11 @@ export function PipelineSummary({ pipeline }: { pipeline: PipelineView }) {
             pipeline.connected ? undefined : formatBudget(t, pipeline),
           ],
           [t('pipelines.managedBy'), pipeline.managedBy],
+          // Others learn it from the reason why they can't launch.
+          [
+            t('pipelines.launchers.title'),
+            pipeline.isLauncher ? <Launchers {...pipeline} /> : undefined,
+          ],
           [
             t('pipelines.approval'),
             pipeline.gateless
@@ -65,9 +70,32 @@ export function PipelineSummary({ pipeline }: { pipeline: PipelineView }) {
         <LaunchHint environmentRef={pipeline} />
       )}
       {(environment?.mayLaunch !== false || !pipeline.budget) &&
-        problems.length > 0 && <Notice severity="warning" items={problems} />}
+        problems.length > 0 && (
+          <Notice
+            severity={
+              problems.length === 1 && pipeline.isLauncher === false
+                ? 'info'
+                : 'warning'
+            }
+            items={problems.map(text => (
+              <RefText text={text} />
+            ))}
+          />
+        )}
     </div>
   );
+}
+
+function Launchers({ launchers = [] }: PipelineView) {
+  const t = useText();
+  const format = (subject: string) =>
+    /^(user|group):/.test(subject)
+      ? subject
+      : t('pipelines.launchers.service', { subject });
+  const lists = launchers.map(list =>
+    list.map(format).join(t('launch.terms.or')),
+  );
+  return <RefText text={lists.join(t('pipelines.launchers.also'))} />;
 }
 
 function Approval({

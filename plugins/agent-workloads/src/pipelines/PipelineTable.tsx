@@ -8,6 +8,7 @@ import { ButtonLink } from '../shared/components/ButtonLink';
 import { TruncatedText } from '../shared/components/TruncatedText';
 import { EntityLink } from '../shared/components/EntityLink';
 import { Muted } from '../shared/components/Muted';
+import { RefText } from '../shared/components/RefText';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { TitleLink } from '../shared/components/TitleLink';
 import { toPipelineKey, useLinks } from '../shared/hooks/useLinks';
@@ -40,11 +41,18 @@ export function PipelineTable(props: {
           <Muted>
             <TruncatedText text={description} />
           </Muted>
-          {mayLaunch && problem && (
-            <StatusLabel tone="blocked" plain sentence>
-              {problem}
-            </StatusLabel>
-          )}
+          {mayLaunch &&
+            problem &&
+            (pipeline.isLauncher === false ? (
+              // Nothing is wrong with the pipeline.
+              <Muted as="div">
+                <RefText text={problem} />
+              </Muted>
+            ) : (
+              <StatusLabel tone="blocked" plain sentence>
+                {problem}
+              </StatusLabel>
+            ))}
         </>
       ),
     },

@@ -80,6 +80,50 @@ it('says that nothing can be launched where only approval requests are installed
   expect(await screen.findByText('No pipelines available')).toBeVisible();
 });
 
+describe('a pipeline with launchers', () => {
+  const DENIAL = 'Only the service ci can launch restore';
+  const deploy = { ...aPipeline('team', 'deploy'), connected: true };
+  const restore = {
+    ...aPipeline('team', 'restore'),
+    connected: true,
+    launchers: [['ci']],
+    isLauncher: false,
+    problems: [DENIAL],
+  };
+  const PAGE = '/pipelines/embedded/team/restore/runs';
+
+  it('is not in the form of others', async () => {
+    const pipelines = [restore, deploy];
+    await renderPages('/launch', { environments: [], pipelines });
+    await userEvent.click(await screen.findByDisplayValue(/^deploy/));
+    expect(await screen.findAllByRole('option')).toHaveLength(1);
+  });
+
+  it('explains an empty form', async () => {
+    await renderPages('/launch', { environments: [], pipelines: [restore] });
+    expect(await screen.findByText(/aren’t among the launchers/)).toBeVisible();
+  });
+
+  it('tells others who can launch it', async () => {
+    await renderPages(PAGE, { environments: [], pipelines: [restore] });
+    expect(await screen.findByText(DENIAL)).toBeVisible();
+    expect(screen.queryByRole('link', { name: /^Launch/ })).toBeNull();
+  });
+
+  it('shows a launcher every list', async () => {
+    const launchers = [['ci', 'cd'], ['ci']];
+    const pipelines = [
+      { ...restore, launchers, isLauncher: true, problems: [] },
+    ];
+    await renderPages(PAGE, { environments: [], pipelines });
+    expect(
+      await screen.findByText(
+        'the service ci or the service cd, if also among the service ci',
+      ),
+    ).toBeVisible();
+  });
+});
+
 it('offers only a launch in a connected namespace', async () => {
   const pipelines = [{ ...aPipeline('team', 'deploy'), connected: true }];
   await renderPages('/pipelines', { environments: [], pipelines });

@@ -32,6 +32,11 @@ export const pipelineMessages = {
   total_other: '{{count}} pipelines',
   page: 'Page {{page}} of {{pages}}',
   approval: 'Approval',
+  launchers: {
+    title: 'Launchers',
+    service: 'the service {{subject}}',
+    also: ', if also among ',
+  },
   targetOwner: 'the component’s owner',
   containers: {
     title: 'Images and commands',
