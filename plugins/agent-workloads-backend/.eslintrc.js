@@ -3,6 +3,8 @@ const restrictedSyntax = require('../../.eslint-syntax');
 const WRITES = [
   'createWorkload',
   'createWorkflow',
+  'patchWorkflow',
+  'replaceWorkflow',
   'appendDecision',
   'sealRunRequest',
   'sealResolution',
@@ -10,14 +12,16 @@ const WRITES = [
   'claim',
   'invoke',
 ];
-/** They call the admission check first, or only pass such a write on. */
+/** They call the admission check first, only pass such a write on, or only stop a run. */
 const WRITERS = [
-  'api/workloads/{createWorkload,controlWorkload}.ts',
-  'api/gates/decideGate.ts',
-  'reconciler/applyEffect.ts',
-  'execution/{ActionRunner,BackstageActions}.ts',
-  'domain/workload/{gates/gateStatus,sentBack}.ts',
-  'kube/KubeGateResolver.ts',
+  'core/api/workloads/{createWorkload,controlWorkload}.ts',
+  'core/api/gates/decideGate.ts',
+  'core/reconciler/{applyEffect,liftSuspension}.ts',
+  'core/execution/{ActionRunner,BackstageActions}.ts',
+  'core/domain/workload/{gates/gateStatus,sentBack}.ts',
+  'core/kube/{KubeGateResolver,stopWorkflow}.ts',
+  'features/emergencyStop/terminateRunning.ts',
+  'features/retry/{retryRun,findClusterRefusal}.ts',
 ];
 
 module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
@@ -34,7 +38,7 @@ module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
         '*.test.ts',
         '**/testUtils/**',
         '**/__testUtils__/**',
-        ...WRITERS.map(file => `src/core/${file}`),
+        ...WRITERS.map(file => `src/${file}`),
         'src/features/network/startTrial.ts',
       ],
       rules: {

@@ -205,6 +205,12 @@ export interface Config {
         /** A unique name for the rule, as a DNS label. Gates show it. */
         name: string;
         /**
+         * If true, a matching run that Backstage launches waits for this approval before any step
+         * starts. The rule then needs `match.template`, can't have `match.step`, and applies at no
+         * other gate.
+         */
+        beforeStart?: boolean;
+        /**
          * Selects the gates at which all the given conditions hold. Each takes a value or a list of
          * alternatives, ignores case, and can contain `*` for any characters.
          */

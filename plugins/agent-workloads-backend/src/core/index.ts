@@ -14,6 +14,7 @@ export {
   readRunFiles,
   type AttemptRef,
   type ReadOptions,
+  type ReadContext,
 } from './api/artifacts/readArtifacts';
 export {
   type GateValues,
@@ -90,6 +91,7 @@ export {
   stopWorkload,
   revokeApprovals,
   withdrawWorkload,
+  authorizeRunAgain,
 } from './api/workloads/controlWorkload';
 export { describeGateStep } from './api/workloads/describeGateStep';
 export {
@@ -216,6 +218,7 @@ export {
   type RecordedResolution,
   getSuppliedAnswers,
   parseNodeMessage,
+  describeGateEnd,
 } from './domain/gate/resolution';
 export { readSelection } from './domain/gate/selection';
 export {
@@ -392,6 +395,7 @@ export type {
   ArgoTemplate,
   Workflow,
   WorkflowTemplate,
+  ArgoNode,
 } from './domain/argo/types';
 export { withCurrentFloors } from './domain/workload/gates/withCurrentFloors';
 export { getEffectiveSpec } from './domain/argo/effectiveSpec';
@@ -404,7 +408,11 @@ export { buildRunEvents } from './domain/run/buildRunEvents';
 export { hasTruncatedOutput } from './domain/run/buildStepGraph';
 export { formatNodeTitle } from './domain/argo/nodes/formatNodeTitle';
 export { isRecord } from './domain/isRecord';
-export { readNodes } from './domain/argo/nodes/nodes';
+export {
+  readNodes,
+  packNodes,
+  type NodeCompression,
+} from './domain/argo/nodes/nodes';
 export { type StepTry, findTry, listRunPods } from './domain/run/stepLog';
 export {
   getNextMinute,
@@ -524,7 +532,7 @@ export { assertValidLimits } from './policy/parsePolicyDecision';
 export { listRegoWarnings } from './policy/listRegoWarnings';
 export { archiveEndedAttempt } from './reconciler/archiveEndedAttempt';
 export { findObjectedActions } from './reconciler/trackObjections';
-export { listOwnedWorkflows } from './reconciler/findRun';
+export { listOwnedWorkflows, readRun } from './reconciler/findRun';
 export { parseQueueKey, toQueueKey } from './reconciler/queueKeys';
 export { CATALOG_UNAVAILABLE } from './reconciler/resolveTarget';
 export type { Clock } from './runtime/Clock';
@@ -594,3 +602,26 @@ export { raceWithSignal } from './runtime/raceWithSignal';
 export { getArchivedKind } from './domain/run/runKind';
 export { findLabeledUsers } from './api/workloads/findLabeledUsers';
 export { isBypassOfAttempt } from './domain/gate/isBypassOfAttempt';
+export { computeGateTerms } from './domain/workload/gates/gateTerms';
+export {
+  countStartedSteps,
+  type Suspension,
+  readSuspension,
+} from './domain/run/start/suspension';
+export { getNextAttemptSpec, evaluateRetry } from './domain/workload/runAgain';
+export { getStartGateId } from './domain/run/start/startGateId';
+export { matchStartRules } from './domain/rules/approval/matchStartRules';
+export {
+  resetNodes,
+  type NodeReset,
+  isStepNode,
+} from './domain/argo/nodes/resetNodes';
+export { groupBy } from './domain/groupBy';
+export { isInExitHandler, locateNode } from './domain/argo/nodes/locateNode';
+export { type Run } from './domain/run/Run';
+export { listQuorumApprovers } from './domain/gate/requirements';
+export { hasPipelineChanged } from './domain/run/hasPipelineChanged';
+export { type TemplateLookup } from './domain/argo/templates/resolveTemplate';
+export { findEndingNodes } from './domain/argo/nodes/findEndingNodes';
+export { hasFailed } from './domain/argo/nodes/hasFailed';
+export { limitToConnection } from './api/artifacts/limitToConnection';

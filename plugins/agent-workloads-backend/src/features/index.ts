@@ -18,6 +18,7 @@ import { initSchedules } from './schedules/feature';
 import { initSetup } from './setup/feature';
 import type { CoreServices, ExtensionRegistry, StartLimits } from '../core';
 import type { Signer } from './attestation/Signer';
+import { initRetry } from './retry/feature';
 
 /** Plugs the features of the backend plugin into its core. */
 export function initFeatures(
@@ -41,6 +42,7 @@ export function initFeatures(
   initProvisioning(services, extensions);
   initPullRequests(services, extensions);
   initRequests(services, extensions);
+  initRetry(services, extensions);
   initSchedules(services, extensions);
   initSetup(services, extensions);
   return { budget, batchQueue };

@@ -2706,6 +2706,99 @@ export const spec = {
         }
       }
     },
+    "/workloads/{cluster}/{namespace}/{name}/retry": {
+      "parameters": [
+        {
+          "name": "cluster",
+          "in": "path",
+          "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "namespace",
+          "in": "path",
+          "required": true,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "name",
+          "in": "path",
+          "required": true,
+          "description": "The Kubernetes resource name of the workload.",
+          "schema": {
+            "type": "string",
+            "maxLength": 253
+          }
+        },
+        {
+          "name": "uid",
+          "in": "query",
+          "allowReserved": true,
+          "description": "The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name.",
+          "schema": {
+            "type": "string",
+            "maxLength": 64
+          }
+        }
+      ],
+      "get": {
+        "operationId": "previewRetry",
+        "tags": [
+          "Workloads"
+        ],
+        "summary": "Preview a retry",
+        "description": "Says what a retry by the caller would run and who would have to approve it, or why it would be refused. It needs the same permission as `retryRun`, and changes nothing.",
+        "responses": {
+          "200": {
+            "description": "What a retry would do.",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/RetryPreview"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      },
+      "post": {
+        "operationId": "retryRun",
+        "tags": [
+          "Workloads"
+        ],
+        "summary": "Retry a run from its failed steps",
+        "description": "Resets the failed steps of a run that Backstage launched in a connected namespace. The same Workflow continues as the next attempt, with the caller as its requester. It first waits at a start gate if any of its gates was approved or answered, or if a `beforeStart` rule matches. Repeating the same request does not start a further attempt. Returns 409 if the run can't be retried.",
+        "requestBody": {
+          "required": true,
+          "content": {
+            "application/json": {
+              "schema": {
+                "$ref": "#/components/schemas/RetryRequest"
+              }
+            }
+          }
+        },
+        "responses": {
+          "200": {
+            "$ref": "#/components/responses/Requested"
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
     "/workloads/{cluster}/{namespace}/{name}/stop": {
       "parameters": [
         {
@@ -7609,6 +7702,10 @@ export const spec = {
                 "type": "string",
                 "description": "Why the caller can't run the workload again. Absent if their permissions and the workload's state allow it."
               },
+              "retry": {
+                "type": "string",
+                "description": "Why the caller can't retry the run from its failed steps. Absent if their permissions and the workload's state allow it. `previewRetry` also checks the Workflow."
+              },
               "stop": {
                 "type": "string",
                 "description": "Why the caller can't stop the workload. Absent if they can."
@@ -7616,6 +7713,83 @@ export const spec = {
               "delete": {
                 "type": "string",
                 "description": "Why the caller can't delete the workload. Absent if they can."
+              }
+            }
+          }
+        }
+      },
+      "RetryRequest": {
+        "type": "object",
+        "additionalProperties": false,
+        "description": "A request to retry a run from its failed steps. It takes no values.",
+        "required": [
+          "attempt"
+        ],
+        "properties": {
+          "attempt": {
+            "type": "integer",
+            "minimum": 1,
+            "maximum": 1001,
+            "description": "The number of the failed attempt, as you last read it. It keeps a repeated request from starting two attempts."
+          }
+        }
+      },
+      "RetryPreview": {
+        "type": "object",
+        "description": "What a retry would do. Each list has at most 100 names.",
+        "required": [
+          "attempt",
+          "failedSteps",
+          "laterSteps",
+          "exitHandlers"
+        ],
+        "properties": {
+          "attempt": {
+            "type": "integer",
+            "description": "The attempt that would be retried. Send it as `attempt` to `retryRun`."
+          },
+          "refusal": {
+            "type": "string",
+            "description": "Why the run can't be retried, as text for display. The lists are then empty."
+          },
+          "failedSteps": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "The steps that would run again, and may have done part of their work. The failed items of a loop are counted, as in `deploy (3 items)`."
+          },
+          "laterSteps": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "The steps that haven't run yet, and may follow."
+          },
+          "exitHandlers": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "The steps of the exit handler that have already run, and would run again."
+          },
+          "approval": {
+            "type": "object",
+            "description": "Present if the retry would wait at a start gate.",
+            "required": [
+              "terms",
+              "problems"
+            ],
+            "properties": {
+              "terms": {
+                "$ref": "#/components/schemas/GateTerms"
+              },
+              "problems": {
+                "type": "array",
+                "items": {
+                  "type": "string"
+                },
+                "description": "Why the gate might never get its approvals, for example because the caller is its only approver."
               }
             }
           }
@@ -7780,7 +7954,11 @@ export const spec = {
           },
           "name": {
             "type": "string",
-            "description": "The name of the gate's step in the pipeline."
+            "description": "The name of the gate's step in the pipeline. A start gate is named `start`."
+          },
+          "beforeStart": {
+            "type": "boolean",
+            "description": "True for a start gate, at which the whole Workflow waits before it starts or is retried. It expires only if the Workflow has a lock."
           },
           "attempt": {
             "type": "integer",
@@ -8075,6 +8253,10 @@ export const spec = {
           "isGate"
         ],
         "properties": {
+          "beforeStart": {
+            "type": "boolean",
+            "description": "True for a start gate, at which the whole Workflow waits before it starts or is retried. Argo has no node for it."
+          },
           "isGate": {
             "type": "boolean",
             "description": "True if the step waits for approvers. False if it waits for a timer or another system, in which case nobody is asked."

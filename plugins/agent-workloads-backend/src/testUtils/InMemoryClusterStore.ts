@@ -33,6 +33,7 @@ import { InMemorySchedules } from './InMemorySchedules';
 import { applyJsonPatch } from './jsonPatch';
 import { TEST_PLACE } from './testSealer';
 import type { Connection } from '../core/domain/pipeline/connected/Connection';
+import { type StepPod } from '../core/kube/listStepPods';
 
 interface StoredObject {
   metadata: ObjectMeta;
@@ -91,6 +92,8 @@ export class InMemoryClusterStore implements ClusterStore {
   readonly #stored = new Map<string, StoredObject>();
   readonly #now: () => Date;
   #version = 100;
+  stepPods: StepPod[] = [];
+  hasRetryRole = true;
 
   constructor(
     options: {
@@ -282,8 +285,10 @@ export class InMemoryClusterStore implements ClusterStore {
   async replaceStatus(
     seen: AgentWorkload,
     status: AgentWorkloadStatus,
+    options?: { dryRun: boolean },
   ): Promise<AgentWorkload> {
     const current = this.#current('AgentWorkload', seen) as AgentWorkload;
+    if (options?.dryRun) return { ...current, status };
     this.#write('replaceStatus');
     return this.#store({ ...current, status });
   }
@@ -313,8 +318,12 @@ export class InMemoryClusterStore implements ClusterStore {
     }
   }
 
-  async replaceWorkflow(workflow: Workflow): Promise<Workflow> {
+  async replaceWorkflow(
+    workflow: Workflow,
+    options?: { dryRun: boolean },
+  ): Promise<Workflow> {
     this.#current('Workflow', workflow);
+    if (options?.dryRun) return workflow;
     this.#write('replaceWorkflow');
     return this.#store(workflow);
   }
@@ -353,6 +362,19 @@ export class InMemoryClusterStore implements ClusterStore {
   ): Promise<string[]> {
     if (!Array.isArray(this.podOwners)) throw this.podOwners;
     return this.podOwners.filter(name => name === (workflow ?? name));
+  }
+
+  async listStepPods(): Promise<StepPod[]> {
+    return this.stepPods;
+  }
+
+  async mayDeletePods(): Promise<boolean> {
+    return this.hasRetryRole;
+  }
+
+  async deletePod(_ref: ObjectRef, uid: string): Promise<void> {
+    this.#write('deletePod');
+    this.stepPods = this.stepPods.filter(pod => pod.uid !== uid);
   }
 
   async deleteWorkflow(ref: ObjectRef, uid: string): Promise<void> {

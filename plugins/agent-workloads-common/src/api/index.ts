@@ -321,6 +321,10 @@ export type LaunchPreview = Schemas['LaunchPreview'];
 export type RunControls = Schemas['RunControls'];
 /** A request to run a workload again, with the same or changed inputs. @public */
 export type RunAgainRequest = Schemas['RunAgainRequest'];
+/** A request to retry a run from its failed steps. @public */
+export type RetryRequest = Schemas['RetryRequest'];
+/** What a retry would run, or why it would be refused. @public */
+export type RetryPreview = Schemas['RetryPreview'];
 /** A request to stop a run. @public */
 export type StopRunRequest = Schemas['StopRequest'];
 /**

@@ -841,6 +841,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/workloads/{cluster}/{namespace}/{name}/retry": {
+        parameters: {
+            query?: {
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
+                uid?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        /**
+         * Preview a retry
+         * @description Says what a retry by the caller would run and who would have to approve it, or why it would be refused. It needs the same permission as `retryRun`, and changes nothing.
+         */
+        get: operations["previewRetry"];
+        put?: never;
+        /**
+         * Retry a run from its failed steps
+         * @description Resets the failed steps of a run that Backstage launched in a connected namespace. The same Workflow continues as the next attempt, with the caller as its requester. It first waits at a start gate if any of its gates was approved or answered, or if a `beforeStart` rule matches. Repeating the same request does not start a further attempt. Returns 409 if the run can't be retried.
+         */
+        post: operations["retryRun"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/workloads/{cluster}/{namespace}/{name}/stop": {
         parameters: {
             query?: {
@@ -2590,10 +2624,36 @@ export interface components {
             refusals: {
                 /** @description Why the caller can't run the workload again. Absent if their permissions and the workload's state allow it. */
                 runAgain?: string;
+                /** @description Why the caller can't retry the run from its failed steps. Absent if their permissions and the workload's state allow it. `previewRetry` also checks the Workflow. */
+                retry?: string;
                 /** @description Why the caller can't stop the workload. Absent if they can. */
                 stop?: string;
                 /** @description Why the caller can't delete the workload. Absent if they can. */
                 delete?: string;
+            };
+        };
+        /** @description A request to retry a run from its failed steps. It takes no values. */
+        RetryRequest: {
+            /** @description The number of the failed attempt, as you last read it. It keeps a repeated request from starting two attempts. */
+            attempt: number;
+        };
+        /** @description What a retry would do. Each list has at most 100 names. */
+        RetryPreview: {
+            /** @description The attempt that would be retried. Send it as `attempt` to `retryRun`. */
+            attempt: number;
+            /** @description Why the run can't be retried, as text for display. The lists are then empty. */
+            refusal?: string;
+            /** @description The steps that would run again, and may have done part of their work. The failed items of a loop are counted, as in `deploy (3 items)`. */
+            failedSteps: string[];
+            /** @description The steps that haven't run yet, and may follow. */
+            laterSteps: string[];
+            /** @description The steps of the exit handler that have already run, and would run again. */
+            exitHandlers: string[];
+            /** @description Present if the retry would wait at a start gate. */
+            approval?: {
+                terms: components["schemas"]["GateTerms"];
+                /** @description Why the gate might never get its approvals, for example because the caller is its only approver. */
+                problems: string[];
             };
         };
         /** @description A request to start a new attempt of a workload. */
@@ -2655,8 +2715,10 @@ export interface components {
             nodeId: string;
             /** @description The Kubernetes UID of the Argo Workflow that the gate belongs to. */
             workflowUid: string;
-            /** @description The name of the gate's step in the pipeline. */
+            /** @description The name of the gate's step in the pipeline. A start gate is named `start`. */
             name: string;
+            /** @description True for a start gate, at which the whole Workflow waits before it starts or is retried. It expires only if the Workflow has a lock. */
+            beforeStart?: boolean;
             /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
             attempt: number;
             state: components["schemas"]["GateState"];
@@ -2791,6 +2853,8 @@ export interface components {
         };
         /** @description What an Argo suspend step is waiting for, and which steps follow it. */
         SuspendDetails: {
+            /** @description True for a start gate, at which the whole Workflow waits before it starts or is retried. Argo has no node for it. */
+            beforeStart?: boolean;
             /** @description True if the step waits for approvers. False if it waits for a timer or another system, in which case nobody is asked. */
             isGate: boolean;
             /** @description Explanatory text from the annotation `workflows.argoproj.io/description` on the step's template, or else on the Workflow. */
@@ -6112,6 +6176,64 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["RunAgainRequest"];
+            };
+        };
+        responses: {
+            200: components["responses"]["Requested"];
+            default: components["responses"]["Error"];
+        };
+    };
+    previewRetry: {
+        parameters: {
+            query?: {
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
+                uid?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What a retry would do. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RetryPreview"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    retryRun: {
+        parameters: {
+            query?: {
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
+                uid?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RetryRequest"];
             };
         };
         responses: {

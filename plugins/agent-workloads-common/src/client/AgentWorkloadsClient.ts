@@ -53,6 +53,8 @@ import type {
   PolicyTrial,
   Proposal,
   RequestResult,
+  RetryPreview,
+  RetryRequest,
   RunAgainRequest,
   RunEvent,
   ScheduleChange,
@@ -758,6 +760,25 @@ export class AgentWorkloadsClient {
     options?: RequestOptions,
   ): Promise<RequestResult> {
     const route = '/workloads/{cluster}/{namespace}/{name}/run-again';
+    return this.#json('post', route, { path, body }, options);
+  }
+
+  /** Says what a retry would run, or why it would be refused. */
+  previewRetry(
+    path: WorkloadRef,
+    options?: RequestOptions,
+  ): Promise<RetryPreview> {
+    const route = '/workloads/{cluster}/{namespace}/{name}/retry';
+    return this.#json('get', route, { path }, options);
+  }
+
+  /** Retries a run from its failed steps, as the next attempt. */
+  retryRun(
+    path: WorkloadRef,
+    body: RetryRequest,
+    options?: RequestOptions,
+  ): Promise<RequestResult> {
+    const route = '/workloads/{cluster}/{namespace}/{name}/retry';
     return this.#json('post', route, { path, body }, options);
   }
 

@@ -46,6 +46,7 @@ export const CONFIG_KEYS = {
     "requiredApprovals": {},
     "approvalRules": {
       "name": {},
+      "beforeStart": {},
       "match": {
         "template": {},
         "step": {},

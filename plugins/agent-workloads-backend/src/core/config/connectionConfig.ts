@@ -95,6 +95,7 @@ const approvalRuleSchema = strict({
     DNS_LABEL,
     'must consist of up to 63 lowercase letters, digits and hyphens',
   ),
+  beforeStart: flag.optional(),
   match: strict({
     template: namePatterns.optional(),
     step: namePatterns.optional(),
@@ -113,7 +114,17 @@ const approvalRuleSchema = strict({
     entityRef.max(133, 'is too long for an entity ref'),
   ),
   requiredApprovals,
-});
+})
+  .refine(({ beforeStart, match }) => !beforeStart || match.template, {
+    path: ['match'],
+    message:
+      'must have a template, because the rule has beforeStart. For every template, set template: "*"',
+  })
+  .refine(({ beforeStart, match }) => !beforeStart || !match.step, {
+    path: ['match'],
+    message:
+      "can't have a step, because the rule has beforeStart. Write a second rule for that step",
+  });
 
 /** An entry of `connectedNamespaces`. */
 export const connectionSchema = strict({

@@ -102,6 +102,7 @@ export class KubeApi {
     kind: KindInfo,
     object: NewObject,
     subresource?: 'status',
+    options?: Partial<WriteOptions>,
   ): Promise<T> {
     const { namespace, name } = object.metadata;
     const part = subresource ? 'the status of ' : '';
@@ -110,6 +111,7 @@ export class KubeApi {
       {
         method: 'PUT',
         path: buildResourcePath(kind, { namespace, name, subresource }),
+        query: toWriteQuery(options),
         body: object,
       },
     );

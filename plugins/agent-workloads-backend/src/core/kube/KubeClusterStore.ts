@@ -48,6 +48,7 @@ import { ClusterIdentity } from './ClusterIdentity';
 import { KubePolicyStore } from './KubePolicyStore';
 import { openPodLog } from './openPodLog';
 import { createRunFile } from './createRunFile';
+import { listStepPods, type StepPod } from './listStepPods';
 
 export interface ClusterStoreOptions extends ClusterWatchesOptions {
   name: string;
@@ -234,6 +235,40 @@ export class KubeClusterStore {
     return listPodOwners(this.#http, namespace, workflow);
   }
 
+  /** A live read. */
+  listStepPods(workflow: ObjectRef & { uid: string }): Promise<StepPod[]> {
+    return listStepPods(this.#http, workflow);
+  }
+
+  /** False without the optional role for retries. */
+  async mayDeletePods(namespace: string): Promise<boolean> {
+    const { status } = await this.#http
+      .request<{ status?: { allowed?: boolean } }>({
+        method: 'POST',
+        path: '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
+        body: {
+          apiVersion: 'authorization.k8s.io/v1',
+          kind: 'SelfSubjectAccessReview',
+          spec: {
+            resourceAttributes: {
+              verb: 'delete',
+              group: '',
+              resource: 'pods',
+              namespace,
+            },
+          },
+        },
+      })
+      .catch(error => {
+        throw translateError(error, `checking permissions in ${namespace}`);
+      });
+    return status?.allowed === true;
+  }
+
+  deletePod(ref: ObjectRef, uid: string): Promise<void> {
+    return this.#api.remove(KINDS.pods, ref, uid);
+  }
+
   createWorkload(
     { metadata, spec }: NewWorkload,
     options: { dryRun: boolean },
@@ -280,11 +315,13 @@ export class KubeClusterStore {
   replaceStatus(
     observed: AgentWorkload,
     status: AgentWorkloadStatus,
+    options?: { dryRun: boolean },
   ): Promise<AgentWorkload> {
     return this.#api.replace(
       KINDS.workloads,
       { ...observed, status },
       'status',
+      options,
     );
   }
 
@@ -317,8 +354,11 @@ export class KubeClusterStore {
   }
 
   /** Replaces a Workflow if its resourceVersion is still that of `workflow`. */
-  replaceWorkflow(workflow: Workflow): Promise<Workflow> {
-    return this.#api.replace(KINDS.workflows, workflow);
+  replaceWorkflow(
+    workflow: Workflow,
+    options?: { dryRun: boolean },
+  ): Promise<Workflow> {
+    return this.#api.replace(KINDS.workflows, workflow, undefined, options);
   }
 
   async setFinalizers(

@@ -1,6 +1,7 @@
 import type { Workflow } from '../domain/argo/types';
 import { hasErrorName } from '../runtime/hasErrorName';
 import type { ClusterStore, ObjectRef } from './ClusterStore';
+import { isAwaitingStart } from '../domain/run/start/suspension';
 
 /** Ends a run early. Returns false if there was nothing to do. */
 export async function stopWorkflow(
@@ -11,7 +12,12 @@ export async function stopWorkflow(
   const ref = { namespace: run.namespace, name: run.name };
   const live = await store.readWorkflow(ref);
   if (!live || live.metadata.uid !== run.uid) return false;
-  if (live.spec.shutdown === strategy && !live.spec.suspend) return false;
+  // A Stop must not replace the Terminate that ended a run before its start.
+  if (
+    ['Terminate', strategy].includes(live.spec.shutdown ?? '') &&
+    !live.spec.suspend
+  )
+    return false;
   try {
     await store.patchWorkflow(ref, [
       { op: 'test', path: '/metadata/uid', value: live.metadata.uid },
@@ -26,12 +32,14 @@ export async function stopWorkflow(
 
 /** The changes that end a run. Argo ignores a shutdown while the whole run is suspended. */
 export function buildShutdownPatch(
-  { spec }: Workflow,
+  workflow: Workflow,
   strategy: string,
 ): object[] {
+  // Stop would run the exit handler of a run that nobody has let start.
+  const value = isAwaitingStart(workflow) ? 'Terminate' : strategy;
   return [
-    { op: 'add', path: '/spec/shutdown', value: strategy },
-    ...(spec.suspend === undefined
+    { op: 'add', path: '/spec/shutdown', value },
+    ...(workflow.spec.suspend === undefined
       ? []
       : [{ op: 'remove', path: '/spec/suspend' }]),
   ];

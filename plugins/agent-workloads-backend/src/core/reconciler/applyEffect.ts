@@ -34,6 +34,8 @@ import type {
 } from '../domain/workload/gates/planGateActions';
 import { assertNever } from '../domain/assertNever';
 import { buildReviewsFile } from '../domain/workload/seals/buildReviewsFile';
+import { isStartGate } from '../domain/run/start/startGateId';
+import { rejectSuspendedRun, startSuspendedRun } from './liftSuspension';
 
 export interface EffectContext {
   observed: ObservedWorkload;
@@ -57,6 +59,8 @@ export async function applyEffect(
       return createRun(ports, effect, context);
     case 'resolveGate':
       return resolveGate(ports, effect, context);
+    case 'startRetry':
+      return startSuspendedRun(ports, observed);
     case 'startActions':
       return startActions(ports, effect, context);
     case 'cancelActions':
@@ -147,6 +151,10 @@ async function resolveGate(
   { observed, signal }: EffectContext,
 ): Promise<EffectProblem | undefined> {
   await assertCurrent(ports, observed);
+  if (isStartGate(gate.nodeId))
+    return startsSteps
+      ? startSuspendedRun(ports, observed, resolution.message)
+      : rejectSuspendedRun(ports, observed, resolution.message);
   const problem =
     (await createFiles(ports, files, observed)) ??
     (startsSteps ? await admitWrite(ports, observed, 'resume') : undefined);

@@ -41,7 +41,9 @@ export function buildAttemptRecord(
     name: metadata.name,
     owner: spec.owner,
     requester:
-      observed.requester.kind === 'known' ? observed.requester.by : undefined,
+      observed.requester.kind === 'known'
+        ? observed.requester.by
+        : previous?.requester,
     target: observed.target?.entityRef ?? previous?.target,
     repository: observed.target?.repository ?? previous?.repository,
     kubernetesId: (observed.run ?? previous)?.kubernetesId,
@@ -73,6 +75,7 @@ export function buildAttemptRecord(
         : status,
     nodes: readableRun?.graph ?? previous?.nodes ?? [],
     endedBy: (readableRun ?? previous)?.endedBy,
+    replacedSteps: previous?.replacedSteps,
     artifacts: evidence?.artifacts ?? [],
     // The next attempt repeats them, so a later edit of the Workflow must not replace them.
     parameters:

@@ -2,6 +2,7 @@ import {
   LABELS,
   type AgentWorkload,
   runPrefix,
+  isFinalPhase,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Workflow, WorkflowTemplate } from '../domain/argo/types';
 import { getWorkflowName } from '../domain/run/attempts';
@@ -17,6 +18,7 @@ import { getRunScope } from '../domain/run/scope';
 import { getRequestKey } from '../domain/run/requestKey';
 import type { Connection } from '../domain/pipeline/connected/Connection';
 import type { RunKind } from '../domain/run/runKind';
+import { readSuspension } from '../domain/run/start/suspension';
 
 /** The Workflow of an attempt. */
 export interface FoundRun {
@@ -33,10 +35,10 @@ export async function findRun(
   store: ClusterStore,
   workload: AgentWorkload,
   seals: WorkloadSeals,
-  attempt: number,
+  { attempt, original = attempt }: { attempt: number; original?: number },
 ): Promise<FoundRun> {
   const recorded = getRecordedWorkflowUid(workload, attempt);
-  const workflow = await getAttemptWorkflow(store, workload, attempt);
+  const workflow = await getAttemptWorkflow(store, workload, attempt, original);
   const start = workflow && seals.readStart(workflow, attempt);
   // People who edit Workflows can change the owner. Only the uid in the status or a seal proves whose run it is.
   const isOwned =
@@ -46,6 +48,25 @@ export async function findRun(
   return isOwned
     ? { workflow, start, nameTaken: false }
     : { nameTaken: workflow !== undefined };
+}
+
+/** Finds the attempt that a retry has begun. Only the Workflow records it, so that an older leader can't run it from the first step. */
+export function findRetriedAttempt(
+  store: ClusterStore,
+  { status = {} }: AgentWorkload,
+  seals: WorkloadSeals,
+): number | undefined {
+  const { argoWorkflow, attempt = 1, phase } = status;
+  const workflow =
+    argoWorkflow && isFinalPhase(phase)
+      ? store.workflows.get(argoWorkflow)
+      : undefined;
+  if (!workflow || workflow.metadata.uid !== argoWorkflow?.uid)
+    return undefined;
+  const next = readSuspension(workflow)?.attempt ?? 0;
+  return next > attempt && seals.readStart(workflow, next)?.suspension?.retry
+    ? next
+    : undefined;
 }
 
 /**
@@ -66,7 +87,9 @@ export function findUnrecordedAttempt(
     }))
     .filter(
       ({ workflow, attempt }) =>
-        attempt >= (status?.attempt ?? 1) && seals.readStart(workflow, attempt),
+        attempt >= (status?.attempt ?? 1) &&
+        workflow.metadata.name === getWorkflowName(workload, attempt) &&
+        seals.readStart(workflow, attempt),
     )
     .map(({ attempt }) => attempt);
   return attempts.length > 0 ? Math.max(...attempts) : undefined;
@@ -89,16 +112,18 @@ async function getAttemptWorkflow(
   store: ClusterStore,
   workload: AgentWorkload,
   attempt: number,
+  original: number,
 ): Promise<Workflow | undefined> {
   const ref = {
     namespace: workload.metadata.namespace,
-    name: getWorkflowName(workload, attempt),
+    name: getWorkflowName(workload, original),
   };
   const cached = store.workflows.get(ref);
   const recordedUid = getRecordedWorkflowUid(workload, attempt);
   const matchesStatus =
     cached &&
-    (recordedUid === undefined || cached.metadata.uid === recordedUid);
+    (recordedUid === undefined || cached.metadata.uid === recordedUid) &&
+    (attempt === original || readSuspension(cached)?.attempt === attempt);
   if (matchesStatus || (recordedUid === undefined && !cached)) return cached;
   return store.readWorkflow(ref);
 }

@@ -9,7 +9,7 @@ import {
   type TermsOptions,
 } from '../domain/workload/gates/terms';
 import { preflight } from '../domain/workload/launch/preflight';
-import { getCurrentAttempt } from '../domain/run/attempts';
+import { getCurrentAttempt, getOriginalAttempt } from '../domain/run/attempts';
 import type { Run } from '../domain/run/Run';
 import { createWorkloadSeals } from '../domain/workload/seals/WorkloadSeals';
 import type { ObservedWorkload } from '../domain/workload/observed';
@@ -39,6 +39,7 @@ import {
   findRun,
   listOwnedWorkflows,
   readRun,
+  findRetriedAttempt,
 } from './findRun';
 import { observeGates } from './observeGates';
 import type { ReconcilerPorts } from './ports';
@@ -53,6 +54,7 @@ import { computeGateTerms } from '../domain/workload/gates/gateTerms';
 import { selectTrackedGates } from '../domain/gate/gateWindow';
 import { getRunKind, getArchivedKind } from '../domain/run/runKind';
 import { findRetrier, withInheritedGates } from './observeRetry';
+import { readSuspension } from '../domain/run/start/suspension';
 
 const START_RETRY_MS = 30_000;
 
@@ -81,16 +83,25 @@ export async function observe(
   const { requests } = sealedRequests;
   const connection = store.connections.get(key.namespace);
   const external = await findExternalRun(store, workload, seals);
+  const retried = external
+    ? undefined
+    : findRetriedAttempt(store, workload, seals);
   const attempt =
     external?.attempt ??
+    retried ??
     findUnrecordedAttempt(store, workload, seals) ??
     getCurrentAttempt(
       workload,
       requests.map(request => request.attempt),
     );
-  const request = requests.find(candidate => candidate.attempt === attempt);
+  const original =
+    retried || attempt === workload.status?.attempt
+      ? getOriginalAttempt(workload.status)
+      : attempt;
+  const request = requests.find(candidate => candidate.attempt === original);
   const stop = getStopIntent(workload, attempt, sealedRequests.stopRequest);
-  const found = external ?? (await findRun(store, workload, seals, attempt));
+  const found =
+    external ?? (await findRun(store, workload, seals, { attempt, original }));
   // A deleted workload can outlast its Workflow in the cache. The archive already says how it ended.
   if (
     !found.workflow &&
@@ -122,7 +133,7 @@ export async function observe(
     });
   // Nothing is sealed into an external run. Each of its gates takes its terms from the config when it opens.
   const isOwnRun = run !== undefined && kind.isLaunched;
-  const requester = seals.getRequester(started, attempt, sealedRequests);
+  const requester = seals.getRequester(started, attempt, sealedRequests, start);
   const rules = computeEffectiveTerms({
     ...toTermsOptions({
       spec,
@@ -183,7 +194,11 @@ export async function observe(
     }),
     lookup,
     ...rules,
-    ...(start && { terms: start.terms, target: start.target }),
+    ...(start && {
+      terms: start.terms,
+      target: start.target,
+      suspension: start.suspension,
+    }),
     ...(isOwnRun &&
       !start && { terms: { ...rules.terms, ...NO_APPROVER_TERMS } }),
     stage,
@@ -326,11 +341,12 @@ async function gatherExternalState(
 /** Reads the Workflow from the API server, because the cache can be older than the status. */
 async function isRunning(
   store: ReconcilerPorts['store'],
-  { namespace, name, uid }: Run,
+  { namespace, name, uid, attempt }: Run,
 ): Promise<boolean> {
   const live = await store.readWorkflow({ namespace, name });
   return (
     live?.metadata.uid === uid &&
+    (readSuspension(live)?.attempt ?? attempt) === attempt &&
     !live.metadata.deletionTimestamp &&
     !live.status?.finishedAt
   );

@@ -34,6 +34,10 @@ import { readPodLog } from './readPodLog';
 /** A step without output sends no response headers, so the API does not wait for them indefinitely. */
 const HEADER_WAIT_MS = 2_000;
 
+const MAIN_CONTAINER = 'main';
+const KEPT_LINES = 200;
+const KEPT_BYTES = 32 * 1024;
+
 /** Identifies the log of a step. */
 export interface LogRef extends AttemptRef {
   nodeId: string;
@@ -106,6 +110,8 @@ async function openRaw(
   step: StepTry,
   options: LogOptions,
 ): Promise<Readable> {
+  const replaced = snapshot.replacedSteps?.[step.nodeId];
+  if (replaced) return openReplacedLog(replaced, ref, options);
   const stored = findStoredLog(services, ref, snapshot, step, options);
   const { view, kind } = snapshot;
   const pod =
@@ -133,6 +139,46 @@ async function openRaw(
       ? logNotFoundError(snapshot, step)
       : error;
   }
+}
+
+function openReplacedLog(
+  { log }: { log?: string },
+  { container }: LogRef,
+  { tail }: LogOptions,
+): Readable {
+  if (log === undefined || container !== MAIN_CONTAINER)
+    throw new NotFoundError(
+      "The step was retried, and this log of its earlier try wasn't kept",
+    );
+  const bytes = Buffer.from(log);
+  return Readable.from([
+    tail === undefined ? bytes : takeLastLines(bytes, tail),
+  ]);
+}
+
+/** The masked end of a step's log, for the archive. It doesn't check a caller's permission. */
+export async function readLogEnd(
+  services: CoreServices,
+  ref: Omit<LogRef, 'container'>,
+  snapshot: AttemptSnapshot,
+  caller: Pick<LogOptions, 'credentials' | 'signal'>,
+): Promise<string | undefined> {
+  const { view, podNameFormat } = snapshot;
+  const step = findTry({ ...view, podNameFormat }, ref.nodeId);
+  if (!step) return undefined;
+  const mask = await getLogMask(services, snapshot);
+  const options = { ...caller, follow: false, tail: KEPT_LINES };
+  const log = await openRaw(
+    services,
+    { ...ref, container: MAIN_CONTAINER },
+    snapshot,
+    step,
+    options,
+  );
+  let end = Buffer.alloc(0);
+  for await (const chunk of pipeline(log, mask, () => {}))
+    end = Buffer.concat([end, Buffer.from(chunk)]).subarray(-KEPT_BYTES);
+  return `[portal: the step was retried, so at most its last ${KEPT_LINES} lines are kept]\n${end}`;
 }
 
 /** An ended outside run comes from the archive while Argo may have its pods. A retry or a later run reuses their names. */

@@ -10,6 +10,7 @@ import { sortNearestFirst } from '../../storage/runFiles/listNearestFiles';
 import { trimAfterCut, trimBeforeCut } from '../masking/cutEdges';
 import type { TextMask } from '../masking/maskValues';
 import type { AttemptSnapshot } from '../workloads/AttemptReader';
+import { isStartGate } from '../../domain/run/start/startGateId';
 
 export type GateContext = NonNullable<GateDossier['context']>;
 export type GateValues = Pick<
@@ -50,7 +51,7 @@ export function showGateValues(
   const groups =
     covered && !covered.groups ? [] : listGroupsAround(trace, nodeId);
   return {
-    inputs: show(gate.inputs),
+    inputs: isStartGate(nodeId) ? [] : show(gate.inputs),
     ...(groups.length > 0 && {
       groups: groups.map(group => ({
         nodeId: group.nodeId,
@@ -58,7 +59,7 @@ export function showGateValues(
         parameters: show(group.inputs),
       })),
     }),
-    parameters: show(trace.parameters),
+    parameters: show(isStartGate(nodeId) ? gate.inputs : trace.parameters),
     outputs: sortNearestFirst(steps, trace, nodeId)
       .slice(0, MAX_GATE_STEPS)
       .map(step => ({

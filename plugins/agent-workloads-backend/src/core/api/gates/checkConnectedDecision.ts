@@ -13,6 +13,9 @@ import { readNodes } from '../../domain/argo/nodes/nodes';
 import { describeSuspendNodes } from '../../domain/run/suspend/describeSuspendNodes';
 import { findAnswersProblem } from '../../domain/run/suspend/questions';
 import type { LiveWorkload } from '../workloads/LiveWorkloads';
+import { isStartGate } from '../../domain/run/start/startGateId';
+import { readSuspension } from '../../domain/run/start/suspension';
+import { buildStartGateNode } from '../../domain/run/start/startGateNode';
 
 /** Throws unless a decision fits a gate of a connected namespace, which has questions instead of a proposal. */
 export function checkConnectedDecision(
@@ -30,7 +33,11 @@ export function checkConnectedDecision(
     throw new InputError('This gate has no actions to exclude or edit');
   const reading = readNodes(workflow?.status);
   const nodes = 'nodes' in reading ? reading.nodes : {};
-  const node = nodes[nodeId];
+  const suspension =
+    workflow && isStartGate(nodeId) && readSuspension(workflow);
+  const node = suspension
+    ? buildStartGateNode(workflow, nodes, suspension)
+    : nodes[nodeId];
   if (!workflow || !node)
     throw new ServiceUnavailableError(
       "The gate's step can't be read from its Workflow now. Reload the page, and try again",

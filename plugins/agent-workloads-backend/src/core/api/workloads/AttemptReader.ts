@@ -64,6 +64,7 @@ import {
   type ArtifactGC,
   readArtifactGC,
 } from '../../domain/argo/readArtifactGC';
+import { omitReplacedFiles } from './omitReplacedFiles';
 
 /** The location of a run's files. Computed by the backend, never read from the run. */
 export interface RunFolder {
@@ -94,6 +95,8 @@ export interface AttemptSnapshot {
   values(): LastAttempt;
   /** What it produced, unmasked. */
   outputs?: RunOutputs;
+  /** Set if the attempt was retried. Argo's logs and files of these nodes are no longer its own. */
+  replacedSteps?: AttemptRecord['replacedSteps'];
   /** Set while the attempt runs. */
   hasPipelineChanged?(): boolean;
   /** Set while Argo has the Workflow. The result has the run's values. */
@@ -315,9 +318,9 @@ function buildArchivedAttempt(
       bucket: request ? REQUEST_BUCKET : record.bucket,
       request,
       prefix: runPrefix(record, workflow.uid),
-      artifacts: record.artifacts,
-      trace: record.trace,
+      ...omitReplacedFiles(record),
     },
+    replacedSteps: record.replacedSteps,
     values: () => ({
       spec: record.spec,
       parameters: record.parameters ?? record.trace?.parameters?.items,

@@ -45,6 +45,8 @@ import {
 } from './WorkloadSnapshot';
 import { isExternalRun } from '../../domain/workload/externalRun';
 import { getRunKind, getArchivedKind } from '../../domain/run/runKind';
+import { readSuspension } from '../../domain/run/start/suspension';
+import { getOriginalAttempt } from '../../domain/run/attempts';
 
 const DISCONNECTED_MESSAGE =
   'The namespace is no longer connected, so this is the last state that Backstage saw. Follow the run in Argo';
@@ -57,6 +59,8 @@ export interface LiveWorkload extends WorkloadSnapshot, VerifiedRequests {
   stored: AgentWorkload;
   /** The Workflow of the current attempt, if Argo still has it. */
   workflow?: Workflow;
+  /** The retry that began the current attempt, or that will begin the next. */
+  retry?: { attempt: number; by?: string };
   /** Seals what the backend writes to this workload. */
   seals: WorkloadSeals;
 }
@@ -73,6 +77,8 @@ export class LiveWorkloads {
    * objects are immutable.
    */
   readonly #snapshots = new WeakMap<AgentWorkload, LiveWorkload>();
+  /** The Workflow that each snapshot was built from. */
+  readonly #sources = new WeakMap<AgentWorkload, Workflow | undefined>();
   readonly #history: Pick<History, 'get'>;
   /** Archive lookups of the specs that finished runs started with. */
   readonly #startedSpecLoads = new WeakMap<AgentWorkload, Promise<void>>();
@@ -173,10 +179,11 @@ export class LiveWorkloads {
   }
 
   getSnapshot(store: ClusterStore, stored: AgentWorkload): LiveWorkload {
-    const workflow = findCurrentWorkflow(store, stored);
+    const workflow = findRecordedWorkflow(store, stored);
     const cached = this.#snapshots.get(stored);
-    if (cached && cached.workflow === workflow) return cached;
+    if (cached && this.#sources.get(stored) === workflow) return cached;
     const live = this.#buildVerifiedSnapshot(store, stored, workflow);
+    this.#sources.set(stored, workflow);
     this.#snapshots.set(stored, live);
     // The spec was changed for the next attempt. Load the original in the background, so that lists
     // catch up shortly.
@@ -233,7 +240,7 @@ export class LiveWorkloads {
   #buildVerifiedSnapshot(
     store: ClusterStore,
     stored: AgentWorkload,
-    workflow: Workflow | undefined,
+    recorded: Workflow | undefined,
   ): LiveWorkload {
     const { name: cluster, clusterUid } = store;
     const { metadata, status = {} } = stored;
@@ -241,11 +248,17 @@ export class LiveWorkloads {
     const read = seals.readRequests(status);
     const { requests, stopRequest } = read;
     const attempt = status.attempt ?? stored.spec.attempt ?? 1;
-    const request = requests.find(item => item.attempt === attempt);
+    const original = status.argoWorkflow ? getOriginalAttempt(status) : attempt;
+    const request = requests.find(item => item.attempt === original);
+    const retry = recorded && readRetry(recorded, seals);
+    // Around a retry, the two caches can be at different attempts.
+    const isOtherAttempt =
+      !isExternalRun(stored) && (retry?.attempt ?? original) !== attempt;
+    const workflow = isOtherAttempt ? undefined : recorded;
     const start = workflow && seals.readStart(workflow, attempt);
     const spec = resolveStartedSpec(stored, start?.spec, request?.changes);
     const workload = { ...stored, spec };
-    const requester = seals.getRequester(workload, attempt, read);
+    const requester = seals.getRequester(workload, attempt, read, start);
     const stop = getStopIntent(workload, attempt, stopRequest);
     const connection = store.connections.get(metadata.namespace);
     const kind = getRunKind(stored, { start, workflow, connection });
@@ -255,6 +268,7 @@ export class LiveWorkloads {
       workload,
       stored,
       workflow,
+      retry,
       ...read,
       seals,
       resource: {
@@ -283,7 +297,9 @@ export class LiveWorkloads {
       batch: metadata.labels?.[LABELS.batch],
       authors: listAttemptAuthors(stored),
       schedule: metadata.labels?.[LABELS.schedule],
-      nextAttempt: requests.find(item => item.attempt > attempt)?.attempt,
+      nextAttempt: [retry, ...requests].find(
+        item => item && item.attempt > attempt,
+      )?.attempt,
       archived: false,
       clusterUid,
     };
@@ -300,8 +316,18 @@ function matchesRefUid(
   );
 }
 
-/** The Workflow of a workload's current attempt, if Argo still has it. */
-function findCurrentWorkflow(
+function readRetry(
+  workflow: Workflow,
+  seals: WorkloadSeals,
+): LiveWorkload['retry'] {
+  const { attempt, retry } = readSuspension(workflow) ?? {};
+  return attempt && retry
+    ? { attempt, by: seals.readStart(workflow, attempt)?.terms.requester }
+    : undefined;
+}
+
+/** The Workflow that a workload's status names, if Argo still has it. */
+function findRecordedWorkflow(
   store: ClusterStore,
   workload: AgentWorkload,
 ): Workflow | undefined {

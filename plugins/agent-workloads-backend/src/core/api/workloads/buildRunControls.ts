@@ -11,6 +11,7 @@ import {
   evaluateRunAgain,
   evaluateStopRequest,
   type AttemptRequestOutcome,
+  evaluateRetry,
 } from '../../domain/workload/runAgain';
 import { diffSpecFields, computeSpecDigest } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
@@ -47,8 +48,8 @@ export function buildRunControls(
     if (missing) return formatMissingPermission(CONTROL_PERMISSIONS[missing]);
     return answer.kind === 'record' ? undefined : answer.message;
   };
-  const runAgain =
-    findDenial('runAgain', evaluateRunAgain(stored, requests, attempt)) ??
+  const findStartDenial = (answer: AttemptRequestOutcome) =>
+    findDenial('runAgain', answer) ??
     (caller.person &&
       findLauncherDenial(
         store.connections.get(stored.metadata.namespace),
@@ -56,6 +57,10 @@ export function buildRunControls(
         caller.person,
       )) ??
     describeMissingPipeline(live);
+  const runAgain = findStartDenial(
+    evaluateRunAgain(stored, requests, attempt, live.retry),
+  );
+  const retry = findStartDenial(evaluateRetry(live, attempt));
   const stop = findDenial(
     'stop',
     evaluateStopRequest(stored, requests, {
@@ -76,6 +81,7 @@ export function buildRunControls(
     specChanges: diffSpecFields(ran, next),
     refusals: {
       ...(runAgain && { runAgain }),
+      ...(retry && { retry }),
       ...(stop && { stop }),
       ...(remove && { delete: remove }),
     },

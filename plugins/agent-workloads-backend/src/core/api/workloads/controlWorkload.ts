@@ -50,6 +50,7 @@ import type {
   CallContext,
   CoreServices,
 } from '../../wiring/createCoreServices';
+import { getOriginalAttempt } from '../../domain/run/attempts';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */
 const MAX_CONFLICT_ATTEMPTS = 6;
@@ -79,19 +80,15 @@ export async function runWorkloadAgain(
   request: RunAgainRequest,
 ): Promise<RequestResult> {
   const caller = await resolveCaller(context, 'runAgain');
-  const read = () =>
-    readAuthorized(context, ref, caller).catch(async error => {
-      const { spec } = await readArchivedOrRethrow(context, ref, caller, error);
-      const advice = spec.orchestration.workflowRef
-        ? 'Submit it again in Argo'
-        : 'Select "Copy to a new workload" on its page, or launch a new workload with the same values';
-      throw new NotFoundError(
-        `The workload ${ref.name} is only in the archive, so it can't run again. ${advice}`,
-      );
-    });
+  const read = () => readForNextAttempt(context, ref, caller);
   return updateStatus(read, async found => {
     const { stored, requests } = found;
-    const answer = evaluateRunAgain(stored, requests, request.attempt);
+    const answer = evaluateRunAgain(
+      stored,
+      requests,
+      request.attempt,
+      found.retry,
+    );
     const status = { ...stored.status };
     if (answer.kind !== 'record')
       return { answer, status, message: answer.message };
@@ -103,7 +100,9 @@ export async function runWorkloadAgain(
     const message = ['The next attempt starts in a moment', ...notes].join(
       '. ',
     );
-    const current = requests.filter(item => item.attempt === status.attempt);
+    const current = requests.filter(
+      item => item.attempt === getOriginalAttempt(status),
+    );
     status.runRequests = [...current, next];
     if (!answer.endsCurrent) return { answer, status, message };
     const end = 'Stop';
@@ -257,6 +256,34 @@ export async function revokeApprovals(
   }
 }
 
+/** Returns a function that reads the workload from the cluster, if the caller may run it again. */
+export async function authorizeRunAgain(
+  context: CallContext,
+  ref: WorkloadRef,
+): Promise<{ by: string; read(): Promise<LiveWorkload> }> {
+  const caller = await resolveCaller(context, 'runAgain');
+  return {
+    by: caller.by,
+    read: () => readForNextAttempt(context, ref, caller),
+  };
+}
+
+function readForNextAttempt(
+  context: CallContext,
+  ref: WorkloadRef,
+  caller: ControlCaller,
+): Promise<LiveWorkload> {
+  return readAuthorized(context, ref, caller).catch(async error => {
+    const { spec } = await readArchivedOrRethrow(context, ref, caller, error);
+    const advice = spec.orchestration.workflowRef
+      ? 'Submit it again in Argo'
+      : 'Select "Copy to a new workload" on its page, or launch a new workload with the same values';
+    throw new NotFoundError(
+      `The workload ${ref.name} is only in the archive, so it can't run again. ${advice}`,
+    );
+  });
+}
+
 /** Resolves the user and their permissions. */
 async function resolveCaller(
   context: CallContext,
@@ -382,7 +409,9 @@ async function buildRunRequest(
     [...problems, ...repeated.problems],
     "The workload can't run again",
   );
-  const last = requests.find(item => item.attempt === stored.status?.attempt);
+  const last = requests.find(
+    item => item.attempt === getOriginalAttempt(stored.status),
+  );
   const changes = { ...last?.changes, ...requested };
   const at = context.clock.now().toISOString();
   const next = seals.sealRunRequest({

@@ -37,6 +37,7 @@ import {
   listOutdatedApprovals,
 } from '../../domain/gate/seenVerdicts';
 import { isSuperseded, pickRevisedFields } from '../../domain/gate/revision';
+import { isStartGate } from '../../domain/run/start/startGateId';
 
 /** The inputs of a gate's view, besides the gate. */
 export interface GateContext {
@@ -84,6 +85,7 @@ export function toGateView(
       : [];
   return {
     ...publicFields,
+    ...(isStartGate(gate.nodeId) && { beforeStart: true }),
     ...(!trusted && { isUnverified: true }),
     evidenceDigest: getShownDigest(gate),
     ...(revision && {

@@ -41,6 +41,7 @@ import type { Connection } from '../../domain/pipeline/connected/Connection';
 import { previewApprovalRules } from '../../domain/rules/approval/previewApprovalRules';
 import { isListedTemplate } from '../../domain/pipeline/connected/listedTemplates';
 import { inspectConnectedTemplate } from '../../domain/pipeline/connected/inspectConnectedTemplate';
+import { matchStartRules } from '../../domain/rules/approval/matchStartRules';
 
 /** The API server sets these fields on creation. */
 const PLACEHOLDER_METADATA = {
@@ -135,16 +136,24 @@ export async function validateRunStart(
     connection,
     readSafeSecrets(configMap),
   );
-  const hasGate = gates.length > 0;
-  const preview =
-    connection &&
-    template &&
-    previewApprovalRules(connection, template, lookup);
+  const { parameters } = spec.orchestration;
+  const startRules =
+    connection && template
+      ? matchStartRules({ connection, template, lookup, parameters })
+      : [];
+  const hasGate = gates.length > 0 || startRules.length > 0;
+  const rules = [
+    ...startRules,
+    ...((connection &&
+      template &&
+      previewApprovalRules(connection, template, lookup).rules) ??
+      []),
+  ];
   const approvers =
     targetProblems.length > 0
       ? { problems: outage ? [] : targetProblems, warnings: [] }
       : await checkApprovers(
-          { hasGate, connection, terms: { ...terms, ...preview, authors } },
+          { hasGate, connection, terms: { ...terms, rules, authors } },
           approverValidator,
         );
   const masks = checkSubmittedMasks(

@@ -7,6 +7,7 @@ import {
 import type { ArgoNode } from '../argo/types';
 import { toKubeTimestamp } from '../time';
 import type { Run } from '../run/Run';
+import { isStartGate } from '../run/start/startGateId';
 
 type GateTiming = Pick<WorkloadGate, 'terms' | 'deadline' | 'openedAt'> & {
   escalation?: Pick<NonNullable<WorkloadGate['escalation']>, 'at' | 'deadline'>;
@@ -77,12 +78,19 @@ export function computeGateDeadline(node: ArgoNode, seconds: number): string {
   return toKubeTimestamp(new Date(start + seconds * 1000));
 }
 
-/** When Argo ends the wait at a gate, because of its duration or the run's deadline. */
-export function getArgoDeadline(
-  { suspends, deadline = NO_DEADLINE }: Run,
-  nodeId: string,
+/** How long a start gate may block the other runs that need its Workflow's lock. */
+const LOCKED_START_SECONDS = 3600;
+
+/** When the wait at a team's gate ends, because of its duration, the run's deadline or the run's lock. */
+export function getConnectedDeadline(
+  { suspends, needsLock, deadline = NO_DEADLINE }: Run,
+  node: ArgoNode,
 ): string {
-  const { continuesAt = NO_DEADLINE } = suspends.get(nodeId) ?? {};
+  if (isStartGate(node.id))
+    return needsLock
+      ? computeGateDeadline(node, LOCKED_START_SECONDS)
+      : NO_DEADLINE;
+  const { continuesAt = NO_DEADLINE } = suspends.get(node.id) ?? {};
   return continuesAt < deadline ? continuesAt : deadline;
 }
 

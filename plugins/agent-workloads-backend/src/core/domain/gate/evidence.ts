@@ -24,6 +24,7 @@ import { groupBy } from '../groupBy';
 import { PROPOSAL_ARTIFACT } from '../contract/runFiles';
 import { type RunKind } from '../run/runKind';
 import { toDictionary } from '../toDictionary';
+import { isStartGate } from '../run/start/startGateId';
 
 /** Changing it needs a new digest version. */
 const MAX_QUOTED_LENGTH = 4096;
@@ -249,7 +250,8 @@ function describeValues(
       })),
     ),
     values: {
-      parameters: trace.parameters?.digest,
+      // A start gate has them as its inputs.
+      parameters: isStartGate(nodeId) ? undefined : trace.parameters?.digest,
       inputs: trace.steps.find(({ id }) => id === nodeId)?.inputs?.digest,
       ...(groups.length > 0 && { groups }),
       steps: toDictionary(

@@ -30,7 +30,7 @@ export type ObservedGate =
   | MissingGate
   | ForgedGate;
 
-/** How a gate ended before its run was retried in Argo, or how the retry bypassed it. */
+/** How a gate ended before its run was retried, or how a retry in Argo bypassed it. */
 export interface InheritedOutcome {
   state: GateState;
   reason: string;

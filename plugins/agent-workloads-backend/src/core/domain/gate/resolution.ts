@@ -2,6 +2,7 @@ import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workl
 import { computeDigest } from '../digest';
 import { truncate } from '../text';
 import { readSelection } from './selection';
+import { START_GATE_NAME } from '../run/start/startGateId';
 
 /** The outcome of a gate, as the controller recorded it. */
 export type RecordedResolution = NonNullable<WorkloadGate['resolution']>;
@@ -32,6 +33,10 @@ const RESOLVED_STATES: readonly ResolvedState[] = [
 
 const NODE_MESSAGE_PATTERN =
   /^((Approved|Answered|Rejected|TimedOut)\b[\s\S]*) \[resolution ([0-9a-f]{16}) ([0-9a-f]{64})\]$/;
+const GATE_TITLES = new Map([
+  ['gate', 'The gate'],
+  [START_GATE_NAME, 'The start gate'],
+]);
 const MAX_TEXT_LENGTH = 400;
 const MAX_ANSWER_LENGTH = 60;
 
@@ -84,7 +89,7 @@ export function describeGateEnd({
   state,
   reason = '',
 }: Pick<WorkloadGate, 'name' | 'state' | 'reason'>): string {
-  const gate = name === 'gate' ? 'The gate' : `The gate ${name}`;
+  const gate = GATE_TITLES.get(name) ?? `The gate ${name}`;
   if (state === 'Approved' || state === 'Answered' || state === 'Rejected')
     return `${gate} was ${state.toLowerCase()}${reason.slice(state.length)}`;
   const how = state === 'TimedOut' ? 'expired' : `was ${state.toLowerCase()}`;

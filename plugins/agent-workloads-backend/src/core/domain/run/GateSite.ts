@@ -16,6 +16,10 @@ import {
   listReleasedSteps,
   type ReleasedSteps,
 } from './suspend/listReleasedSteps';
+import { isStartGate } from './start/startGateId';
+import { readStartSite } from './start/readStartSite';
+import { findReachable } from '../findReachable';
+import { toDictionary } from '../toDictionary';
 
 /** The names by which an approval rule can select a gate. */
 export interface GateSite {
@@ -46,6 +50,7 @@ export function readGateSite(
 ): GateSite {
   const { trace, lookup, connection } = context;
   const gate = nodes[nodeId];
+  if (gate && isStartGate(nodeId)) return readStartSite(workflow, nodes, gate);
   const { template, calls } = gate ? locateNode(workflow, nodes, gate) : {};
   // Unlike the tasks, the nodes name a template that was chosen at run time.
   const path = new Set(gate ? [gate] : []);
@@ -69,12 +74,27 @@ export function readGateSite(
     enteredInside: listEnteredInside(own, [...path].reverse(), lookup),
     listReleased: () =>
       gate
-        ? listReleasedSteps(workflow, nodes, gate, { connection })
+        ? listReleasedSteps(workflow, omitLaterNodes(nodes, gate), gate, {
+            connection,
+          })
         : { steps: [], isComplete: false },
     earlierOutputs: listStepsBefore(trace, nodeId).flatMap(
       ({ outputs }) => outputs?.items ?? [],
     ),
   };
+}
+
+/** A retry asks for the terms of a gate that has ended, and must see the steps that it released. */
+function omitLaterNodes(
+  nodes: Readonly<Record<string, ArgoNode>>,
+  gate: ArgoNode,
+): Readonly<Record<string, ArgoNode>> {
+  if (gate.phase !== 'Succeeded') return nodes;
+  const later = findReachable(
+    gate.children ?? [],
+    id => nodes[id]?.children ?? [],
+  );
+  return toDictionary(Object.entries(nodes).filter(([id]) => !later.has(id)));
 }
 
 /** A Workflow can replace the entrypoint and the exit handler of its template. */

@@ -49,8 +49,13 @@ export interface Run extends RunState {
   /** Digest of the steps that the run executes, see `computePipelineDigest`. */
   pipelineDigest: string;
   /** True if the steps are those that a gate opened with. */
-  hasSameSteps(gate: Pick<WorkloadGate, 'pipelineDigest'>): boolean;
+  hasSameSteps(gate: Pick<WorkloadGate, 'nodeId' | 'pipelineDigest'>): boolean;
   attempt: number;
+  /** True while the backend's own suspension keeps the attempt's steps from starting. */
+  isAwaitingStart: boolean;
+  /** True if the whole Workflow needs a mutex or a semaphore. Argo takes that even while the run is suspended. */
+  needsLock: boolean;
+  /** Argo's nodes, and that of a start gate. */
   nodes: Readonly<Record<string, ArgoNode>>;
   /** Why the nodes are missing, if they are not readable. */
   nodesProblem?: string;

@@ -1,6 +1,7 @@
 import {
   isFinalPhase,
   type AgentWorkload,
+  type AgentWorkloadStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /** Name of an attempt's Workflow. It is deterministic: creating it twice is a conflict and not a second run. */
@@ -9,6 +10,15 @@ export function getWorkflowName(
   attempt: number,
 ): string {
   return `${workload.metadata.name}-${attempt}`;
+}
+
+/** The attempt that created the Workflow in the status. A retry keeps that Workflow, and so that attempt's name and values. */
+export function getOriginalAttempt({
+  attempt = 1,
+  argoWorkflow,
+}: AgentWorkloadStatus = {}): number {
+  const [, original = attempt] = /-(\d+)$/.exec(argoWorkflow?.name ?? '') ?? [];
+  return Math.min(attempt, Number(original));
 }
 
 /**

@@ -4,6 +4,8 @@ import { computeDigest } from '../digest';
 import { isRecord } from '../isRecord';
 import { omitStepTitle } from '../pipeline/stepTitle';
 import type { RunKind } from './runKind';
+import { isAwaitingStart } from './start/suspension';
+import { isStartGate } from './start/startGateId';
 
 /** A digest takes milliseconds for a large pipeline. Objects in the caches never change. */
 const digestCache = new WeakMap<object, string>();
@@ -17,7 +19,9 @@ export function computePipelineDigest(
   workflow: Workflow,
   kind: RunKind,
 ): string {
-  if (!kind.hasFixedSteps) return computeConnectedDigest(workflow);
+  // No step can choose a template before the start, so a start gate also covers the referenced ones.
+  if (!kind.hasFixedSteps && !isAwaitingStart(workflow))
+    return computeConnectedDigest(workflow);
   const cached = digestCache.get(workflow);
   if (cached !== undefined) return cached;
   // Argo writes the whole Workflow at each change, and its versions differ in the fields that they write as `null`.
@@ -29,9 +33,10 @@ export function computePipelineDigest(
 /** True if the run still executes the steps that it had when a gate opened. */
 export function hasSameSteps(
   workflow: Workflow,
-  gate: Pick<WorkloadGate, 'pipelineDigest'>,
+  gate: Pick<WorkloadGate, 'pipelineDigest'> & { nodeId?: string },
   kind: RunKind,
 ): boolean {
+  if (isStartGate(gate.nodeId ?? '') && !isAwaitingStart(workflow)) return true;
   if (gate.pipelineDigest === computePipelineDigest(workflow, kind))
     return true;
   // Gates of older versions counted each `null`. Argo 4.0 wrote one into each claim, and Argo 4.1 does not.

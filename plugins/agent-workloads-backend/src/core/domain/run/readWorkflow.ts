@@ -17,7 +17,7 @@ import type { Connection } from '../pipeline/connected/Connection';
 import { describeSuspendNodes } from './suspend/describeSuspendNodes';
 import { readGateSite } from './GateSite';
 import { listTimedWaits } from '../argo/nodes/listTimedWaits';
-import { getRunDeadline } from '../argo/effectiveSpec';
+import { getRunDeadline, getEffectiveSpec } from '../argo/effectiveSpec';
 import { correctRetryNodes } from './correctRetryNodes';
 import { findEndingNodes } from '../argo/nodes/findEndingNodes';
 import { listFailedSteps } from './listStepFailures';
@@ -33,6 +33,13 @@ import type { Run, RunState } from './Run';
 import { readRunSteps } from './readRunSteps';
 import { toDictionary } from '../toDictionary';
 import { readLocks } from '../argo/readLocks';
+import { isAwaitingStart, readSuspension } from './start/suspension';
+import {
+  addStartGateNode,
+  buildStartGateNode,
+  omitNeverStartedSteps,
+} from './start/startGateNode';
+import { describeStartGate, prependStartGate } from './start/showStartGate';
 
 /**
  * Reads a Workflow. Uses `template` until Argo has stored the pipeline's spec in the run. `prefix` is where this run's
@@ -54,9 +61,29 @@ export function readWorkflow(
   const { kind, template, prefix } = context;
   const reading = readNodes(status);
   const argoNodes = 'nodes' in reading ? reading.nodes : {};
-  const nodes = correctRetryNodes(argoNodes, workflow, kind);
+  const suspension =
+    kind.name === 'connected' ? readSuspension(workflow) : undefined;
+  const startGate = suspension?.hasGate
+    ? buildStartGateNode(workflow, argoNodes, suspension)
+    : undefined;
+  const ownNodes = correctRetryNodes(
+    startGate?.phase === 'Failed'
+      ? omitNeverStartedSteps(argoNodes)
+      : argoNodes,
+    workflow,
+    kind,
+  );
+  const nodes = startGate ? addStartGateNode(ownNodes, startGate) : ownNodes;
   const plan = planWorkflowSteps(workflow, context);
-  const suspends = describeSuspendNodes(workflow, nodes, context);
+  const suspends = describeSuspendNodes(workflow, ownNodes, context);
+  if (suspension && startGate)
+    suspends.set(
+      startGate.id,
+      describeStartGate(
+        suspension,
+        plan.map(step => step.task || step.template),
+      ),
+    );
   const gates = Object.values(nodes)
     .filter(node => suspends.get(node.id)?.isGate)
     .sort((a, b) => (a.startedAt ?? '').localeCompare(b.startedAt ?? ''));
@@ -65,7 +92,7 @@ export function readWorkflow(
 
   const { graph, stepNodes, tryNodes, graphNodes } = readRunSteps(workflow, {
     kind,
-    nodes,
+    nodes: ownNodes,
     plan,
     suspends,
   });
@@ -92,6 +119,7 @@ export function readWorkflow(
   };
   // Older releases let a run that begins with a gate go on, and an upgrade must not end it.
   const wasAccepted = suspends.size > 0 && isFromOlderRelease(workflow);
+  const startDetails = startGate && suspends.get(startGate.id);
 
   return {
     ...readRunState(workflow),
@@ -100,6 +128,8 @@ export function readWorkflow(
     hasSameSteps: gate => hasSameSteps(workflow, gate, kind),
     attempt:
       context.attempt ?? (Number(metadata.labels?.[LABELS.attempt]) || 1),
+    isAwaitingStart: suspension !== undefined && isAwaitingStart(workflow),
+    needsLock: Boolean(getEffectiveSpec(workflow).synchronization),
     nodes,
     ...('problem' in reading && { nodesProblem: reading.problem }),
     gates,
@@ -121,12 +151,15 @@ export function readWorkflow(
     ),
     networkAccess: readNetworkAccess(workflow),
     plan,
-    graph,
+    graph:
+      startGate && startDetails
+        ? prependStartGate(graph, startGate, startDetails)
+        : graph,
     endedBy: listFailedSteps(graph, findEndingNodes(workflow, argoNodes)).map(
       ({ id }) => id,
     ),
     progress: computeProgress(graph, plan),
-    counts: countPhases(nodes),
+    counts: countPhases(ownNodes),
     outputs: collectOutputs(
       stepNodes.map(({ displayName, outputs }) => ({
         displayName,

@@ -15,6 +15,7 @@ import {
   type ScopeValue,
 } from '../argo/nodes/valueSources';
 import { toDictionary } from '../toDictionary';
+import { isStartGate } from './start/startGateId';
 
 const MAX_VALUE_LENGTH = 256 * 1024;
 /** Once the values of a run have this length together, further ones are cut to `MIN_VALUE_LENGTH`. */
@@ -196,9 +197,11 @@ export function listStepsBefore(
 ): TracedStep[] {
   const before = walkUpstream(nodes, [nodeId]);
   const gate = steps.find(({ id }) => id === nodeId);
-  return steps.filter(
-    ({ id, name }) => before.has(id) && !gate?.name.startsWith(`${name}(`),
-  );
+  const isAround = ({ name, finishedAt = '' }: TracedStep) =>
+    isStartGate(nodeId)
+      ? !(Date.parse(finishedAt) <= Date.parse(gate?.startedAt ?? ''))
+      : gate?.name.startsWith(`${name}(`);
+  return steps.filter(step => before.has(step.id) && !isAround(step));
 }
 
 function createValueTracer(): (

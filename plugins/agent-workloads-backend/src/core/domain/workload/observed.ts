@@ -22,6 +22,7 @@ import type { ObservedGate } from '../gate/gateStates';
 import type { Connection } from '../pipeline/connected/Connection';
 import type { Creator } from '../run/creatorLabels';
 import type { RunKind } from '../run/runKind';
+import { type Suspension } from '../run/start/suspension';
 
 /** Reason of a condition: somebody started the ended run again in Argo. */
 export const RUN_RETRIED = 'RunRetried';
@@ -47,6 +48,8 @@ export interface ObservedWorkload {
   creator?: Creator;
   /** The requests for further attempts that have a valid seal. */
   requests: readonly RunRequest[];
+  /** Set if the attempt's valid start says that the backend suspended it. */
+  suspension?: Suspension;
   /** The attempt being reconciled. */
   attempt: number;
   feedback?: string;

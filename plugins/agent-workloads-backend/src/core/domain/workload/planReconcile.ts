@@ -9,7 +9,7 @@ import { listMountedFiles, type RunFile } from '../contract/runFiles';
 import { buildRequestFile } from './buildRunFiles';
 import { readBudget } from '../pipeline/budget';
 import { getWorkflowName } from '../run/attempts';
-import type { Workflow } from '../argo/types';
+import type { Workflow, WorkflowTemplate } from '../argo/types';
 import { buildWorkflow } from './launch/buildWorkflow';
 import {
   findEarliestTime,
@@ -36,8 +36,17 @@ import {
 } from '../gate/gateStates';
 import { getRecordedProposalError } from './gates/invalidProposal';
 import { isInExitHandler } from '../argo/nodes/locateNode';
+import {
+  isAwaitingStart,
+  readSuspension,
+  type Suspension,
+} from '../run/start/suspension';
+import { matchStartRules } from '../rules/approval/matchStartRules';
+import { toKubeTimestamp } from '../time';
 
 const UNWATCHED_POLL_MS = 60_000;
+/** Nothing watches the pods that a retry waits for. */
+const POD_POLL_MS = 5_000;
 
 /** One idempotent effect. After a crash, the next reconcile does the rest. */
 export type Effect =
@@ -51,7 +60,13 @@ export type Effect =
   | ResolveGateEffect
   | StartActionsEffect
   | CancelActionsEffect
-  | { type: 'stopWorkflow'; workflow: Run; strategy: 'Stop' | 'Terminate' }
+  /** Lets a retry go on that needs no approval. */
+  | { type: 'startRetry' }
+  | {
+      type: 'stopWorkflow';
+      workflow: Pick<Run, 'namespace' | 'name' | 'uid'>;
+      strategy: 'Stop' | 'Terminate';
+    }
   /** Archives the new status before it is written to the workload. */
   | { type: 'archive' }
   | { type: 'addFinalizer'; workload: AgentWorkload }
@@ -74,6 +89,33 @@ export function planReconcile(
 ): ReconcilePlan {
   if (observed.workload.metadata.deletionTimestamp)
     return planDeletion(observed);
+  const plan = planAttempt(observed, next);
+  return {
+    ...plan,
+    actions: [...planOvertakenRetries(observed), ...plan.actions],
+  };
+}
+
+/** A retry that has lost the race against Run again would stay suspended forever, and keep its locks. */
+function planOvertakenRetries({
+  heldWorkflows,
+  workload: { status },
+}: ObservedWorkload): Effect[] {
+  return heldWorkflows.flatMap(workflow => {
+    const { retry, attempt = Infinity } = readSuspension(workflow) ?? {};
+    const isOvertaken =
+      retry &&
+      attempt <= (status?.attempt ?? 0) &&
+      workflow.metadata.uid !== status?.argoWorkflow?.uid &&
+      isAwaitingStart(workflow);
+    return isOvertaken ? planStop(workflow.metadata, 'Terminate').actions : [];
+  });
+}
+
+function planAttempt(
+  observed: ObservedWorkload,
+  next: AgentWorkloadStatus,
+): ReconcilePlan {
   if (observed.stage === 'ended')
     return {
       actions: [
@@ -92,6 +134,11 @@ export function planReconcile(
       ? [{ type: 'archive' }]
       : [];
   if (observed.run && observed.stage === 'running') {
+    // The end of the failed attempt has removed it.
+    if (observed.suspension?.retry && !hasFinalizer(observed.workload))
+      return {
+        actions: [{ type: 'addFinalizer', workload: observed.workload }],
+      };
     const { actions, requeueAt } = planActiveRun(observed, observed.run);
     // Only a connected namespace has a watch on external runs.
     const isUnwatched = !observed.kind.isLaunched && !observed.connection;
@@ -153,12 +200,16 @@ function planDeletion(observed: ObservedWorkload): ReconcilePlan {
   return { actions: [...archive, ...planFinalizerRemoval(observed)] };
 }
 
+function hasFinalizer({ metadata }: AgentWorkload): boolean {
+  return metadata.finalizers?.includes(ARCHIVE_FINALIZER) ?? false;
+}
+
 function planFinalizerRemoval(observed: ObservedWorkload): Effect[] {
   const workflows = observed.heldWorkflows.map(
     (object): Effect => ({ type: 'removeFinalizer', kind: 'Workflow', object }),
   );
   const { workload } = observed;
-  return workload.metadata.finalizers?.includes(ARCHIVE_FINALIZER)
+  return hasFinalizer(workload)
     ? [
         ...workflows,
         { type: 'removeFinalizer', kind: 'AgentWorkload', object: workload },
@@ -171,8 +222,7 @@ function planStart(observed: ObservedWorkload): Effect[] {
   if (observed.nameTaken || !template || observed.problems.length > 0)
     return [];
   // Add the finalizer before the run exists. The end of an earlier attempt removes it.
-  if (!workload.metadata.finalizers?.includes(ARCHIVE_FINALIZER))
-    return [{ type: 'addFinalizer', workload }];
+  if (!hasFinalizer(workload)) return [{ type: 'addFinalizer', workload }];
   const effectiveWorkload = { ...workload, spec: observed.spec };
   const { templates } = walkPipeline(template, observed.lookup);
   const mounted = observed.kind.hasProposals
@@ -186,6 +236,7 @@ function planStart(observed: ObservedWorkload): Effect[] {
         ...observed,
         workload: effectiveWorkload,
         template,
+        suspension: planStartGate(observed, template),
       }),
       files: buildRequestFile({
         ...observed,
@@ -199,6 +250,17 @@ function planStart(observed: ObservedWorkload): Effect[] {
       }),
     },
   ];
+}
+
+function planStartGate(
+  { connection, lookup, spec, repeatedValues, attempt, now }: ObservedWorkload,
+  template: WorkflowTemplate,
+): Suspension | undefined {
+  const parameters = { ...repeatedValues, ...spec.orchestration.parameters };
+  return connection &&
+    matchStartRules({ connection, template, lookup, parameters }).length > 0
+    ? { attempt, at: toKubeTimestamp(now), hasGate: true }
+    : undefined;
 }
 
 function describeOrigin({
@@ -236,7 +298,7 @@ function planActiveRun(observed: ObservedWorkload, run: Run): ReconcilePlan {
   // Argo fails the gate as part of the stop, so `continueOn` and `depends` can't start a step after it.
   if (!stopped && proposalError) return planStop(run, 'Stop');
   // Without nodes, the time at gates is unknown. Argo's own deadline still applies.
-  if (run.nodesProblem) return { actions: [] };
+  if (run.nodesProblem && !run.isAwaitingStart) return { actions: [] };
   if (!observed.kind.enforcesLimits) return planConnectedRun(observed, run);
   // Terminate skips exit handlers. They may have been replaced too.
   if (
@@ -281,9 +343,16 @@ function planConnectedRun(observed: ObservedWorkload, run: Run): ReconcilePlan {
   );
   if (mustTerminate) return planStop(run, 'Terminate');
   if (run.shutdown) return planGates({ ...observed, gates: exitGates }, run);
-  return isRunRejected(observed)
-    ? planStop(run, 'Stop')
-    : planGates(observed, run);
+  if (isRunRejected(observed)) return planStop(run, 'Stop');
+  const { suspension, now } = observed;
+  const plan = planGates(observed, run);
+  if (!run.isAwaitingStart || !suspension?.retry) return plan;
+  const actions: Effect[] = suspension.hasGate
+    ? plan.actions
+    : [{ type: 'startRetry' }];
+  return actions.length > 0
+    ? { actions, requeueAt: new Date(now.getTime() + POD_POLL_MS) }
+    : plan;
 }
 
 function planGates(
@@ -313,7 +382,7 @@ function hasChangedDuringActions(gate: ObservedGate): boolean {
 }
 
 function planStop(
-  workflow: Run,
+  workflow: Pick<Run, 'namespace' | 'name' | 'uid'>,
   strategy: 'Stop' | 'Terminate',
 ): ReconcilePlan {
   return {

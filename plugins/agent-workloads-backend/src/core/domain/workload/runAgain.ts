@@ -4,10 +4,11 @@ import {
   type AgentWorkload,
   type RunRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { getCurrentAttempt } from '../run/attempts';
+import { getCurrentAttempt, getOriginalAttempt } from '../run/attempts';
 import { applyRunChanges, type RunSpec } from './spec';
 import type { StopIntent } from './stop';
 import { isExternalRun } from './externalRun';
+import { type RunKind } from '../run/runKind';
 
 /** The outcome of a user's request to start or stop an attempt. */
 export type AttemptRequestOutcome =
@@ -39,7 +40,9 @@ export function getNextAttemptSpec(
   requests: readonly RunRequest[],
 ): RunSpec {
   const { attempt: _attempt, shutdown: _shutdown, ...rest } = spec;
-  const last = requests.find(({ attempt }) => attempt === status?.attempt);
+  const last = requests.find(
+    ({ attempt }) => status && attempt === getOriginalAttempt(status),
+  );
   return applyRunChanges(rest, last?.changes);
 }
 
@@ -48,8 +51,10 @@ export function evaluateRunAgain(
   workload: AgentWorkload,
   requests: readonly RunRequest[],
   seenAttempt: number,
+  retry?: Pick<RunRequest, 'attempt' | 'by'>,
 ): AttemptRequestOutcome {
   const { metadata, spec, status = {} } = workload;
+  const asked = retry ? [retry, ...requests] : requests;
   const last = status.attempt ?? 1;
   if (metadata.deletionTimestamp)
     return refuseRequest('The workload is being deleted');
@@ -68,10 +73,10 @@ export function evaluateRunAgain(
   const newest = Math.max(
     last,
     spec.attempt ?? 1,
-    ...requests.map(({ attempt }) => attempt),
+    ...asked.map(({ attempt }) => attempt),
   );
   if (newest > seenAttempt) {
-    const request = requests.find(({ attempt }) => attempt === newest);
+    const request = asked.find(({ attempt }) => attempt === newest);
     const who =
       (request && describeRunRequester(request)) ??
       'spec.attempt of the resource';
@@ -87,7 +92,7 @@ export function evaluateRunAgain(
     );
   // The next attempt would silently go back to the values of the launch.
   const isEdit = ({ attempt, changes }: RunRequest) =>
-    attempt === last && changes;
+    attempt === getOriginalAttempt(status) && changes;
   if (status.runRequests?.some(isEdit) && !requests.some(isEdit))
     return refuseRequest(
       `The edits for attempt ${last} were changed outside Backstage, or their integrity key was removed, so they can't be repeated. Launch a new workload, and check its values`,
@@ -101,6 +106,31 @@ export function evaluateRunAgain(
     : refuseRequest(
         `A workload has at most ${MAX_ATTEMPTS} attempts. Launch a new one`,
       );
+}
+
+/** Evaluates a request to retry `seenAttempt`, as far as the workload tells. */
+export function evaluateRetry(
+  {
+    stored,
+    requests,
+    kind,
+    retry,
+  }: {
+    stored: AgentWorkload;
+    requests: readonly RunRequest[];
+    kind: RunKind;
+    retry?: Pick<RunRequest, 'attempt' | 'by'>;
+  },
+  seenAttempt: number,
+): AttemptRequestOutcome {
+  if (!kind.usesConnection)
+    return refuseRequest(
+      "A run in an environment can't be retried from its failed step. Run it again, which passes on its finished work",
+    );
+  const answer = evaluateRunAgain(stored, requests, seenAttempt, retry);
+  return answer.kind === 'record' && stored.status?.phase !== 'Failed'
+    ? refuseRequest('Only a failed run can be retried')
+    : answer;
 }
 
 /** Evaluates a request to stop `seenAttempt`. `stop` is the stop that is already in effect, if any. */

@@ -45,6 +45,7 @@ import { findQuorumWarning } from '../gate/quorumWarnings';
 import { findApproverWarning } from './gates/terms';
 import { DECISION_UNDONE } from './standing';
 import { describePendingStop } from './describePendingStop';
+import { isStartGate } from '../run/start/startGateId';
 
 /** The status message and conditions that one reconcile computes. */
 export interface StatusSummary {
@@ -311,6 +312,7 @@ function buildStatusMessage(
     return `Argo has not started the run${
       observed.run.message ? `: ${observed.run.message}` : ''
     }`;
+  if (observed.run.isAwaitingStart) return 'The run is about to start';
   if (observed.run.suspended)
     return 'The whole run is suspended in Argo, so no further step starts';
   return (
@@ -399,7 +401,8 @@ function describeUndecidedGate(
   }
   if (outcome?.kind !== 'waiting') return undefined;
   const problem = check?.kind === 'unreadable' ? ` (${check.problem})` : '';
-  return `Gate ${name} waits for ${outcome.missing.join(' and ')}${problem}`;
+  const gate = isStartGate(record.nodeId) ? 'The start gate' : `Gate ${name}`;
+  return `${gate} waits for ${outcome.missing.join(' and ')}${problem}`;
 }
 
 function formatProblems(problems: readonly Problem[]) {

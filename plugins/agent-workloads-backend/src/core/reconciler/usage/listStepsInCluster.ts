@@ -27,7 +27,9 @@ export async function listStepsInCluster(
   const attempts: StepRecord[][] = [];
   for (const { metadata } of listOwnedWorkflows(store, workload)) {
     const attempt = Number(metadata.labels?.[LABELS.attempt]);
-    const { workflow, start } = await findRun(store, workload, seals, attempt);
+    const { workflow, start } = await findRun(store, workload, seals, {
+      attempt,
+    });
     if (!workflow) continue;
     const spec = applySpecDefaults(start?.spec ?? workload.spec);
     const started = { ...workload, spec };

@@ -71,6 +71,8 @@ export interface AttemptRecord extends AttemptKey {
   parameters?: RunParameter[];
   /** Absent if there are none, and in old rows. */
   outputs?: RunOutputs;
+  /** The nodes that a retry runs again, which replaces their files. The first ones have the masked end of their log. */
+  replacedSteps?: Record<string, { log?: string }>;
 }
 
 /**

@@ -4,12 +4,11 @@ import { hasFailed } from './hasFailed';
 import { findNodeTemplate } from '../templates/resolveTemplate';
 import { isRecord } from '../../isRecord';
 import { listTries } from './tries';
+import { findParent } from './findParent';
 
 type Nodes = Readonly<Record<string, ArgoNode>>;
 
 const GROUP_TYPES = ['Steps', 'StepGroup', 'DAG', 'TaskGroup', 'Retry'];
-/** What Argo appends to a name for a task, a group of steps, and an item or a try. */
-const LAST_PART = /(\.[^.()[\]]+|\[\d+\]|\([^()]*\))$/;
 const HOOK_SUFFIX = /^\.(onExit|hooks\..+)$/;
 /** What Argo says of the steps that the run's deadline kept from starting. */
 const PAST_DEADLINE = 'Step exceeded its deadline';
@@ -99,18 +98,6 @@ function buildTree(nodes: Nodes): NodeTree {
     }
   }
   return { byName, members, dependents };
-}
-
-function findParent(
-  name: string,
-  byName: NodeTree['byName'],
-): ArgoNode | undefined {
-  for (let rest = name; LAST_PART.test(rest); ) {
-    rest = rest.replace(LAST_PART, '');
-    const parent = byName.get(rest);
-    if (parent) return parent;
-  }
-  return undefined;
 }
 
 /** A task can have the name of a hook, but then its parent is its boundary, or a group of steps. */

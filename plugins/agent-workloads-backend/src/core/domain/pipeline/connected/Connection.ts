@@ -31,6 +31,8 @@ export interface Connection {
 /** Requires approvals from certain people at the gates that it matches. */
 export interface ApprovalRule {
   name: string;
+  /** If true, it holds a launched run at a start gate, and applies at no other gate. */
+  beforeStart?: boolean;
   /** Every condition must hold, each for one of its patterns. */
   match: {
     template?: string[];

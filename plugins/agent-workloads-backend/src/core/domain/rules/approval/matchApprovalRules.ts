@@ -25,29 +25,35 @@ export function matchApprovalRules(
 ): GateRule[] {
   let released: ReleasedSteps | undefined;
   const listReleased = () => (released ??= site.listReleased());
-  return rules.flatMap(({ match: { template, step, parameters }, ...rule }) => {
-    const atGate = template && matchTemplate(template, site);
-    // The gate then stands in for the template's own, so its steps' names say nothing.
-    const afterGate =
-      template && !atGate
-        ? matchReleasedTemplate(template, listReleased())
-        : undefined;
-    const conditions = [
-      ...(template ? [atGate ?? afterGate] : []),
-      ...(step && !afterGate ? [matchStep(step, template, site)] : []),
-      ...Object.entries(parameters).map(([name, condition]) =>
-        matchParameter(name, condition, { ...site, values, listReleased }),
-      ),
-    ];
-    const matches = conditions.flatMap(match => match ?? []);
-    if (matches.length < conditions.length) return [];
-    const reason = matches.map(match => match.reason).join(' and ');
-    return {
-      ...rule,
-      reason: truncate(reason, MAX_REASON_LENGTH),
-      ...(matches.some(match => match.uncertain) && { uncertain: true }),
-    };
-  });
+  return rules.flatMap(
+    ({
+      match: { template, step, parameters },
+      beforeStart: _beforeStart,
+      ...rule
+    }) => {
+      const atGate = template && matchTemplate(template, site);
+      // The gate then stands in for the template's own, so its steps' names say nothing.
+      const afterGate =
+        template && !atGate
+          ? matchReleasedTemplate(template, listReleased())
+          : undefined;
+      const conditions = [
+        ...(template ? [atGate ?? afterGate] : []),
+        ...(step && !afterGate ? [matchStep(step, template, site)] : []),
+        ...Object.entries(parameters).map(([name, condition]) =>
+          matchParameter(name, condition, { ...site, values, listReleased }),
+        ),
+      ];
+      const matches = conditions.flatMap(match => match ?? []);
+      if (matches.length < conditions.length) return [];
+      const reason = matches.map(match => match.reason).join(' and ');
+      return {
+        ...rule,
+        reason: truncate(reason, MAX_REASON_LENGTH),
+        ...(matches.some(match => match.uncertain) && { uncertain: true }),
+      };
+    },
+  );
 }
 
 function matchTemplate(

@@ -65,8 +65,11 @@ export function previewApprovalRules(
   if (connection.approvalRules.length === 0) return {};
   const outline = outlineGates(connection, template, lookup);
   const rules = connection.approvalRules
-    .filter(({ match }) => outline && matchesNames(match, outline))
-    .map(({ match, ...rule }) => {
+    .filter(
+      ({ match, beforeStart }) =>
+        !beforeStart && outline && matchesNames(match, outline),
+    )
+    .map(({ match, beforeStart: _beforeStart, ...rule }) => {
       const isKnown = Object.keys(match.parameters).every(name =>
         outline?.parameters.includes(name),
       );

@@ -105,19 +105,31 @@ class ReleaseWalk {
   isComplete = true;
   readonly #workflow: Workflow;
   readonly #source: TemplateSource<string>;
-  readonly #connection: Connection | undefined;
+  readonly #isGate: (task: ArgoTask, template: ArgoTemplate) => boolean;
   readonly #mayShow: MayShow;
   #visits = 0;
 
   constructor(
     workflow: Workflow,
-    connection: Connection | undefined,
+    isGate: (task: ArgoTask, template: ArgoTemplate) => boolean,
     mayShow: MayShow,
   ) {
     this.#workflow = workflow;
     this.#source = createRunSource(workflow);
-    this.#connection = connection;
+    this.#isGate = isGate;
     this.#mayShow = mayShow;
+  }
+
+  /** Adds the whole run. */
+  start(variables: Variables): void {
+    const spec = getEffectiveSpec(this.#workflow);
+    const { name } = this.#workflow.metadata;
+    const place = { path: [], scope: LOCAL_SCOPE, variables, callers: [] };
+    this.#call(
+      { name, template: spec.entrypoint, arguments: spec.arguments },
+      place,
+    );
+    this.followHooks(spec, { ...place, path: [name] });
   }
 
   /** Adds what follows the call that has the gate, and returns how its group can end. */
@@ -250,21 +262,13 @@ class ReleaseWalk {
     return found.template.memoize ? ANY : ending;
   }
 
-  #isCertainGate({ name }: ArgoTask, template: ArgoTemplate): boolean {
+  #isCertainGate(task: ArgoTask, template: ArgoTemplate): boolean {
     const { templateDefaults } = getEffectiveSpec(this.#workflow);
     const mayPass =
       template.suspend?.duration ||
       templateDefaults?.suspend?.duration ||
       template.memoize;
-    return (
-      !mayPass &&
-      (!this.#connection ||
-        isGateStep(this.#connection, {
-          pipeline: this.#workflow.spec.workflowTemplateRef?.name,
-          step: name,
-          template,
-        }))
-    );
+    return !mayPass && this.#isGate(task, template);
   }
 
   #hideSecrets(values: Arguments): Arguments {
@@ -295,7 +299,17 @@ export function listReleasedSteps(
     SECRET,
   );
   if (!levels) return { steps: [], isComplete: false };
-  const walk = new ReleaseWalk(workflow, connection, mayShow);
+  const walk = new ReleaseWalk(
+    workflow,
+    ({ name: step }, template) =>
+      !connection ||
+      isGateStep(connection, {
+        pipeline: workflow.spec.workflowTemplateRef?.name,
+        step,
+        template,
+      }),
+    mayShow,
+  );
   try {
     const ending = levels.reduce(
       (phases, level) =>
@@ -312,6 +326,24 @@ export function listReleasedSteps(
       });
   } catch {
     // Argo's minimal CRDs accept fields of any type.
+    return { steps: walk.steps, isComplete: false };
+  }
+  return { steps: walk.steps, isComplete: walk.isComplete };
+}
+
+/** The steps that a start gate releases. It stands for the whole run, so they include those after other gates. */
+export function listRunSteps(
+  workflow: Workflow,
+  nodes: Readonly<Record<string, ArgoNode>>,
+  startGate: ArgoNode,
+  mayShow: MayShow = () => true,
+): ReleasedSteps {
+  const walk = new ReleaseWalk(workflow, () => false, mayShow);
+  try {
+    walk.start(
+      readGateSurroundings(workflow, nodes, startGate, mayShow, SECRET).globals,
+    );
+  } catch {
     return { steps: walk.steps, isComplete: false };
   }
   return { steps: walk.steps, isComplete: walk.isComplete };

@@ -41,6 +41,8 @@ import {
 import { type Connection } from '../../pipeline/connected/Connection';
 import { listReleasedSteps } from './listReleasedSteps';
 import { showReleasedSteps } from './showReleasedSteps';
+import { isStartGate } from '../start/startGateId';
+import { previewStartSteps } from '../start/showStartGate';
 
 const SUCCESS: Phases = ['Succeeded'];
 const FAILURE: Phases = ['Failed'];
@@ -221,6 +223,8 @@ export function previewNextSteps(
 ): NextSteps {
   const gate = nodes[nodeId];
   if (gate?.phase !== 'Running') return next;
+  if (isStartGate(nodeId))
+    return previewStartSteps(workflow, nodes, { gate, next, mayShow });
   const context: Context = {
     ...readGateSurroundings(workflow, nodes, gate, mayShow),
     workflow,

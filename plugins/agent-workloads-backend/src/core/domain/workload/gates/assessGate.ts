@@ -5,7 +5,7 @@ import type { ObservedWorkload } from '../observed';
 import {
   computeGateDeadline,
   findDueEscalation,
-  getArgoDeadline,
+  getConnectedDeadline,
   getClosingTime,
 } from '../../gate/deadlines';
 import { toKubeTimestamp } from '../../time';
@@ -98,7 +98,7 @@ function openGateIfReady(
   const terms = gate.inherited?.terms ?? computeGateTerms(observed, node);
   const deadline = kind.enforcesLimits
     ? computeGateDeadline(node, spec.timeouts.suspendGate)
-    : getArgoDeadline(run, node.id);
+    : getConnectedDeadline(run, node);
   const end = getClosingTime({ terms, deadline });
   const isOver = !isNodeRunning(gate) || (end !== undefined && now >= end);
   if ('problem' in evidence && !isOver) return undefined;

@@ -1,7 +1,7 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Run } from '../../run/Run';
 import type { WorkloadSeals, VerifiedGate } from '../seals/WorkloadSeals';
-import type { ObservedGate } from '../../gate/gateStates';
+import type { ObservedGate, InheritedOutcome } from '../../gate/gateStates';
 import type { ArgoNode } from '../../argo/types';
 import type { NodeResolution } from '../../gate/resolution';
 import { pickRevisedFields } from '../../gate/revision';
@@ -26,11 +26,13 @@ export function classifyGates(options: Options): ObservedGate[] {
       const record = records.find(one => belongsTo(one, node));
       if (record) return classifyRecordedGate(options, record, node);
       const nodeResolution = readNodeResolution(options, node);
+      const inherited = !nodeResolution && readEarlierOutcome(options, node);
       return {
         state: 'opening',
         nodeId: node.id,
         node,
         nodeResolution,
+        ...(inherited && { inherited }),
         tampered: [],
       };
     }),
@@ -48,12 +50,16 @@ function classifyRecordedGate(
   const { run, seals } = options;
   const verified = seals.readGate(stored);
   const { record, trusted, decisions, resolution } = verified;
+  const nodeResolution = node && readNodeResolution(options, node);
+  const inherited =
+    node && !nodeResolution && readEarlierOutcome(options, node);
   const gate = {
     nodeId: record.nodeId,
     record,
     ...(record.revision && { frozen: pickRevisedFields(stored) }),
     decisions,
-    nodeResolution: node && readNodeResolution(options, node),
+    nodeResolution,
+    ...(inherited && { inherited }),
     pipelineChanged: trusted && run !== undefined && !run.hasSameSteps(record),
     tampered: listInvalidSeals(
       node?.displayName ?? record.name,
@@ -78,6 +84,26 @@ function readNodeResolution(
 ): NodeResolution | undefined {
   const key = { workflowUid: run?.uid ?? '', nodeId: node.id, attempt };
   return seals.readNodeMessage(key, node.message);
+}
+
+/** A retry keeps the gates that its Workflow has passed. Their messages are sealed for the attempt that passed them. */
+function readEarlierOutcome(
+  options: Options,
+  node: ArgoNode,
+): InheritedOutcome | undefined {
+  if (options.run?.kind.name !== 'connected' || node.phase !== 'Succeeded')
+    return undefined;
+  for (let attempt = options.attempt - 1; attempt > 0; attempt--) {
+    const { state, text = '' } =
+      readNodeResolution({ ...options, attempt }, node) ?? {};
+    if (state)
+      return {
+        state,
+        reason: text.replace(state, `${state} in attempt ${attempt}`),
+        at: node.finishedAt,
+      };
+  }
+  return undefined;
 }
 
 function listInvalidSeals(

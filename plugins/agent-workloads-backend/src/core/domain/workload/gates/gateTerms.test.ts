@@ -54,6 +54,8 @@ function getTerms({
       lookup: () => undefined,
       run: {
         kind: RUN_KINDS.connected,
+        gates: [],
+        needsLock: false,
         listScopes: () =>
           env.map(value => ({
             name: 'stage',

@@ -14,6 +14,8 @@ import { computeDigest } from '../../digest';
 import { type GateSite } from '../../run/GateSite';
 import { listTermChanges } from '../../gate/listTermChanges';
 import { type Connection } from '../../pipeline/connected/Connection';
+import { isStartGate } from '../../run/start/startGateId';
+import { joinGateRules } from '../../rules/approval/matchStartRules';
 
 const DIGEST_LENGTH = 16;
 
@@ -22,7 +24,10 @@ export interface GateTermsSource
   /** The terms of the attempt, or those that the gate has so far. */
   terms: GateTerms;
   settings: TermsSettings;
-  run?: Pick<Run, 'kind' | 'listScopes' | 'readGateSite'>;
+  run?: Pick<
+    Run,
+    'kind' | 'gates' | 'needsLock' | 'listScopes' | 'readGateSite'
+  >;
 }
 
 /** What a gate that is already open has. */
@@ -38,29 +43,48 @@ export function computeGateTerms(
   // A run whose start has no valid seal has no approvers, and must not gain any.
   if (!run?.kind.usesConnection || !connection || !sealed.approvers?.length)
     return sealed;
-  const { terms } = computeEffectiveTerms({
+  const { terms: configured } = computeEffectiveTerms({
     spec,
     settings,
     connection,
     pipelineFloor: {},
     requester: sealed.requester,
   });
+  const terms: GateTerms =
+    isStartGate(id) && run.needsLock
+      ? { ...configured, onTimeout: 'Reject' }
+      : configured;
   if (connection.approvalRules.length === 0) return terms;
   // Matching again would void votes when a value becomes known.
   if (open?.configDigest === computeConfigDigest(connection))
     return withRules(terms, open.terms.rules ?? []);
-  const site = run.readGateSite(id, source.lookup);
-  const values = run.listScopes(id).flatMap(scope => scope.values);
-  const match = (known: GateSite) =>
-    withRules(
-      terms,
-      matchApprovalRules(connection.approvalRules, known, values),
+  const match = (gateId: string, see = (site: GateSite) => site) =>
+    matchApprovalRules(
+      connection.approvalRules.filter(
+        ({ beforeStart = false }) => beforeStart === isStartGate(gateId),
+      ),
+      see(run.readGateSite(gateId, source.lookup)),
+      run.listScopes(gateId).flatMap(scope => scope.values),
     );
+  if (isStartGate(id)) {
+    const own = match(id);
+    // A retry repeats steps that the gates before it had released.
+    const passed = run.gates.filter(
+      gate => gate.id !== id && gate.phase === 'Succeeded',
+    );
+    return withRules(
+      terms,
+      joinGateRules([
+        ...(own.length > 0 ? [own] : []),
+        ...passed.map(gate => match(gate.id)),
+      ]),
+    );
+  }
   if (open && !open.configDigest && !hasExceptions(connection)) {
-    const earlier = match(asEarlierReleasesSawIt(site));
+    const earlier = withRules(terms, match(id, asEarlierReleasesSawIt));
     if (listTermChanges(open.terms, earlier).length === 0) return earlier;
   }
-  return match(site);
+  return withRules(terms, match(id));
 }
 
 /** Changes with the settings that decide which rules apply at a gate, and who approves there. */

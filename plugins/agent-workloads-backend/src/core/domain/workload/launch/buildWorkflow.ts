@@ -34,6 +34,7 @@ import { buildConnectedArguments } from '../../pipeline/connected/templateParame
 import { buildCreatorLabels, type Creator } from '../../run/creatorLabels';
 import type { RunKind } from '../../run/runKind';
 import { toResourceParameters } from '../../pipeline/preflightParameters';
+import { type Suspension } from '../../run/start/suspension';
 
 /** An Argo controller with an `instanceID` only handles Workflows with this label. Authors set it on the pipeline. */
 export const INSTANCE_ID_LABEL = 'workflows.argoproj.io/controller-instanceid';
@@ -58,6 +59,8 @@ export interface BuildWorkflowOptions {
   kind: RunKind;
   creator?: Creator;
   connection?: Connection;
+  /** Set if the run must wait at a start gate. */
+  suspension?: Suspension;
   seals: WorkloadSeals;
   settings: DomainSettings;
 }
@@ -152,6 +155,7 @@ export function buildWorkflow(options: BuildWorkflowOptions): object {
           spec: runSpec,
           target: options.target,
           kind: kind.name,
+          suspension: options.suspension,
         }),
         [SHARED_FIELDS_ANNOTATION]: computeSharedFieldsDigest(template),
         ...(kind.hasProposals && {
@@ -177,6 +181,7 @@ export function buildWorkflow(options: BuildWorkflowOptions): object {
           clusterScope: true,
         }),
       },
+      ...(options.suspension && { suspend: true }),
       ...(kind.usesConnection
         ? {
             arguments: {

@@ -12,6 +12,7 @@ export type SealKind =
   | 'scheduled-by'
   | 'attempt'
   | 'run-kind'
+  | 'suspension'
   | 'gate'
   | 'decision'
   | 'run-request'

@@ -36,6 +36,7 @@ import {
 } from './launch';
 import { verifyScheduledBy } from './scheduledBy';
 import type { RunKind } from '../../run/runKind';
+import { type Suspension } from '../../run/start/suspension';
 
 type Escalation = NonNullable<WorkloadGate['escalation']>;
 type NothingFound = NonNullable<WorkloadGate['nothingFound']>;
@@ -73,6 +74,8 @@ export interface AttemptStart {
   target?: Target;
   /** Absent up to 0.4.0. It has its own seal, so that those releases still verify the rest. */
   kind?: RunKind['name'];
+  /** Set if the attempt began suspended. It has its own seal too. */
+  suspension?: Suspension;
 }
 
 /**
@@ -176,12 +179,15 @@ export class WorkloadSeals {
     };
   }
 
-  /** The requester of an attempt. Anybody may raise `spec.attempt`, so each further attempt needs its own request. */
+  /** The requester of an attempt. Anybody may raise `spec.attempt`, so each further attempt needs its own request, or a retry's `start`. */
   getRequester(
     workload: AgentWorkload,
     attempt: number,
     { requests } = this.readRequests(workload.status),
+    start?: AttemptStart,
   ): Requester {
+    const retriedBy = start?.suspension?.retry && start.terms.requester;
+    if (retriedBy) return { kind: 'known', by: retriedBy };
     return attempt === 1
       ? verifyLaunchRequester(this.#sealer, this.scope.clusterUid, workload)
       : findAttemptRequester(requests, workload, attempt);
@@ -202,7 +208,13 @@ export class WorkloadSeals {
     const text = metadata.annotations?.[ANNOTATIONS.terms];
     if (text === undefined) return undefined;
     try {
-      const { terms, spec, target, mac, kind } = JSON.parse(text);
+      const { terms, spec, target, mac, kind, suspension } = JSON.parse(text);
+      if (
+        suspension &&
+        (suspension.attempt !== attempt ||
+          !this.#verify('suspension', suspension))
+      )
+        return undefined;
       if (kind && !this.#verify('run-kind', { ...kind, attempt }))
         return undefined;
       return this.#verify('attempt', { attempt, terms, spec, target, mac })
@@ -211,6 +223,7 @@ export class WorkloadSeals {
             spec,
             ...(target && { target }),
             ...(kind && { kind: kind.name }),
+            ...(suspension && { suspension }),
           }
         : undefined;
     } catch {
@@ -320,7 +333,11 @@ export class WorkloadSeals {
       name,
       mac: this.#seal('run-kind', { name, attempt }),
     };
-    return JSON.stringify({ terms, spec, target, mac, kind });
+    const suspension = start.suspension && {
+      ...start.suspension,
+      mac: this.#seal('suspension', start.suspension),
+    };
+    return JSON.stringify({ terms, spec, target, mac, kind, suspension });
   }
 
   /**

@@ -1,0 +1,109 @@
+import { getEffectiveSpec } from '../../argo/effectiveSpec';
+import { listValidParameters } from '../../argo/nodes/valueSources';
+import { findTemplateByName } from '../../argo/templates/findByName';
+import type { ArgoNode, ArgoParameter, Workflow } from '../../argo/types';
+import { toDictionary } from '../../toDictionary';
+import { getStartGateId, START_GATE_NAME } from './startGateId';
+import {
+  isAwaitingStart,
+  isUnstarted,
+  readStartOutcome,
+  type Suspension,
+} from './suspension';
+
+type Nodes = Readonly<Record<string, ArgoNode>>;
+
+const NEVER_STARTED = 'workflow shutdown with strategy';
+
+/** Describes a start gate as a suspend node, so that it is an ordinary gate. The node is never written to the Workflow. */
+export function buildStartGateNode(
+  workflow: Workflow,
+  nodes: Nodes,
+  { attempt, at }: Pick<Suspension, 'attempt' | 'at'>,
+): ArgoNode {
+  return {
+    id: getStartGateId(attempt),
+    name: `${workflow.metadata.name}:${START_GATE_NAME}`,
+    displayName: START_GATE_NAME,
+    type: 'Suspend',
+    startedAt: at,
+    // Argo records the entrypoint's inputs only after the gate, which would change its evidence.
+    inputs: { parameters: listStartValues(workflow) },
+    ...readState(workflow, nodes, at),
+  };
+}
+
+function readState(
+  workflow: Workflow,
+  nodes: Nodes,
+  since: string,
+): Pick<ArgoNode, 'phase' | 'message' | 'finishedAt'> {
+  const { spec, status } = workflow;
+  // The approval covers the templates that Argo stores when it first sees the run.
+  if (isAwaitingStart(workflow))
+    return { phase: status?.phase ? 'Running' : 'Pending' };
+  const isTerminated = spec.shutdown === 'Terminate';
+  const outcome = readStartOutcome(workflow);
+  if (outcome) {
+    const { at, message = '' } = outcome;
+    const isRefused = isTerminated && !message.startsWith('Approved');
+    return {
+      phase: isRefused ? 'Failed' : 'Succeeded',
+      message,
+      finishedAt: at,
+    };
+  }
+  const [finishedAt] = Object.values(nodes)
+    .flatMap(({ startedAt = '' }) => (startedAt > since ? startedAt : []))
+    .sort();
+  return {
+    phase: isTerminated && isUnstarted(workflow) ? 'Failed' : 'Succeeded',
+    finishedAt,
+  };
+}
+
+function listStartValues(workflow: Workflow): ArgoParameter[] {
+  const spec = getEffectiveSpec(workflow);
+  const entrypoint = findTemplateByName(spec.templates, spec.entrypoint);
+  const byName = new Map<string, ArgoParameter>();
+  for (const source of [entrypoint?.inputs, spec.arguments])
+    for (const {
+      name,
+      value,
+      default: preset,
+      valueFrom,
+    } of listValidParameters(source?.parameters))
+      byName.set(name, {
+        name,
+        ...(valueFrom && value === undefined
+          ? { valueFrom }
+          : { value: value ?? preset ?? byName.get(name)?.value }),
+      });
+  return [...byName.values()];
+}
+
+/** Adds the gate after the steps that a retry kept, so that approvers see what those produced. */
+export function addStartGateNode(nodes: Nodes, gate: ArgoNode): Nodes {
+  const isKept = ({ phase, finishedAt }: ArgoNode) =>
+    phase === 'Succeeded' &&
+    Date.parse(finishedAt ?? '') <= Date.parse(gate.startedAt ?? '');
+  return toDictionary([
+    ...Object.values(nodes).map((node): [string, ArgoNode] => [
+      node.id,
+      isKept(node)
+        ? { ...node, children: [...(node.children ?? []), gate.id] }
+        : node,
+    ]),
+    [gate.id, gate],
+  ]);
+}
+
+/** When Argo terminates a suspended run, it fails the first steps without running them. */
+export function omitNeverStartedSteps(nodes: Nodes): Nodes {
+  return toDictionary(
+    Object.entries(nodes).filter(
+      ([, { type, message, hostNodeName }]) =>
+        type !== 'Pod' || hostNodeName || !message?.startsWith(NEVER_STARTED),
+    ),
+  );
+}

@@ -1,0 +1,71 @@
+import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { readNodes } from '../../argo/nodes/nodes';
+import type { ArgoNode, Workflow } from '../../argo/types';
+import { parseJson } from '../../parseJson';
+
+/** Why the backend set `spec.suspend` when it created or reset a Workflow. It is part of the attempt's sealed start. */
+export interface Suspension {
+  attempt: number;
+  at: string;
+  /** False for a retry that only waits for its failed pods to be deleted. */
+  hasGate: boolean;
+  retry?: {
+    /** `countStartedSteps` of the nodes that the reset kept. */
+    keptSteps: number;
+    /** The names of the steps that will run. */
+    steps: string[];
+  };
+}
+
+/** What the backend writes when it lifts a suspension. `message` is sealed like that of a gate's node. */
+export interface StartOutcome {
+  at: string;
+  message?: string;
+}
+
+/** Doesn't check the seal, so only `WorkloadSeals.readStart` may let a run start. */
+export function readSuspension({
+  metadata,
+}: Pick<Workflow, 'metadata'>): Suspension | undefined {
+  const { suspension } = Object(
+    parseJson(metadata.annotations?.[ANNOTATIONS.terms]),
+  );
+  return typeof suspension?.at === 'string' ? suspension : undefined;
+}
+
+export function readStartOutcome({
+  metadata,
+}: Workflow): StartOutcome | undefined {
+  const { at, message } = Object(
+    parseJson(metadata.annotations?.[ANNOTATIONS.startOutcome]),
+  );
+  return typeof at === 'string'
+    ? { at, message: message && String(message) }
+    : undefined;
+}
+
+/** True until anybody lifts the backend's suspension. A later `argo suspend` doesn't count. */
+export function isAwaitingStart(workflow: Workflow): boolean {
+  return workflow.spec.suspend === true && isUnstarted(workflow);
+}
+
+/** True if the backend has neither released nor rejected the suspended attempt, and none of its steps has run. */
+export function isUnstarted(workflow: Workflow): boolean {
+  const suspension = readSuspension(workflow);
+  if (!suspension || readStartOutcome(workflow)) return false;
+  const reading = readNodes(workflow.status);
+  const nodes = 'nodes' in reading ? Object.values(reading.nodes) : [];
+  return countStartedSteps(nodes) <= (suspension.retry?.keptSteps ?? 0);
+}
+
+/** A terminated run gets nodes for its first steps too, but no pods. */
+export function countStartedSteps(nodes: readonly ArgoNode[]): number {
+  return nodes.filter(
+    ({ type, phase, hostNodeName, outputs }) =>
+      ['Pod', 'HTTP', 'Plugin'].includes(type) &&
+      (phase === 'Running' ||
+        phase === 'Succeeded' ||
+        hostNodeName ||
+        outputs?.exitCode),
+  ).length;
+}

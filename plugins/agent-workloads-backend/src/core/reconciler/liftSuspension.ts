@@ -1,0 +1,130 @@
+import {
+  ConflictError,
+  ForwardedError,
+  stringifyError,
+} from '@backstage/errors';
+import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Run } from '../domain/run/Run';
+import {
+  isAwaitingStart,
+  readSuspension,
+  type StartOutcome,
+} from '../domain/run/start/suspension';
+import { toKubeTimestamp } from '../domain/time';
+import type {
+  EffectProblem,
+  ObservedWorkload,
+} from '../domain/workload/observed';
+import { buildShutdownPatch } from '../kube/stopWorkflow';
+import { mapLimited } from '../storage/runFiles/mapLimited';
+import { admitWrite } from './admitWrite';
+import type { ReconcilerPorts } from './ports';
+
+const DELETE_CONCURRENCY = 8;
+
+/** Lets a run that the backend suspended start its steps. `message` is the sealed outcome of its start gate, if it has one. */
+export async function startSuspendedRun(
+  ports: ReconcilerPorts,
+  observed: ObservedWorkload,
+  message?: string,
+): Promise<EffectProblem | undefined> {
+  const { run, suspension } = observed;
+  if (!run) return undefined;
+  const problem =
+    (suspension?.retry &&
+      ((await admitWrite(ports, observed, 'start')) ??
+        (await deleteReplacedPods(ports, run)))) ??
+    (await admitWrite(ports, observed, 'resume'));
+  if (problem) return problem;
+  const at = toKubeTimestamp(ports.clock.now());
+  await ports.store.patchWorkflow(run, [
+    testVersion(run),
+    recordOutcome({ at, message }),
+    // With false, Argo would no longer check templateReferencing: Secure.
+    { op: 'remove', path: '/spec/suspend' },
+    // Argo counts the run's deadline from here.
+    ...(run.startedAt
+      ? [{ op: 'add', path: '/status/startedAt', value: at }]
+      : []),
+  ]);
+  return undefined;
+}
+
+/** Ends a run at its start gate. Unlike an approval, that is right for any version of the attempt. */
+export async function rejectSuspendedRun(
+  { store }: ReconcilerPorts,
+  { run, attempt, now }: ObservedWorkload,
+  message: string,
+): Promise<undefined> {
+  const live = run && (await store.readWorkflow(run));
+  if (!live || live.metadata.uid !== run.uid) return;
+  if (!isAwaitingStart(live) || readSuspension(live)?.attempt !== attempt)
+    throw new ConflictError(
+      `Workflow ${run.name} no longer waits at its start gate`,
+    );
+  await store.patchWorkflow(run, [
+    testVersion(live.metadata),
+    recordOutcome({ at: toKubeTimestamp(now), message }),
+    ...buildShutdownPatch(live, 'Terminate'),
+  ]);
+}
+
+/** Argo would take a pod that still exists for that of the new try, which has the same name. */
+async function deleteReplacedPods(
+  { store }: ReconcilerPorts,
+  run: Run,
+): Promise<EffectProblem | undefined> {
+  const list = async () =>
+    (await store.listStepPods(run)).filter(({ nodeId }) => !run.nodes[nodeId]);
+  const wait = (message: string): EffectProblem => ({
+    code: 'PodsNotDeleted',
+    field: '',
+    message,
+    isHold: true,
+    needsRetry: true,
+  });
+  try {
+    const pods = await list();
+    if (pods.length === 0) return undefined;
+    await mapLimited(
+      pods.filter(({ hasEnded }) => hasEnded),
+      DELETE_CONCURRENCY,
+      pod => store.deletePod(pod, pod.uid),
+    );
+    const [remaining] = await list();
+    return (
+      remaining &&
+      wait(
+        remaining.hasEnded
+          ? `The retry starts when Kubernetes has removed the pod ${remaining.name}`
+          : `The retry starts when the pod ${remaining.name} of the failed attempt has ended. If it doesn't end, delete it with kubectl`,
+      )
+    );
+  } catch (error) {
+    if (!(error instanceof ForwardedError)) throw error;
+    return wait(
+      `The retry can't start, because the failed pods can't be deleted: ${stringifyError(
+        error,
+      )}`,
+    );
+  }
+}
+
+function testVersion({ resourceVersion }: { resourceVersion: string }): object {
+  return {
+    op: 'test',
+    path: '/metadata/resourceVersion',
+    value: resourceVersion,
+  };
+}
+
+function recordOutcome(outcome: StartOutcome): object {
+  return {
+    op: 'add',
+    path: `/metadata/annotations/${ANNOTATIONS.startOutcome.replace(
+      '/',
+      '~1',
+    )}`,
+    value: JSON.stringify(outcome),
+  };
+}

@@ -1,0 +1,1 @@
+export { readLogEnd } from './openLog';

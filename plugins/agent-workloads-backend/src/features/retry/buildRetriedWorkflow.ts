@@ -1,0 +1,85 @@
+import {
+  ANNOTATIONS,
+  ARCHIVE_FINALIZER,
+  LABELS,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  packNodes,
+  type NodeCompression,
+  type NodeReset,
+  type Suspension,
+  type Workflow,
+} from '../../core';
+
+const ENDED_LABELS = [
+  'workflows.argoproj.io/completed',
+  'workflows.argoproj.io/workflow-archiving-status',
+];
+
+/** The Workflow as `argo retry` would write it, but suspended, and with the sealed start of the next attempt. */
+export function buildRetriedWorkflow(
+  workflow: Workflow,
+  retry: {
+    reset: NodeReset;
+    compression?: NodeCompression;
+    suspension: Suspension;
+    sealedStart: string;
+  },
+): Workflow {
+  const { metadata, spec, status = {} } = workflow;
+  const { reset, compression, suspension, sealedStart } = retry;
+  const conditions: Array<{ type?: string }> = Array.isArray(status.conditions)
+    ? status.conditions
+    : [];
+  return {
+    ...workflow,
+    metadata: {
+      ...metadata,
+      labels: {
+        ...omit(metadata.labels, ENDED_LABELS),
+        [LABELS.attempt]: String(suspension.attempt),
+      },
+      annotations: {
+        ...omit(metadata.annotations, [ANNOTATIONS.startOutcome]),
+        [ANNOTATIONS.terms]: sealedStart,
+      },
+      finalizers: [
+        ...new Set([...(metadata.finalizers ?? []), ARCHIVE_FINALIZER]),
+      ],
+    },
+    spec: { ...spec, suspend: true },
+    status: {
+      // Without a phase, Argo prepares the run as if it were new, and finds its volumes again.
+      ...omit(status, [
+        'phase',
+        'message',
+        'finishedAt',
+        'persistentVolumeClaims',
+        'nodes',
+        'compressedNodes',
+      ]),
+      startedAt: suspension.at,
+      conditions: [
+        ...conditions.filter(({ type }) => type !== 'Completed'),
+        { type: 'Completed', status: 'False' },
+      ],
+      taskResultsCompletionStatus: omit(
+        Object(status.taskResultsCompletionStatus),
+        reset.removed,
+      ),
+      ...(compression
+        ? { compressedNodes: packNodes(reset.nodes, compression) }
+        : { nodes: reset.nodes }),
+    },
+  };
+}
+
+function omit<T>(
+  record: Readonly<Record<string, T>> | undefined,
+  keys: Iterable<string>,
+): Record<string, T> {
+  const omitted = new Set(keys);
+  return Object.fromEntries(
+    Object.entries(record ?? {}).filter(([key]) => !omitted.has(key)),
+  );
+}

@@ -1,0 +1,55 @@
+import {
+  getErrorMessage,
+  hasErrorName,
+  hasFailed,
+  limitToConnection,
+  mapLimited,
+  type AttemptRecord,
+  type LiveWorkload,
+  type NodeReset,
+  type ReadContext,
+} from '../../core';
+import { readLogEnd } from '../logs';
+
+const MAX_LOGS = 20;
+const CONCURRENCY = 4;
+
+/** A retry deletes the failed pods, and its steps overwrite the stored logs. So the archive keeps how they ended. */
+export async function keepFailedLogs(
+  context: ReadContext,
+  live: LiveWorkload,
+  { removed }: NodeReset,
+): Promise<NonNullable<AttemptRecord['replacedSteps']>> {
+  const { resource, attempt, store } = live;
+  const replaced: Record<string, { log?: string }> = Object.fromEntries(
+    [...removed].map(id => [id, {}]),
+  );
+  const found = await context.attempts.getLive(live, attempt);
+  if (!found) return replaced;
+  const snapshot = limitToConnection(
+    found,
+    store.connections.get(resource.namespace),
+  );
+  const ids = snapshot.view.nodes
+    .filter(step => removed.has(step.id) && step.type === 'Pod')
+    .sort((a, b) => Number(hasFailed(b)) - Number(hasFailed(a)))
+    .slice(0, MAX_LOGS)
+    .map(({ id, tries }) => tries?.at(-1)?.id ?? id);
+  await mapLimited(ids, CONCURRENCY, async nodeId => {
+    const log = await readLogEnd(
+      context,
+      { ...resource, attempt, nodeId },
+      snapshot,
+      context,
+    ).catch(error => {
+      context.signal.throwIfAborted();
+      return hasErrorName(error, 'NotFoundError')
+        ? undefined
+        : `[portal: the step was retried, and this log couldn't be read before that: ${getErrorMessage(
+            error,
+          )}]\n`;
+    });
+    replaced[nodeId] = { log };
+  });
+  return replaced;
+}

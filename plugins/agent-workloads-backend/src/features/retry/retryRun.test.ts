@@ -1,0 +1,268 @@
+import { ARCHIVE_FINALIZER } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  RISK,
+  START_RULE,
+  startJob,
+  stopBackends,
+} from './__testUtils__/startJob';
+
+jest.setTimeout(60_000);
+afterEach(stopBackends);
+
+type Job = Awaited<ReturnType<typeof startJob>>;
+const FAILURE = {
+  build: 'Succeeded',
+  deploy: 'Failed',
+  verify: 'Omitted',
+} as const;
+const listPods = ({ store }: Job) => store.stepPods.map(({ name }) => name);
+
+it('runs only the failed step and its successors, as the next attempt of the same Workflow', async () => {
+  const job = await startJob();
+  await job.run(FAILURE);
+  expect((await job.get('/retry').expect(200)).body).toEqual({
+    attempt: 1,
+    failedSteps: ['deploy'],
+    laterSteps: ['verify'],
+    exitHandlers: [],
+  });
+  for (const changed of [true, false])
+    expect(
+      (await job.post('/retry', { attempt: 1 }, 'grace').expect(200)).body,
+    ).toMatchObject({ changed });
+  expect(job.workflow()).toMatchObject({
+    metadata: { finalizers: [ARCHIVE_FINALIZER] },
+    spec: { suspend: true },
+  });
+  expect(Object.keys(job.workflow().status?.nodes ?? {})).toEqual([
+    'job-1',
+    'job-1-build',
+  ]);
+
+  await job.settle();
+  expect(listPods(job)).toEqual(['build']);
+  expect(job.workflow().spec).not.toHaveProperty('suspend');
+  await job.run({ deploy: 'Succeeded', verify: 'Succeeded' });
+  expect(job.status().runRequests).toBeUndefined();
+  expect(job.store.workflows.list()).toHaveLength(1);
+  expect((await job.get().expect(200)).body).toMatchObject({
+    attempt: 2,
+    phase: 'Completed',
+    requester: 'user:default/grace',
+  });
+
+  const log = async (attempt: number) =>
+    (await job.get(`/attempts/${attempt}/nodes/job-1-deploy/log`).expect(200))
+      .text;
+  expect(await log(1)).toMatch(/deploy: Failed\n$/);
+  expect(await log(2)).toBe('deploy: Succeeded\n');
+  await job.get('/attempts/1/nodes/job-1-deploy/artifacts/out').expect(404);
+  await job.get('/attempts/1/nodes/job-1-build/artifacts/out').expect(200);
+  expect(
+    (await job.get('/attempts/1').expect(200)).body.failures,
+  ).toMatchObject([{ nodeIds: ['job-1-deploy'] }]);
+});
+
+it("asks again with today's terms for a gate that was approved, and deletes no pod before that", async () => {
+  const job = await startJob({
+    tasks: ['build', 'approve', 'deploy', 'verify'],
+  });
+  await job.run({ build: 'Succeeded', approve: 'Running' });
+  await job.decide('approve');
+  await job.run({ deploy: 'Failed', verify: 'Omitted' });
+  const rule = {
+    ...START_RULE,
+    beforeStart: false,
+    match: { step: ['approve'], parameters: {} },
+  };
+  job.connect({ approvalRules: [rule] });
+  expect(
+    (await job.get('/retry', 'grace').expect(200)).body.approval.problems,
+  ).toContainEqual(
+    expect.stringContaining('The only possible approver is user:default/grace'),
+  );
+
+  await job.post('/retry', { attempt: 1 }).expect(200);
+  await job.settle();
+  await job.argo(() => {});
+  expect(job.status().gates).toMatchObject([
+    {
+      name: 'approve',
+      state: 'Approved',
+      reason: expect.stringMatching(
+        /^Approved in attempt 1 by user:default\/grace/,
+      ),
+    },
+    {
+      name: 'start',
+      state: 'Waiting',
+      terms: { requester: 'user:default/ada', rules: [{ approvers: [RISK] }] },
+    },
+  ]);
+  expect(listPods(job)).toEqual(['build', 'deploy']);
+  expect(
+    (await job.get('/attempts/2/gates/start_2').expect(200)).body.context,
+  ).toMatchObject({
+    files: [{ nodeId: 'job-1-build', artifact: 'out' }],
+    suspend: {
+      next: { afterApprove: [{ name: 'deploy' }, { name: 'verify' }] },
+    },
+  });
+
+  expect(await job.decide('approve')).toBe(201);
+  expect(listPods(job)).toEqual(['build']);
+  await job.run({ deploy: 'Succeeded', verify: 'Succeeded' });
+  expect(job.status()).toMatchObject({
+    phase: 'Completed',
+    gates: [{ state: 'Approved' }, { state: 'Approved' }],
+  });
+});
+
+it('stays suspended while a failed pod has not ended', async () => {
+  const job = await startJob();
+  await job.run(FAILURE);
+  job.store.stepPods.forEach(pod => Object.assign(pod, { hasEnded: false }));
+  await job.post('/retry', { attempt: 1 }).expect(200);
+  await job.settle();
+  expect(job.workflow().spec.suspend).toBe(true);
+  expect(job.status().message).toMatch(/^The retry starts when the pod deploy/);
+});
+
+it('terminates a retry that lost against Run again', async () => {
+  const job = await startJob();
+  await job.run(FAILURE);
+  const failed = job.workflow();
+  const { specDigest } = (await job.get().expect(200)).body.controls;
+  await job.post('/retry', { attempt: 1 }).expect(200);
+  expect(
+    (await job.post('/run-again', { attempt: 1, specDigest }).expect(200)).body
+      .changed,
+  ).toBe(false);
+  const retried = job.workflow();
+  job.store.put(failed);
+  await job.post('/run-again', { attempt: 1, specDigest }).expect(200);
+  await job.settle();
+  job.store.put(retried);
+  await job.settle();
+  expect(job.status().argoWorkflow?.name).toBe('job-2');
+  expect(job.workflow().spec.shutdown).toBe('Terminate');
+});
+
+const edit = (change: Parameters<Job['argo']>[0]) => (job: Job) =>
+  job.argo(change);
+const editStored = (fields: object) =>
+  edit(({ spec, status }) =>
+    [spec, status.storedWorkflowTemplateSpec].forEach(each =>
+      Object.assign(each ?? {}, fields),
+    ),
+  );
+
+it.each<[string, (job: Job) => unknown]>([
+  [
+    'was stopped',
+    edit(({ spec }) => Object.assign(spec, { shutdown: 'Stop' })),
+  ],
+  [
+    'has been deleted',
+    ({ store, workflow }) => store.vanish('Workflow', workflow().metadata),
+  ],
+  [
+    'its own database',
+    edit(({ status }) =>
+      Object.assign(status, { offloadNodeStatusVersion: 'x' }),
+    ),
+  ],
+  ['no failed step', edit(({ status }) => delete status.nodes)],
+  [
+    'verify ran after deploy had failed',
+    edit(({ status: { nodes = {} } }) =>
+      Object.assign(nodes['job-1-verify'] ?? {}, {
+        type: 'Pod',
+        phase: 'Succeeded',
+      }),
+    ),
+  ],
+  [
+    'template has changed',
+    ({ store, template }) =>
+      store.put({
+        ...template,
+        metadata: { ...template.metadata, generation: 2 },
+        spec: { ...template.spec, entrypoint: 'step' },
+      }),
+  ],
+  [
+    "deleted the run's volumes",
+    editStored({
+      volumeClaimTemplates: [{}],
+      volumeClaimGC: { strategy: 'OnWorkflowCompletion' },
+    }),
+  ],
+  [
+    'artifacts of the step build',
+    editStored({ artifactGC: { strategy: 'OnWorkflowCompletion' } }),
+  ],
+  [
+    'build is a daemon',
+    edit(({ status }) => {
+      Object.assign(status.nodes?.['job-1-build'] ?? {}, {
+        templateName: 'server',
+      });
+      status.storedWorkflowTemplateSpec?.templates?.push({
+        name: 'server',
+        daemon: true,
+      });
+    }),
+  ],
+  [
+    "aren't enabled in demo",
+    ({ store }) => Object.assign(store, { hasRetryRole: false }),
+  ],
+  [
+    'CRD in the cluster is too old',
+    ({ store }) =>
+      jest.spyOn(store, 'replaceStatus').mockImplementation(async seen => seen),
+  ],
+  [
+    'policy agent-workloads-terms in the cluster is too old',
+    ({ store }) =>
+      jest
+        .spyOn(store, 'replaceWorkflow')
+        .mockRejectedValue(
+          new Error(
+            "ValidatingAdmissionPolicy 'agent-workloads-terms' denied request",
+          ),
+        ),
+  ],
+  [
+    'Incident',
+    ({ call }) =>
+      call('post', '/emergency-stops', {
+        scope: {},
+        reason: 'Incident',
+      }).expect(201),
+  ],
+])('is refused with "%s"', async (reason, change) => {
+  const job = await startJob();
+  await job.run(FAILURE);
+  await change(job);
+  const before = job.workflow();
+  expect((await job.get('/retry').expect(200)).body.refusal).toContain(reason);
+  expect(
+    (await job.post('/retry', { attempt: 1 }).expect(409)).body.error.message,
+  ).toContain(reason);
+  expect(job.workflow()).toBe(before);
+});
+
+it('is refused after a bypass, and for somebody who may not launch the template', async () => {
+  const job = await startJob({ connection: { approvalRules: [START_RULE] } });
+  await job.argo(({ spec }) => delete spec.suspend);
+  await job.run(FAILURE);
+  expect(
+    (await job.post('/retry', { attempt: 1 }).expect(409)).body.error.message,
+  ).toContain('The start gate was bypassed');
+  job.connect({
+    templates: [{ name: 'deploy', parameters: ['*'], launchers: [RISK] }],
+  });
+  await job.post('/retry', { attempt: 1 }).expect(403);
+});

@@ -1,0 +1,178 @@
+import { NO_DEADLINE } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  RISK,
+  START_RULE,
+  startJob,
+  stopBackends,
+} from './__testUtils__/startJob';
+
+jest.setTimeout(60_000);
+afterEach(stopBackends);
+
+const connection = { approvalRules: [START_RULE] };
+
+it('holds a matching run until somebody else approves, and then restarts its deadline', async () => {
+  const job = await startJob({
+    connection,
+    spec: { activeDeadlineSeconds: 30 },
+  });
+  expect(job.workflow().spec.suspend).toBe(true);
+  expect(job.status()).toMatchObject({
+    phase: 'Suspended',
+    gates: [
+      {
+        name: 'start',
+        deadline: NO_DEADLINE,
+        terms: { rules: [{ name: 'production', approvers: [RISK] }] },
+      },
+    ],
+  });
+  const gate = '/attempts/1/gates/start_1';
+  const values = [
+    { name: 'region', value: 'eu' },
+    { name: 'env', value: 'production' },
+  ];
+  expect((await job.get(gate).expect(200)).body).toMatchObject({
+    gate: { beforeStart: true },
+    context: {
+      parameters: values,
+      suspend: {
+        next: {
+          afterApprove: [
+            { name: 'build' },
+            { name: 'deploy' },
+            { name: 'verify' },
+          ],
+        },
+      },
+    },
+  });
+
+  await job.clock.advance(2 * 3_600_000);
+  expect(await job.decide('approve', 'ada')).toBe(403);
+  expect(await job.decide('approve')).toBe(201);
+  const { spec, status } = job.workflow();
+  expect(spec).not.toHaveProperty('suspend');
+  expect(status?.nodes).toBeUndefined();
+  expect(Date.parse(status?.startedAt ?? '')).toBe(job.clock.now().getTime());
+
+  await job.run({
+    build: 'Succeeded',
+    deploy: 'Succeeded',
+    verify: 'Succeeded',
+  });
+  expect(job.status()).toMatchObject({
+    phase: 'Completed',
+    gates: [{ state: 'Approved' }],
+  });
+  expect(job.status().conditions).not.toContainEqual(
+    expect.objectContaining({ type: 'GateTampered' }),
+  );
+  const { context } = (await job.get(gate).expect(200)).body;
+  expect(context.parameters).toEqual(values);
+  expect(context.problem).toBeUndefined();
+});
+
+it('starts other runs at once, and gives their gates no beforeStart rule', async () => {
+  const job = await startJob({
+    connection,
+    env: 'staging',
+    tasks: ['approve'],
+  });
+  expect(job.workflow().spec).not.toHaveProperty('suspend');
+  await job.argo(({ spec }) => Object.assign(spec, { suspend: true }));
+  expect(job.status().gates).toEqual([]);
+  await job.run({ approve: 'Running' });
+  expect(job.waiting()?.terms.rules).toBeUndefined();
+});
+
+it('holds a run that calls the template', async () => {
+  const job = await startJob({
+    connection: {
+      approvalRules: [
+        { ...START_RULE, match: { template: ['restore'], parameters: {} } },
+      ],
+    },
+    spec: {
+      templates: [
+        {
+          name: 'main',
+          steps: [
+            [
+              {
+                name: 'call',
+                templateRef: { name: 'restore', template: 'main' },
+              },
+            ],
+          ],
+        },
+      ],
+    },
+  });
+  expect(job.waiting()?.terms.rules).toMatchObject([
+    { reason: 'a step after the gate calls restore' },
+  ]);
+});
+
+type Job = Awaited<ReturnType<typeof startJob>>;
+
+it.each<[string, string, (job: Job) => PromiseLike<unknown>]>([
+  ['a rejection', 'Rejected', job => job.decide('reject')],
+  [
+    'Stop',
+    'Cancelled',
+    job => job.post('/stop', { attempt: 1, strategy: 'Stop' }).expect(200),
+  ],
+  [
+    'argo stop',
+    'Cancelled',
+    job => job.argo(({ spec }) => Object.assign(spec, { shutdown: 'Stop' })),
+  ],
+  [
+    "the end of a locked run's hour",
+    'TimedOut',
+    job => job.clock.advance(3_600_000),
+  ],
+])(
+  'terminates the run after %s, so that no exit handler runs',
+  async (_, state, end) => {
+    const job = await startJob({
+      connection,
+      spec: { synchronization: { mutexes: [{ name: 'deploy' }] } },
+    });
+    await end(job);
+    await job.settle();
+    expect(job.workflow().spec).not.toHaveProperty('suspend');
+    expect(job.workflow().spec.shutdown).toBe('Terminate');
+    expect(job.status().gates).toMatchObject([{ state }]);
+  },
+);
+
+it('records argo resume as a bypass, which a later argo suspend does not undo', async () => {
+  const job = await startJob({ connection });
+  await job.argo(({ spec }) => delete spec.suspend);
+  await job.run({ build: 'Running' });
+  await job.argo(({ spec }) => Object.assign(spec, { suspend: true }));
+  expect(job.status().gates).toMatchObject([{ state: 'Bypassed' }]);
+});
+
+it('refuses an approval if a stored template has changed', async () => {
+  const job = await startJob({ connection });
+  await job.argo(({ status }) =>
+    Object.assign(status, {
+      storedTemplates: { 'namespaced/lib/x': { name: 'x' } },
+    }),
+  );
+  expect(await job.decide('approve')).toBe(409);
+  expect(job.workflow().spec.suspend).toBe(true);
+});
+
+it('waits out an emergency stop', async () => {
+  const job = await startJob({ connection });
+  await job
+    .call('post', '/emergency-stops', { scope: {}, reason: 'Incident' })
+    .expect(201);
+  expect(await job.decide('approve')).toBe(409);
+  expect(job.workflow().spec).toMatchObject({ suspend: true });
+  expect(job.waiting()).toBeDefined();
+});
