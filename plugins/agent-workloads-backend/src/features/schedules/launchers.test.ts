@@ -69,6 +69,7 @@ it('lets only launchers launch, preview and schedule', async () => {
     await expectDenial(call(ADA, 'post', path, body));
     await call(GRACE, 'post', path, body).expect(status);
   }
+  expect(api.store.workloads.list()).toHaveLength(1);
 });
 
 it('says on the pipeline who can launch it', async () => {
@@ -97,7 +98,7 @@ it('lets no overlapping entry widen the launchers', async () => {
     launch(ADA),
     `${DENIAL}, and only if they are also among user:default/ada or user:default/Grace`,
   );
-  await launch(GRACE).expect(201);
+  expect((await launch(GRACE)).status).toBe(201);
 });
 
 it('launches once for a listed service, and for no other', async () => {
