@@ -5,12 +5,14 @@ import { describeGates } from './describeGates';
 import { describeLargeWorkflows } from './describeLargeWorkflows';
 import { describeLogs } from './describeLogs';
 import { describeRuns } from './describeRuns';
+import { describeSuspensions } from './describeSuspensions';
 import { describeTemplates } from './describeTemplates';
 
 const SUITES = {
   'a gate': describeGates,
   'a run': describeRuns,
   'templates and parameters': describeTemplates,
+  'a suspended Workflow': describeSuspensions,
   'the end of a run': describeEndings,
   'the log of a step': describeLogs,
   'a large Workflow': describeLargeWorkflows,

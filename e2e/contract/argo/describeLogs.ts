@@ -1,36 +1,16 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import {
-  type ClusterConnection,
-  findTry,
-  readWorkflow,
-  RUN_KINDS,
-} from '../engine/backend';
-import { connect } from '../engine/connect';
+import { expect, it } from 'vitest';
+import { findTry, readWorkflow, RUN_KINDS } from '../engine/backend';
 import { eventually } from '../kubernetes/TestCluster';
 import type { ArgoCluster } from './ArgoCluster';
 import { dag, shell } from './specs';
+import { useStore } from './useStore';
 
 /** How the portal reads the logs of steps. */
 export function describeLogs(argo: () => ArgoCluster): void {
-  let folder: string;
-  let store: ClusterConnection['store'];
-  beforeAll(async () => {
-    const { config, namespace } = argo().kube;
-    folder = await mkdtemp(join(tmpdir(), 'contract-logs-'));
-    const path = join(folder, 'kubeconfig');
-    await writeFile(path, config.exportConfig());
-    ({ store } = connect({ access: { kind: 'kubeconfig', path } }, namespace));
-  });
-  afterAll(async () => {
-    await store.stop();
-    await rm(folder, { recursive: true });
-  });
+  const store = useStore(argo);
 
   const open = (pod: { namespace: string; name: string }, options = {}) =>
-    store.openPodLog(pod, {
+    store().openPodLog(pod, {
       container: 'main',
       follow: false,
       signal: AbortSignal.timeout(50_000),

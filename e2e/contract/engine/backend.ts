@@ -9,6 +9,8 @@ export {
   type Clock,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/runtime/Clock';
 export { readNodes } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/argo/nodes/nodes';
+export { resetNodes } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/argo/nodes/resetNodes';
+export { buildRetriedWorkflow } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/retry/buildRetriedWorkflow';
 export { readWorkflow } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/readWorkflow';
 export { RUN_KINDS } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/runKind';
 export { findTry } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/stepLog';

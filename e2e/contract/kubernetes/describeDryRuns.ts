@@ -68,6 +68,16 @@ export function describeDryRuns(cluster: () => TestCluster): void {
     await unchanged(before);
   });
 
+  it('answers with a replaced status, and stores nothing of it', async () => {
+    const before = await cluster().create(aWorkload('dry-status'));
+    const answer = await cluster().custom.replaceNamespacedCustomObjectStatus({
+      ...at('dry-status'),
+      body: { ...before, status: { phase: 'Pending', unknown: true } },
+    });
+    expect(answer.status).toEqual({ phase: 'Pending' });
+    await unchanged(before);
+  });
+
   it('keeps to conditions: a stale version is refused', async () => {
     const first = await cluster().create(aWorkload('dry-stale'));
     await cluster().merge('dry-stale', { spec: { attempt: 2 } });

@@ -42,12 +42,15 @@ function nothing(workflow: Workflow): Advance {
   return { workflow, podsToStart: [], podsToStop: [], volumes: [] };
 }
 
-/** Checks a new Workflow and stores its templates. Returns false if the Workflow is invalid and has ended. */
+/**
+ * Checks a Workflow without a phase and stores its templates. One that a retry has reset keeps its nodes, and the
+ * templates that it has stored. Returns false if the Workflow is invalid and has ended.
+ */
 function begin(workflow: Workflow, facts: Facts): boolean {
   const ref = workflow.spec.workflowTemplateRef;
-  workflow.status = {};
+  workflow.status ??= {};
   const stored: Record<string, Template> = {};
-  if (ref) {
+  if (ref && !workflow.status.storedWorkflowTemplateSpec) {
     const cluster = ref.clusterScope === true;
     const template = facts.workflowTemplate(ref.name, cluster);
     if (!template) {
@@ -80,6 +83,7 @@ function begin(workflow: Workflow, facts: Facts): boolean {
   if ('problem' in repository) throw new TemplateError(repository.problem);
   start(workflow, facts.now);
   workflow.status.artifactRepositoryRef = repository.ok;
+  Object.assign(stored, workflow.status.storedTemplates);
   if (Object.keys(stored).length > 0) workflow.status.storedTemplates = stored;
   return true;
 }

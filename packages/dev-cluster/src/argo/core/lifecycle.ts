@@ -22,7 +22,7 @@ export function start(workflow: Workflow, now: Date): void {
     ...workflow.metadata.annotations,
     [POD_NAME_FORMAT]: 'v2',
   };
-  status.startedAt = timestamp(now);
+  status.startedAt ??= timestamp(now);
   status.artifactGCStatus = { notSpecified: true };
   setPhase(workflow, 'Running');
 }

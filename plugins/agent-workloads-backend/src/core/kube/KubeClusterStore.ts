@@ -27,7 +27,7 @@ import type {
 } from './storedObjects';
 import { ClusterWatches, type ClusterWatchesOptions } from './ClusterWatches';
 import { EventRecorder } from './EventRecorder';
-import { isFailedPatchTest, translateError } from './errors';
+import { hasStatus, isFailedPatchTest, translateError } from './errors';
 import { KubeApi } from './KubeApi';
 import type { KubeHttp } from './KubeHttp';
 import { KubeNetworkReader, type NetworkReader } from './KubeNetworkReader';
@@ -260,6 +260,8 @@ export class KubeClusterStore {
         },
       })
       .catch(error => {
+        // The embedded cluster has no authorization, and so no access reviews.
+        if (hasStatus(error, 404)) return { status: { allowed: true } };
         throw translateError(error, `checking permissions in ${namespace}`);
       });
     return status?.allowed === true;
