@@ -29,6 +29,22 @@ const TEMPLATES = [
     inputs: { parameters: [{ name: 'env', default: 'production' }] },
     container: {},
   },
+  {
+    name: 'alias',
+    inputs: {
+      parameters: [{ name: 'env', value: '{{inputs.parameters.target}}' }],
+    },
+    container: {},
+  },
+  {
+    name: 'promote',
+    inputs: { parameters: [{ name: 'target', default: 'staging' }] },
+    ...steps({
+      name: 'alias',
+      template: 'alias',
+      arguments: { parameters: [{ name: 'target', value: 'production' }] },
+    }),
+  },
   { name: 'group', ...takesEnv, ...steps(call('deploy', INPUT)) },
   { name: 'stage', ...takesEnv, ...steps(APPROVE, call('deploy', INPUT)) },
   {
@@ -108,6 +124,11 @@ it.each<[string, object[], string[]]>([
     ['staging'],
   ],
   ['a default', [{ name: 'preset', template: 'preset' }], ['production']],
+  [
+    "a default that uses another input, which isn't the caller's",
+    [{ name: 'promote', template: 'promote' }],
+    ['unknown'],
+  ],
   [
     'an answer',
     [call('deploy', '{{steps.approve.outputs.parameters.env}}')],

@@ -17,15 +17,21 @@ export function readArguments(
   template: ArgoTemplate | undefined,
   variables: Variables,
 ): Arguments {
-  const parameters = [template?.inputs, task.arguments].flatMap(values =>
-    listValidParameters(values?.parameters),
-  );
-  return new Map(
-    parameters.map(({ name, value, default: preset, valueFrom }) => [
-      name,
-      valueFrom ? undefined : substitute(value ?? preset, variables),
-    ]),
-  );
+  const read = (values: ArgoTask['arguments'], known: Variables) =>
+    listValidParameters(values?.parameters).map(
+      ({ name, value, default: preset, valueFrom }) =>
+        [
+          name,
+          valueFrom ? undefined : substitute(value ?? preset, known),
+        ] as const,
+    );
+  // In a default, `inputs` are those of the called template, and not the caller's.
+  const inDefaults: Variables = name =>
+    name.startsWith('inputs.') ? undefined : variables(name);
+  return new Map([
+    ...read(template?.inputs, inDefaults),
+    ...read(task.arguments, variables),
+  ]);
 }
 
 /** The variables for each item of a literal loop, or for the one call of another task. Undefined for other loops. */
