@@ -8487,7 +8487,7 @@ export const spec = {
           },
           "differences": {
             "type": "array",
-            "description": "Up to ten parameters and inputs whose values differ, with secrets masked. Absent if the caller may not see that run's values.",
+            "description": "Up to ten parameters, inputs and outputs of earlier steps whose values differ, with secrets masked. A long value is cut to where it differs. Absent if the caller may not see that run's values.",
             "items": {
               "type": "object",
               "required": [

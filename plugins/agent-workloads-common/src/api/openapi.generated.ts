@@ -2947,7 +2947,7 @@ export interface components {
             nodeId?: string;
             /** @description The name of its Argo Workflow. */
             workflowName?: string;
-            /** @description Up to ten parameters and inputs whose values differ, with secrets masked. Absent if the caller may not see that run's values. */
+            /** @description Up to ten parameters, inputs and outputs of earlier steps whose values differ, with secrets masked. A long value is cut to where it differs. Absent if the caller may not see that run's values. */
             differences?: {
                 /** @description The parameter's name in the Argo template. */
                 name: string;

@@ -1,6 +1,6 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { aGate } from '../../../testUtils/aGate';
-import { describeNewerGate } from './newerRuns';
+import { describeNewerGate, listDifferences } from './newerRuns';
 
 const createdAt = '2026-11-23T12:00:00Z';
 const toNodes = (run: string, items: string[]) =>
@@ -35,3 +35,28 @@ it.each([
     ).toBe(expected);
   },
 );
+
+it('shows where two long values differ', () => {
+  const withBundle = (version: string) => ({
+    inputs: [],
+    parameters: [{ name: 'bundle', value: `${'a'.repeat(300)}/${version}` }],
+  });
+  const start = `…${'a'.repeat(19)}/`;
+  expect(listDifferences(withBundle('1'), withBundle('2'))).toEqual([
+    { name: 'bundle', value: `${start}2`, ownValue: `${start}1` },
+  ]);
+});
+
+it('compares the outputs of the steps that both runs have', () => {
+  const withImage = (value: string) => ({
+    inputs: [],
+    parameters: [{ name: 'branch', value: 'main' }],
+    outputs: ['build', `scan(0:${value})`].map(step => ({
+      step,
+      parameters: [{ name: 'image', value }],
+    })),
+  });
+  expect(listDifferences(withImage('shop:1'), withImage('shop:2'))).toEqual([
+    { name: 'build / image', value: 'shop:2', ownValue: 'shop:1' },
+  ]);
+});

@@ -11,6 +11,7 @@ interface GateValues {
   inputs: Values;
   groups?: ReadonlyArray<{ parameters: Values }>;
   parameters: Values;
+  outputs?: ReadonlyArray<{ step: string; parameters: Values }>;
 }
 
 type GatePath = Record<'id' | 'byItem' | 'byIndex', string>;
@@ -19,6 +20,8 @@ const LOOP_ITEM = /\((\d+):([^()]*)\)/g;
 const STATES = ['Waiting', 'Approved', 'Answered', 'Bypassed'] as const;
 const MAX_DIFFERENCES = 10;
 const MAX_VALUE_LENGTH = 200;
+/** How much of a long value is kept before the first character that differs. */
+const CONTEXT_LENGTH = 20;
 
 /** A gate, and the run that it is in. */
 interface GateInRun {
@@ -79,22 +82,53 @@ function listGatePaths(
     });
 }
 
-/** The values of the other gate that differ from this one's. Of two with the same name, the nearer one counts. */
+/**
+ * The values of the other gate that differ from this one's. Of two with the same name, the nearer one counts. The
+ * outputs of earlier steps come last, and count because two runs of one branch differ only in what they built.
+ */
 export function listDifferences(
   own: GateValues,
   other: GateValues,
 ): Array<{ name: string; value?: string; ownValue?: string }> {
   const [ours, theirs] = [toMap(own), toMap(other)];
-  const shorten = (value?: string) =>
-    value && truncate(value, MAX_VALUE_LENGTH);
+  const theirOutputs = toOutputMap(other);
+  for (const [name, value] of toOutputMap(own)) {
+    if (!theirOutputs.has(name)) continue;
+    ours.set(name, value);
+    theirs.set(name, theirOutputs.get(name));
+  }
   return [...new Set([...ours.keys(), ...theirs.keys()])]
     .filter(name => ours.get(name) !== theirs.get(name))
     .slice(0, MAX_DIFFERENCES)
     .map(name => ({
       name,
-      value: shorten(theirs.get(name)),
-      ownValue: shorten(ours.get(name)),
+      value: shorten(theirs.get(name), ours.get(name)),
+      ownValue: shorten(ours.get(name), theirs.get(name)),
     }));
+}
+
+/** Keeps the part where a value begins to differ from the other one. */
+function shorten(value: string | undefined, other = ''): string | undefined {
+  if (!value || Math.max(value.length, other.length) <= MAX_VALUE_LENGTH)
+    return value;
+  let index = 0;
+  while (index < value.length && value[index] === other[index]) index += 1;
+  if (index <= CONTEXT_LENGTH) return truncate(value, MAX_VALUE_LENGTH);
+  // The cut can split a surrogate pair.
+  const rest = value.slice(index - CONTEXT_LENGTH).replace(/^\p{Cs}/u, '');
+  return truncate(`…${rest}`, MAX_VALUE_LENGTH);
+}
+
+function toOutputMap({
+  outputs = [],
+}: GateValues): Map<string, string | undefined> {
+  return new Map(
+    outputs.flatMap(({ step, parameters }) =>
+      parameters.map(
+        ({ name, value }) => [`${step} / ${name}`, value] as const,
+      ),
+    ),
+  );
 }
 
 function toMap({
