@@ -68,6 +68,30 @@ it('names a newer run that waits at the gate or has passed it, with the values t
   expect(body.items[0].dossiers[0].context.newerRuns).toMatchObject([
     { ...named, state: 'Approved' },
   ]);
+
+  const changeNewer = async (status: object) => {
+    const ref = { ...REF, name: 'newer' };
+    const next = structuredClone(run.store.externalWorkflows.get(ref));
+    Object.assign(next?.status ?? {}, status);
+    if (next) run.store.put(next);
+    await settle();
+  };
+  const now = () => run.clock.now().toISOString();
+  await changeNewer({ phase: 'Failed', finishedAt: now() });
+  await run.clock.advance(60_000);
+  const nodes = structuredClone(newer.status?.nodes);
+  Object.assign(nodes?.['gate-0'] ?? {}, { startedAt: now() });
+  // A retry that opens the gate again doesn't undo what the first attempt deployed.
+  await changeNewer({
+    phase: 'Running',
+    startedAt: now(),
+    finishedAt: undefined,
+    nodes,
+  });
+  expect((await readContext(run)).newerRuns).toMatchObject([
+    { ...named, state: 'Approved', attempt: 1 },
+    { ...named, state: 'Waiting', attempt: 2 },
+  ]);
   expect(await run.decide()).toBe(201);
 });
 
@@ -116,4 +140,17 @@ it("says that Argo hasn't carried out a stop", async () => {
       message: run.status()?.message,
     }),
   );
+});
+
+it('ends a suspended run that `argo stop` left running, once somebody selects Stop', async () => {
+  const run = await start();
+  await run.argo({ spec: { suspend: true, shutdown: 'Stop' } });
+  expect(run.status()?.message).toBe(
+    "The run was stopped in Argo, but hasn't ended yet. Argo doesn't end a run that is suspended as a whole. To end it now, stop it in Backstage",
+  );
+  expect(run.workflow().spec.suspend).toBe(true);
+  await run.call('post', `${run.path}/stop`, { attempt: 1, strategy: 'Stop' });
+  await run.settle();
+  expect(run.workflow().spec.suspend).toBeUndefined();
+  expect(run.workflow().spec.shutdown).toBe('Stop');
 });

@@ -50,7 +50,8 @@ export async function listNewerRuns(
   if (records.length === 0) return [];
   const unmasked = (attempt: AttemptSnapshot, nodeId: string) =>
     showGateValues(attempt, nodeId, text => text);
-  const ownValues = unmasked(snapshot, gate.nodeId);
+  // Outputs differ in most runs, so they say nothing about which run replaces this one.
+  const ownValues = { ...unmasked(snapshot, gate.nodeId), outputs: [] };
   const ownGate = {
     nodeId: gate.nodeId,
     nodes: snapshot.view.nodes,
@@ -73,10 +74,12 @@ export async function listNewerRuns(
         a.distance - b.distance ||
         b.run.createdAt.localeCompare(a.run.createdAt),
     );
+  // A run that passed the gate and waits at it again after a retry is in both lists, but only once in each.
   const shown = [false, true].flatMap(isWaiting =>
-    ranked
-      .filter(({ run }) => (run.state === 'Waiting') === isWaiting)
-      .slice(0, MAX_RUNS),
+    listFirstOfEach(
+      ranked.filter(({ run }) => (run.state === 'Waiting') === isWaiting),
+      ({ attempt }) => attempt.workloadUid,
+    ).slice(0, MAX_RUNS),
   );
   const { readable, permitted } = await context.permissions.authorize(
     context.credentials,
@@ -99,7 +102,7 @@ export async function listNewerRuns(
   );
 }
 
-/** The last attempt of each other run in which a gate of this name has opened since this run began. */
+/** Of each other run, the last attempts that passed a gate of this name, and that wait at one, since this run began. */
 async function listCandidateRecords(
   { gateEvaluations, history, liveWorkloads }: ReadContext,
   { clusterUid, resource, spec }: LiveWorkload,
@@ -126,21 +129,23 @@ async function listCandidateRecords(
       : undefined;
   };
   const latest = [false, true].flatMap(isOpen =>
-    [
-      ...groupBy(
-        others.filter(each => each.isOpen === isOpen),
-        each => each.workflowUid,
-      ).values(),
-    ]
-      .flatMap(([first]) => first ?? [])
-      .slice(0, MAX_READS),
+    listFirstOfEach(
+      others.filter(each => each.isOpen === isOpen),
+      each => each.workflowUid,
+    ).slice(0, MAX_READS),
   );
   const records = await Promise.all(latest.map(read));
-  // A retry that opens the gate again comes after the attempt that passed it.
-  const byWorkflow = new Map(
-    records.map(record => [record?.workflow?.uid, record]),
+  return listFirstOfEach(
+    records.flatMap(record => record ?? []),
+    ({ workloadUid, attempt }) => `${workloadUid}/${attempt}`,
   );
-  return [...byWorkflow.values()].flatMap(record => record ?? []);
+}
+
+function listFirstOfEach<T>(
+  items: readonly T[],
+  getKey: (item: T) => string,
+): T[] {
+  return [...groupBy(items, getKey).values()].flatMap(same => same.slice(0, 1));
 }
 
 function withoutItem(gateName: string): string {

@@ -6,15 +6,25 @@ export function describePendingStop({
   run,
   stop,
 }: ObservedWorkload): string | undefined {
-  if (!run || run.ended || !stop) return undefined;
+  const strategy = stop?.strategy ?? run?.shutdown;
+  if (!run || run.ended || !strategy) return undefined;
   const isExiting = run.graph.some(
     step => isInExitHandler(step) && step.startedAt && !step.finishedAt,
   );
   if (isExiting) return undefined;
-  const asked = `${
-    stop.by ?? 'spec.shutdown'
-  } asked to ${stop.strategy.toLowerCase()} the run, and Argo hasn't ended it yet`;
-  return run.locks.waiting.length > 0 && stop.strategy === 'Stop'
-    ? `${asked}. Argo may not stop a run that waits for a lock. To end it now, terminate it`
-    : asked;
+  const lockHint =
+    run.locks.waiting.length > 0 && strategy === 'Stop'
+      ? 'Argo may not stop a run that waits for a lock. To end it now, terminate it'
+      : undefined;
+  if (stop) {
+    const asked = `${
+      stop.by ?? 'spec.shutdown'
+    } asked to ${strategy.toLowerCase()} the run, and Argo hasn't ended it yet`;
+    return lockHint ? `${asked}. ${lockHint}` : asked;
+  }
+  // A rejection or a limit also stops a run, and has its own message unless the stop is stuck.
+  const hint = run.suspended
+    ? "Argo doesn't end a run that is suspended as a whole. To end it now, stop it in Backstage"
+    : lockHint;
+  return hint && `The run was stopped in Argo, but hasn't ended yet. ${hint}`;
 }

@@ -324,8 +324,10 @@ function planActiveRun(observed: ObservedWorkload, run: Run): ReconcilePlan {
 /** Writes only what a person decided: a stop, or the outcome of a gate. */
 function planExternalRun(observed: ObservedWorkload, run: Run): ReconcilePlan {
   const wanted = observed.stop?.strategy;
-  return wanted && run.shutdown !== wanted && run.shutdown !== 'Terminate'
-    ? planStop(run, wanted)
+  const strategy = run.shutdown === 'Terminate' ? run.shutdown : wanted;
+  // Argo doesn't end a suspended run, so an earlier `argo stop` isn't enough.
+  return wanted && strategy && (run.shutdown !== strategy || run.suspended)
+    ? planStop(run, strategy)
     : planConnectedRun(observed, run);
 }
 
