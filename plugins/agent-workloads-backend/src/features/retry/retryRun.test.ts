@@ -73,6 +73,7 @@ it("asks again with today's terms for a gate that was approved, and deletes no p
   const rule = {
     ...START_RULE,
     beforeStart: false,
+    approvers: ['user:default/grace'],
     match: { step: ['approve'], parameters: {} },
   };
   job.connect({ approvalRules: [rule] });
@@ -96,7 +97,7 @@ it("asks again with today's terms for a gate that was approved, and deletes no p
     {
       name: 'start',
       state: 'Waiting',
-      terms: { requester: 'user:default/ada', rules: [{ approvers: [RISK] }] },
+      terms: { requester: 'user:default/ada', rules: [{ name: 'production' }] },
     },
   ]);
   expect(listPods(job)).toEqual(['build', 'deploy']);
