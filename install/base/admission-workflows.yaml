@@ -75,7 +75,12 @@ spec:
       reason: Forbidden
       messageExpression: >-
         'only the portal ties a Workflow to a workload (label ' + variables.uid + '); to run it again, ask in the portal'
-    - expression: variables.completedBefore.orValue('') != 'true' || variables.completedAfter.orValue('') == 'true'
+    # The exception is the backend's own retry in a connected namespace. It must suspend the run in the same write, so
+    # that no step starts before an approval. The Workflows of environments have the prefix annotation.
+    - expression: >-
+        variables.completedBefore.orValue('') != 'true' || variables.completedAfter.orValue('') == 'true' ||
+        (variables.portal && !variables.prefixBefore.hasValue() &&
+        has(object.spec.suspend) && object.spec.suspend == true)
       reason: Forbidden
       message: this run has ended, and its steps must not act again without a decision; to run the workload again, ask in the portal
     - expression: variables.prefixBefore == variables.prefixAfter || variables.portal

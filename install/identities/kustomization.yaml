@@ -5,7 +5,7 @@ kind: Component
 patches:
   - target:
       kind: (Cluster)?RoleBinding
-      name: agent-workloads-(provisioner|portal(-api-server|-cluster-templates|-connected|-everywhere|-object-store)?)
+      name: agent-workloads-(provisioner|portal(-api-server|-cluster-templates|-connected|-everywhere|-object-store|-retry)?)
     patch: |
       - op: replace
         path: /subjects
@@ -35,6 +35,8 @@ replacements:
         fieldPaths: [subjects.0.name]
       - select: { kind: RoleBinding, name: agent-workloads-portal-object-store }
         fieldPaths: [subjects.0.name]
+      - select: { kind: RoleBinding, name: agent-workloads-portal-retry }
+        fieldPaths: [subjects.0.name]
       # The admission policies name the account in a CEL expression. `delimiter` and `index` replace the first quoted
       # string there with your user name.
       - select:
@@ -48,6 +50,12 @@ replacements:
           name: agent-workloads-provisioner
         fieldPaths:
           - spec.variables.[name=portalUser].expression
+        options: { delimiter: "'", index: 1 }
+      - select:
+          kind: ValidatingAdmissionPolicy
+          name: agent-workloads-retry
+        fieldPaths:
+          - spec.matchConditions.[name=portal].expression
         options: { delimiter: "'", index: 1 }
   - source:
       kind: ConfigMap
