@@ -585,7 +585,9 @@ export type { CallContext, CoreServices } from './wiring/createCoreServices';
 export type { Cluster } from './wiring/edges';
 export {
   describeUnmatchedRule,
+  matchesNames,
   outlineGates,
+  outlineStart,
 } from './domain/rules/approval/previewApprovalRules';
 export type { Connection } from './domain/pipeline/connected/Connection';
 export {

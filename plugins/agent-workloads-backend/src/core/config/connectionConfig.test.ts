@@ -68,7 +68,35 @@ describe('approval rules', () => {
     });
   });
 
+  it('takes beforeStart with a template and parameters', () => {
+    const match = { template: 'deploy', parameters: { env: 'production' } };
+    const approvalRules = [{ ...rule, beforeStart: true, match }];
+    expect(read([{ approvalRules }])[0]?.approvalRules).toMatchObject([
+      { beforeStart: true, match: { template: ['deploy'] } },
+    ]);
+  });
+
   it.each([
+    [
+      [
+        {
+          ...rule,
+          beforeStart: true,
+          match: { parameters: { env: 'production' } },
+        },
+      ],
+      'must have a template, because the rule has beforeStart',
+    ],
+    [
+      [
+        {
+          ...rule,
+          beforeStart: true,
+          match: { template: 'deploy', step: 'approve' },
+        },
+      ],
+      "can't have a step, because the rule has beforeStart",
+    ],
     [[rule, rule], 'a different name for each rule'],
     [[{ ...rule, match: undefined }], 'must have a template, a step or'],
     [[{ ...rule, match: { env: 'prod' } }], 'unknown setting: env'],

@@ -47,3 +47,51 @@ it.each<[object, string[]]>([
     reasons.map(reason => expect.stringContaining(reason)),
   );
 });
+
+it.each<[object, string[]]>([
+  [{ template: ['deploy'], parameters: { env: ['production'] } }, []],
+  [{ template: ['deploy'], parameters: { region: ['eu'] } }, []],
+  [{ template: ['unlisted'] }, ['where the template is unlisted']],
+  [{ template: ['*'], parameters: { env: ['prod'] } }, ['and env is prod.']],
+  [
+    { template: ['deploy'], parameters: { stage: ['production'] } },
+    ['None of its templates has a parameter stage'],
+  ],
+])('checks a beforeStart rule that matches %j', async (match, reasons) => {
+  const store = new InMemoryClusterStore();
+  for (const name of ['deploy', 'unlisted'])
+    store.put({
+      ...aTemplate({ metadata: { name } }),
+      spec: {
+        entrypoint: 'main',
+        arguments: {
+          parameters: [{ name: 'env', enum: ['test', 'production'] }],
+        },
+        templates: [
+          {
+            name: 'main',
+            inputs: { parameters: [{ name: 'region', default: 'eu' }] },
+            container: { image: 'busybox' },
+          },
+        ],
+      },
+    });
+  const { services } = createTestBackend({ connection: { store } });
+  jest.spyOn(services.approverValidator, 'check').mockResolvedValue([]);
+  const connection = aConnectedNamespace({
+    templates: [{ name: 'deploy', parameters: ['*'] }],
+    approvalRules: [
+      {
+        name: 'production',
+        beforeStart: true,
+        match: { parameters: {}, ...match },
+        approvers: [],
+        requiredApprovals: 1,
+      },
+    ],
+  });
+  const lines = await checkApprovalRules({ services, store, connection });
+  expect(lines.map(({ reason }) => reason)).toEqual(
+    reasons.map(reason => expect.stringContaining(reason)),
+  );
+});

@@ -7,7 +7,9 @@ import {
   createTemplateLookup,
   describeUnmatchedRule,
   getClusterTemplates,
+  listConnectedTemplates,
   outlineGates,
+  outlineStart,
   type WorkflowTemplate,
 } from '../../core';
 
@@ -25,11 +27,19 @@ export async function checkApprovalRules(context: {
   if (approvalRules.length === 0) return [];
   assertCacheSynced(store, namespace);
   const lookup = createTemplateLookup(store, namespace);
-  const outlines = [
+  const launched = listRunsAsTemplates(store.workflows, namespace);
+  const gates = [
     ...store.templates.list(namespace),
     ...(getClusterTemplates(store, namespace)?.list() ?? []),
-    ...listRunsAsTemplates(store, namespace),
+    ...launched,
+    ...listRunsAsTemplates(store.externalWorkflows, namespace),
   ].flatMap(template => outlineGates(connection, template, lookup) ?? []);
+  // Only what Backstage launches has a start gate.
+  const starts = approvalRules.some(({ beforeStart }) => beforeStart)
+    ? [...listConnectedTemplates(store, connection), ...launched].flatMap(
+        template => outlineStart(connection, template, lookup) ?? [],
+      )
+    : [];
   const checks = await services.approverValidator.check(approvalRules);
   return approvalRules.flatMap((rule, index) => {
     const lines: SetupLine[] = [];
@@ -40,7 +50,10 @@ export async function checkApprovalRules(context: {
         healthy: false,
         reason: `${problems}. Correct the catalog, or ${CONFIG_KEY}`,
       });
-    const unmatched = describeUnmatchedRule(rule, outlines);
+    const unmatched = describeUnmatchedRule(
+      rule,
+      rule.beforeStart ? starts : gates,
+    );
     if (unmatched)
       lines.push({
         what: `The approval rule "${rule.name}" matches nothing`,
@@ -54,11 +67,12 @@ export async function checkApprovalRules(context: {
 
 /** Runs have steps and values that no template has. */
 function listRunsAsTemplates(
-  { workflows, externalWorkflows }: ClusterStore,
+  workflows: ClusterStore['workflows'],
   namespace: string,
 ): WorkflowTemplate[] {
-  return [workflows, externalWorkflows]
-    .flatMap(cache => cache.list(namespace).slice(-MAX_RUNS))
+  return workflows
+    .list(namespace)
+    .slice(-MAX_RUNS)
     .map(({ apiVersion, metadata, spec, status }) => ({
       apiVersion,
       kind: 'WorkflowTemplate',

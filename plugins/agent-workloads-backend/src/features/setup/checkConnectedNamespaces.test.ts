@@ -97,3 +97,59 @@ it('names each mistake in a connection', async () => {
     ].map(pattern => expect.stringMatching(pattern)),
   );
 });
+
+it('says how to enable retries where people can launch', async () => {
+  const listNotes = async (
+    templates: Connection['templates'],
+    hasRole: boolean,
+  ) => {
+    const { store, check } = aSetup({ templates }, /^$/);
+    store.hasRetryRole = hasRole;
+    return (await check()).filter(({ what }) => what.includes('Retries'));
+  };
+  const listed = [{ name, parameters: ['*'] }];
+  expect(await listNotes(listed, false)).toMatchObject([
+    {
+      healthy: true,
+      note: true,
+      cure: [
+        "kubectl -n demo create rolebinding agent-workloads-portal-retry --clusterrole=agent-workloads-portal-retry --user='portal'",
+      ],
+    },
+  ]);
+  expect(await listNotes(listed, true)).toEqual([]);
+  expect(await listNotes([], false)).toEqual([]);
+});
+
+it("notes the start gates that hold a Workflow's lock", async () => {
+  const { store, check } = aSetup(
+    {
+      templates: [{ name: '*', parameters: ['*'] }],
+      approvalRules: [
+        {
+          name: 'start',
+          beforeStart: true,
+          match: { template: [name, 'gated'], parameters: {} },
+          approvers: [],
+          requiredApprovals: 1,
+        },
+      ],
+    },
+    /^$/,
+  );
+  for (const locked of ['gated', 'free']) {
+    const template = aTemplate({ metadata: { name: locked } });
+    const synchronization = { mutexes: [{ name: 'orders' }] };
+    store.put({ ...template, spec: { ...template.spec, synchronization } });
+  }
+  const lines = await check();
+  expect(lines.filter(({ what }) => what.includes('start gate'))).toMatchObject(
+    [
+      {
+        what: 'demo: The start gate of gated blocks other runs',
+        note: true,
+        reason: expect.stringContaining('expires after an hour'),
+      },
+    ],
+  );
+});

@@ -15,7 +15,9 @@ import { checkLaunchers } from './checkLaunchers';
 import { checkListedTemplates } from './checkListedTemplates';
 import { checkApprovalRules } from './checkApprovalRules';
 import { checkConnectedRbac } from './checkRbac';
+import { checkRetryRole } from './checkRetryRole';
 import { checkRollbacks } from './checkRollbacks';
+import { checkStartLocks } from './checkStartLocks';
 
 const CONFIG_KEY = 'agentWorkloads.connectedNamespaces';
 const S3_TIMEOUT_MS = 5_000;
@@ -76,6 +78,8 @@ async function checkConnection(context: Context): Promise<SetupLine[]> {
     run('Templates', checkListedTemplates(context)),
     run('Launchers', checkLaunchers(context)),
     run('Rollbacks', checkRollbacks(context)),
+    run('Locks', checkStartLocks(context)),
+    run('Retries', checkRetryRole(context)),
   ]);
   const findings = results
     .flat()

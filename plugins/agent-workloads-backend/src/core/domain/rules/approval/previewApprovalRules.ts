@@ -26,10 +26,33 @@ export function outlineGates(
   template: WorkflowTemplate,
   lookup: TemplateLookup,
 ): GateOutline | undefined {
+  return outlineCalls(connection, template, lookup, all => {
+    const calls = listCallsWithGate(all);
+    return calls.length > 0 ? calls : undefined;
+  });
+}
+
+/** The same for a start gate, which any template can have, and which releases all of its steps. */
+export function outlineStart(
+  connection: Connection,
+  template: WorkflowTemplate,
+  lookup: TemplateLookup,
+): GateOutline | undefined {
+  return outlineCalls(connection, template, lookup, all => all);
+}
+
+type Calls = ReturnType<typeof listTemplateCalls>;
+
+function outlineCalls(
+  connection: Connection,
+  template: WorkflowTemplate,
+  lookup: TemplateLookup,
+  select: (all: Calls) => Calls | undefined,
+): GateOutline | undefined {
   try {
     const all = listTemplateCalls(connection, template, lookup);
-    const calls = listCallsWithGate(all);
-    if (calls.length === 0) return undefined;
+    const calls = select(all);
+    if (!calls) return undefined;
     const tasks = calls.map(({ task }) => task);
     const declared = [
       template.spec.arguments,
@@ -83,7 +106,7 @@ export function previewApprovalRules(
 
 /** Says why a rule is probably misspelled. */
 export function describeUnmatchedRule(
-  { match }: ApprovalRule,
+  { match, beforeStart }: ApprovalRule,
   outlines: readonly GateOutline[],
 ): string | undefined {
   const selected = outlines.filter(outline => matchesNames(match, outline));
@@ -93,7 +116,9 @@ export function describeUnmatchedRule(
       selected.every(({ parameters }) => !parameters.includes(name)),
     ) ?? [];
   if (missing && selected.length > 0)
-    return `None of its gates has a parameter ${missing}, so it applies whatever their values are`;
+    return `None of its ${
+      beforeStart ? 'templates' : 'gates'
+    } has a parameter ${missing}, so it applies whatever their values are`;
   const isMatched = selected.some(({ parameters, values }) =>
     conditions.every(
       ([name, condition]) =>
@@ -102,12 +127,15 @@ export function describeUnmatchedRule(
         (!Array.isArray(condition) || findMatchingPattern(condition, values)),
     ),
   );
-  return isMatched
-    ? undefined
+  if (isMatched) return undefined;
+  return beforeStart
+    ? `Backstage launches no template, and has no recent run, where ${describeMatch(
+        match,
+      )}`
     : `No template or recent run has a gate where ${describeMatch(match)}`;
 }
 
-function matchesNames(
+export function matchesNames(
   { template = ['*'], step = ['*'] }: ApprovalRule['match'],
   { templates, steps }: GateOutline,
 ): boolean {
