@@ -302,6 +302,17 @@ export interface Config {
        */
       excludedSteps?: string[];
       /**
+       * Whether to show the runs that start outside Backstage and reach no gate, such as those of
+       * CronWorkflows and Sensors. The owner is then notified when runs without a requester start
+       * to fail. Default: false.
+       */
+      showAllRuns?: boolean;
+      /**
+       * The templates and CronWorkflows whose runs `showAllRuns` leaves out, by name or as patterns
+       * with `*`. A run that reaches a gate is never left out. Default: none.
+       */
+      excludedRuns?: string[];
+      /**
        * The S3 location from which the backend may read the namespace's artifacts and archived
        * logs. Without it, approvers see the names of files, but not their contents.
        */

@@ -50,6 +50,8 @@ export const ANNOTATIONS = {
   terms: `${GROUP}/terms`,
   /** On a Workflow that was suspended before its start, JSON `{at, message}`: when it was released, and the sealed outcome of its start gate. */
   startOutcome: `${GROUP}/start-outcome`,
+  /** On the workload of an outside run: `"true"` if the run had ended before `showAllRuns` was set. Nobody is notified about it. */
+  imported: `${GROUP}/imported`,
   /** On a Workflow: the S3 key prefix of its artifacts. */
   prefix: `${GROUP}/prefix`,
   /** On a WorkflowTemplate, JSON: the minimum approval rules. A workload can only make them stricter. */

@@ -596,6 +596,11 @@ export {
   needsWorkload,
   hasGateFromBeforeRetry,
   wasRetried,
+  listSeriesNames,
+  MAX_END_DELAY_MS,
+  isShownRun,
+  isOnlyWatched,
+  isImportedRun,
 } from './domain/workload/externalRun';
 export { readArgoTitle } from './domain/argo/argoTitle';
 export { CREATOR_LABELS, listCreatorValues } from './domain/run/creatorLabels';
@@ -627,3 +632,4 @@ export { type TemplateLookup } from './domain/argo/templates/resolveTemplate';
 export { findEndingNodes } from './domain/argo/nodes/findEndingNodes';
 export { hasFailed } from './domain/argo/nodes/hasFailed';
 export { limitToConnection } from './api/artifacts/limitToConnection';
+export { TRIGGER_LABELS } from './domain/run/triggerLabels';

@@ -364,6 +364,18 @@ export class InMemoryClusterStore implements ClusterStore {
     return this.podOwners.filter(name => name === (workflow ?? name));
   }
 
+  evictExternalWorkflow(): void {}
+
+  countExternalLists(): number {
+    return 1;
+  }
+
+  async *listFinishedWorkflows(namespace: string): AsyncIterable<Workflow[]> {
+    yield this.externalWorkflows
+      .list(namespace)
+      .filter(({ status }) => status?.finishedAt);
+  }
+
   async listStepPods(): Promise<StepPod[]> {
     return this.stepPods;
   }

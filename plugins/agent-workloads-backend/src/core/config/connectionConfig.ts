@@ -145,6 +145,15 @@ export const connectionSchema = strict({
   templates: z.array(templateSchema).default([]),
   timedGates: z.array(text).default([]),
   excludedSteps: z.array(text).default([]),
+  showAllRuns: flag.optional(),
+  excludedRuns: z
+    .array(
+      text.regex(
+        /^[-.*a-z0-9]+$/,
+        'must be the name of a template or a CronWorkflow, or a pattern such as ping-*',
+      ),
+    )
+    .optional(),
   artifacts: strict({
     bucket: text,
     // Without the slash, the prefix team-a would also cover team-ab.

@@ -125,8 +125,9 @@ export class ClusterWatches {
   connected<T extends { metadata: ObjectMeta }>(
     kind: KindInfo,
     createFilter: (connection: Connection) => CacheFilter<T>,
-  ): ObjectCache<T> {
+  ): { cache: ObjectCache<T>; reflectors: ReadonlyMap<string, Reflector<T>> } {
     const cache = new MultiNamespaceCache<T>(undefined, this.connections);
+    const reflectors = new Map<string, Reflector<T>>();
     for (const [namespace, connection] of this.connections) {
       const reflector = this.#createReflector(
         kind,
@@ -134,9 +135,10 @@ export class ClusterWatches {
         createFilter(connection),
       );
       cache.add(namespace, reflector);
+      reflectors.set(namespace, reflector);
       this.#staticWatches.push(reflector);
     }
-    return cache;
+    return { cache, reflectors };
   }
 
   /** Watches a kind in the whole cluster. */

@@ -49,6 +49,9 @@ import { KubePolicyStore } from './KubePolicyStore';
 import { openPodLog } from './openPodLog';
 import { createRunFile } from './createRunFile';
 import { listStepPods, type StepPod } from './listStepPods';
+import { type Reflector } from './Reflector';
+import { evictRecordedWorkflows } from './evictRecordedWorkflows';
+import { listFinishedWorkflows } from './listFinishedWorkflows';
 
 export interface ClusterStoreOptions extends ClusterWatchesOptions {
   name: string;
@@ -70,7 +73,7 @@ export class KubeClusterStore {
   readonly workloads: ObjectCache<AgentWorkload>;
   /** Only Workflows with this plugin's labels. */
   readonly workflows: ObjectCache<Workflow>;
-  /** Other Workflows of connected namespaces, from their first gate until their end is recorded. */
+  /** Other Workflows of connected namespaces, from their first gate, or with `showAllRuns` their start, until their end is recorded. */
   readonly externalWorkflows: ObjectCache<Workflow>;
   readonly templates: ObjectCache<WorkflowTemplate>;
   /** Only if config allows ClusterWorkflowTemplates in environments. */
@@ -90,6 +93,7 @@ export class KubeClusterStore {
   readonly #identity: ClusterIdentity;
   readonly #events: EventRecorder;
   readonly #watches: ClusterWatches;
+  readonly #externalWatches: ReadonlyMap<string, Reflector<Workflow>>;
   readonly #hydrated: HydratedWorkflows[] = [];
 
   constructor(options: ClusterStoreOptions) {
@@ -113,11 +117,12 @@ export class KubeClusterStore {
     this.workflows = this.#withOffloadedNodes(
       watches.namespaced(KINDS.workflows),
     );
-    this.externalWorkflows = this.#withOffloadedNodes(
-      watches.connected(KINDS.externalWorkflows, connection =>
-        filterExternalWorkflows(connection, this.workloads),
-      ),
+    const external = watches.connected(KINDS.externalWorkflows, connection =>
+      filterExternalWorkflows(connection, this.workloads, options.clock),
     );
+    this.#externalWatches = external.reflectors;
+    this.externalWorkflows = this.#withOffloadedNodes(external.cache);
+    evictRecordedWorkflows(this);
     this.templates = watches.namespaced(KINDS.templates);
     this.environments = watches.namespaced(KINDS.environments);
     this.schedules = new KubeScheduleStore(
@@ -184,6 +189,24 @@ export class KubeClusterStore {
     this.#hydrated.forEach(cache => cache.stop());
     await this.#watches.stop();
     await this.#events.flush();
+  }
+
+  /** Drops a finished Workflow from `externalWorkflows`. */
+  evictExternalWorkflow(ref: ObjectRef): void {
+    this.#externalWatches.get(ref.namespace)?.evict(ref);
+  }
+
+  /** Changes whenever `externalWorkflows` may have missed the end of a run. */
+  countExternalLists(namespace: string): number {
+    return this.#externalWatches.get(namespace)?.lists ?? 0;
+  }
+
+  /** A live read of the finished Workflows that `externalWorkflows` doesn't list, a page at a time. */
+  listFinishedWorkflows(
+    namespace: string,
+    signal: AbortSignal,
+  ): AsyncIterable<Workflow[]> {
+    return listFinishedWorkflows(this.#http, namespace, signal);
   }
 
   /** Live reads, for decisions that need more than a cache miss. */

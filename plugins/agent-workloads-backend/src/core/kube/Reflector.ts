@@ -53,6 +53,7 @@ export class Reflector<T extends { metadata: ObjectMeta }>
   #versionChangedAt = 0;
   #evictedAt = 0;
   #failures = 0;
+  #lists = 0;
   #running: Promise<void> | undefined;
 
   constructor(options: ReflectorOptions<T>) {
@@ -65,6 +66,11 @@ export class Reflector<T extends { metadata: ObjectMeta }>
 
   get problem(): string | undefined {
     return this.#problem;
+  }
+
+  /** Events may have been missed before each list. */
+  get lists(): number {
+    return this.#lists;
   }
 
   /** A reflector has one scope, so its state holds for each namespace in it. */
@@ -90,6 +96,14 @@ export class Reflector<T extends { metadata: ObjectMeta }>
   onChange(listener: (object: T, deleted: boolean) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
+  }
+
+  /** Drops an object until its next event. Listeners see that as a deletion. */
+  evict(ref: ObjectRef): void {
+    const object = this.get(ref);
+    if (!object) return;
+    this.#objects.delete(toCacheKey(object));
+    this.#notifyListeners(object, true);
   }
 
   start(): void {
@@ -139,6 +153,7 @@ export class Reflector<T extends { metadata: ObjectMeta }>
     const listed = await this.#options.source.list(signal);
     this.#replace(listed.items);
     this.#synced = true;
+    this.#lists += 1;
     this.#problem = undefined;
     this.#version = listed.resourceVersion;
     this.#versionChangedAt = this.#now();

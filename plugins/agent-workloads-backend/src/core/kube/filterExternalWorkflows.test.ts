@@ -9,6 +9,7 @@ import type { KubeRequest } from './KubeHttp';
 import { KINDS } from './kinds';
 import { listWatch } from './listWatch';
 import { Reflector } from './Reflector';
+import { FakeClock } from '../../testUtils/FakeClock';
 
 const REF = { namespace: 'demo', name: 'deploy', uid: 'outside' };
 const RUNNING = { phase: 'Running' };
@@ -41,7 +42,11 @@ async function start() {
         onLine(JSON.stringify({ type, object: aRun(status) }));
       watch.end = error => (error ? reject(error) : resolve());
     });
-  const keep = filterExternalWorkflows(aConnectedNamespace({}), workloads);
+  const keep = filterExternalWorkflows(
+    aConnectedNamespace({}),
+    workloads,
+    new FakeClock(),
+  );
   const clock = new FakeClock();
   const cache = new Reflector({
     source: listWatch(

@@ -7,11 +7,13 @@ import {
 } from '../domain/workload/externalRun';
 import type { CacheFilter } from './listWatch';
 import type { ObjectCache } from './storedObjects';
+import { type Clock } from '../runtime/Clock';
 
 /** Decides which Workflows of a connected namespace the cache keeps. */
 export function filterExternalWorkflows(
   connection: Connection,
   workloads: ObjectCache<AgentWorkload>,
+  clock: Clock,
 ): CacheFilter<Workflow> {
   return (workflow, isDeleted) => {
     // A short TTL deletes a finished Workflow before the controller has recorded its end. So it stays until then.
@@ -21,7 +23,7 @@ export function filterExternalWorkflows(
       name: getExternalWorkloadName(workflow.metadata),
     });
     try {
-      return isWorthCaching(workflow, connection, workload);
+      return isWorthCaching(workflow, connection, workload, clock.now());
     } catch {
       // One malformed Workflow must not end the watch of all others. The controller logs its error.
       return !isDeleted;

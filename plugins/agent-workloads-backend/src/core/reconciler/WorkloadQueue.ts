@@ -15,6 +15,7 @@ import {
 } from '../runtime/Controller';
 import type { Lane } from '../runtime/WorkQueue';
 import { getOwningWorkloadRef, parseQueueKey, toQueueKey } from './queueKeys';
+import { isOnlyWatched } from '../domain/workload/externalRun';
 
 const SYNC_POLL_MS = 1_000;
 
@@ -69,7 +70,7 @@ export class WorkloadQueue {
     // The cleanup can delete thousands at once.
     if (isRemoved && isFinalPhase(status?.phase)) this.enqueue(metadata, 'low');
     else if (this.#isSyncing(metadata)) this.resync(workload);
-    else this.enqueue(metadata);
+    else this.#enqueueChanged(workload);
   }
 
   onWorkflowChange(workflow: Workflow): void {
@@ -84,7 +85,15 @@ export class WorkloadQueue {
     const { metadata, status } = workload;
     if (isFinalPhase(status?.phase) || this.#isSyncing(metadata))
       this.resync(workload);
-    else this.enqueue(metadata);
+    else this.#enqueueChanged(workload);
+  }
+
+  #enqueueChanged(workload: AgentWorkload): void {
+    const workflow = getCachedWorkflow(this.#store, workload);
+    this.enqueue(
+      workload.metadata,
+      isOnlyWatched(workload, workflow) ? 'low' : 'normal',
+    );
   }
 
   /** A Workflow may have outlived its workload or its attempt. Its finalizer would block its deletion. */

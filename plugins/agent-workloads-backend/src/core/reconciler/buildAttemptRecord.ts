@@ -10,6 +10,8 @@ import type { AttemptRecord } from '../storage/history/History';
 import { withArchivedGates } from '../domain/gate/gateWindow';
 import { getRunBucket } from '../domain/workload/getRunBucket';
 import { describeConnectionChange } from '../domain/run/runKind';
+import { getRunCreationTime } from '../domain/workload/externalRun';
+import { readTrigger } from '../domain/run/triggerLabels';
 
 /**
  * Builds the archive record of an attempt, with everything that the UI shows. Keeps the stored values if this reconcile
@@ -32,6 +34,11 @@ export function buildAttemptRecord(
   const evidence = describeConnectionChange(observed)
     ? previous ?? readableRun
     : readableRun ?? previous;
+  const isGateless =
+    !observed.kind.isLaunched &&
+    (observed.connection?.showAllRuns === true ||
+      previous?.isGateless === true) &&
+    !status.gates?.length;
   return {
     cluster: observed.cluster,
     clusterUid: observed.seals.scope.clusterUid,
@@ -50,10 +57,12 @@ export function buildAttemptRecord(
     searchTitle: observed.run?.readSearchTitle() ?? previous?.searchTitle,
     batch: metadata.labels?.[LABELS.batch],
     schedule: metadata.labels?.[LABELS.schedule],
+    ...(!observed.kind.isLaunched && { trigger: readTrigger(metadata) }),
+    ...(isGateless && { isGateless }),
     pipeline: { name, kind: kind ?? 'WorkflowTemplate' },
     phase,
     ended,
-    createdAt: metadata.creationTimestamp,
+    createdAt: getRunCreationTime(observed.workload, status),
     startedAt: status.startedAt,
     // A run that was deleted while it ran has no end time. Without one, the archive would never prune the attempt.
     finishedAt:

@@ -22,6 +22,7 @@ import {
 } from '../policy/GateEvaluationStore';
 import type { ReconcilerPorts } from './ports';
 import { isBypassOfAttempt } from '../domain/gate/isBypassOfAttempt';
+import { isImportedRun } from '../domain/workload/externalRun';
 
 type Outcome = Pick<RecordedResolution, 'by' | 'at' | 'selection'> & {
   state: GateEvaluation['outcome'];
@@ -38,6 +39,8 @@ export async function recordUnevaluatedGates(
   observed: ObservedWorkload,
   status: AgentWorkloadStatus,
 ): Promise<void> {
+  // Its gates were passed in Argo before anybody expected Backstage to decide.
+  if (isImportedRun(observed.workload, status.finishedAt)) return;
   for (const gate of observed.gates) {
     const next = status.gates?.find(({ nodeId }) => nodeId === gate.nodeId);
     if (!next || gate.state === 'forged') continue;

@@ -15,12 +15,13 @@ import { isCreatedByStatusWriter } from './origin';
 const RECHECK_MS = 60 * 60_000;
 
 /**
- * Deletes a workload if it is due. Kubernetes then deletes the Workflows and ConfigMaps that it owns, and it doesn't own
+ * Deletes a workload if it is due, or with `isEarly` if it will be. Kubernetes then deletes the Workflows and ConfigMaps that it owns, and it doesn't own
  * the Workflow of an external run.
  */
 export async function cleanUpWorkload(
   context: CleanupContext,
   ref: ObjectRef,
+  { isEarly = false }: { isEarly?: boolean } = {},
 ): Promise<{ requeueAt?: Date; isRemoved?: true }> {
   const { store, clock, config, logger } = context;
   const now = clock.now();
@@ -29,7 +30,7 @@ export async function cleanUpWorkload(
   if (store.writeProblem) return recheck;
   const workload = await store.readWorkload(ref);
   const due = workload && getDueTime(workload, config.cleanupAfterMs);
-  if (!workload || !due || now < due) return { requeueAt: due };
+  if (!workload || !due || (now < due && !isEarly)) return { requeueAt: due };
   const isLaunched = !isExternalRun(workload);
   if (isLaunched && !(await isCreatedByBackend(context, workload))) return {};
   if (!(await ensureArchived(context, workload))) return recheck;

@@ -21,7 +21,12 @@ export function getDueTime(
     endedAt.getTime() > 0 &&
     hasBackendMark(workload) &&
     !isApplied(metadata)
-    ? new Date(endedAt.getTime() + keepMs)
+    ? new Date(
+        Math.max(
+          endedAt.getTime(),
+          isExternalRun(workload) ? Date.parse(metadata.creationTimestamp) : 0,
+        ) + keepMs,
+      )
     : undefined;
 }
 

@@ -1,1 +1,2 @@
 export { checkCleanup } from './checkCleanup';
+export { cleanUpWorkload } from './cleanUpWorkload';

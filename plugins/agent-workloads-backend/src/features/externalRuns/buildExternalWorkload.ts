@@ -7,6 +7,8 @@ import {
   type NewWorkload,
   readArgoTitle,
   type Workflow,
+  listSeriesNames,
+  TRIGGER_LABELS,
 } from '../../core';
 import { readCreator } from './creator';
 
@@ -16,20 +18,28 @@ const OBJECT_NAME = /^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$/;
 export function buildExternalWorkload(
   workflow: Workflow,
   { owner }: Connection,
-  authors: readonly string[],
+  { authors, isImported }: { authors: readonly string[]; isImported?: boolean },
 ): NewWorkload {
   const { namespace, name, uid } = workflow.metadata;
   const { email, username, subject } = readCreator(workflow);
   const creator = email ?? username ?? subject;
   // Argo fills parameters into a title that comes from `workflowMetadata`.
   const mask = createRunMask([], listRunParameters(workflow) ?? []);
+  const labels = Object.fromEntries(
+    Object.entries(workflow.metadata.labels ?? {}).filter(([key]) =>
+      Object.values(TRIGGER_LABELS).includes(key),
+    ),
+  );
+  const annotations = {
+    ...(authors.length > 0 && { [ANNOTATIONS.authors]: authors.join(',') }),
+    ...(isImported && { [ANNOTATIONS.imported]: 'true' }),
+  };
   return {
     metadata: {
       namespace,
       name: getExternalWorkloadName({ name, uid }),
-      ...(authors.length > 0 && {
-        annotations: { [ANNOTATIONS.authors]: authors.join(',') },
-      }),
+      ...(Object.keys(labels).length > 0 && { labels }),
+      ...(Object.keys(annotations).length > 0 && { annotations }),
     },
     spec: {
       objective: readArgoTitle(workflow.metadata, mask) ?? name,
@@ -49,13 +59,9 @@ export function buildExternalWorkload(
 }
 
 /** Lists and emergency stops group runs by this name, so runs without a template take what their series has in common. */
-function getPipelineName({ metadata, spec }: Workflow): string {
-  const candidates = [
-    spec.workflowTemplateRef?.name,
-    metadata.labels?.['workflows.argoproj.io/cron-workflow'],
-    'generateName' in metadata
-      ? String(metadata.generateName).replace(/[-.]+$/, '')
-      : undefined,
-  ];
-  return candidates.find(name => OBJECT_NAME.test(name ?? '')) ?? metadata.name;
+function getPipelineName(workflow: Workflow): string {
+  return (
+    listSeriesNames(workflow).find(name => OBJECT_NAME.test(name)) ??
+    workflow.metadata.name
+  );
 }

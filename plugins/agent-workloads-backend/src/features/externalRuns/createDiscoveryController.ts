@@ -1,23 +1,19 @@
 import { stringifyError } from '@backstage/errors';
 import {
-  hasErrorName,
   type ClusterStore,
   type CoreServices,
   createControllerService,
   getExternalWorkloadName,
-  isExternalRun,
   needsWorkload,
   type ObjectRef,
   parseQueueKey,
   type Service,
   toQueueKey,
-  findLabeledUsers,
   hasGateFromBeforeRetry,
-  listCreatorValues,
   wasRetried,
   type Workflow,
 } from '../../core';
-import { buildExternalWorkload } from './buildExternalWorkload';
+import { createExternalWorkload } from './createExternalWorkload';
 
 /** Creates a workload for each Workflow that started elsewhere and waits at a gate. */
 export function createDiscoveryController(
@@ -80,26 +76,7 @@ async function recordExternalRun(
         workflow,
       )));
   if (!isNeeded) return {};
-
-  const authors = await findLabeledUsers(services, listCreatorValues(workflow));
-  const workload = buildExternalWorkload(workflow, connection, authors);
-  const create = (dryRun: boolean) =>
-    // eslint-disable-next-line no-restricted-syntax -- This workload starts nothing, so it needs no admission.
-    store.createWorkload(workload, { dryRun });
-  try {
-    // An older CRD drops the reference, and the workload would then launch the template a second time.
-    if (!isExternalRun(await create(true)))
-      throw new Error(
-        "The cluster's AgentWorkload CRD is outdated. Apply install/base again",
-      );
-    await create(false);
-  } catch (error) {
-    if (
-      !hasErrorName(error, 'ConflictError') ||
-      !(await store.readWorkload(key))
-    )
-      throw error;
-  }
+  await createExternalWorkload(services, store, { workflow, connection });
   return {};
 }
 

@@ -10,6 +10,7 @@ import {
   toQueueKey,
   type ClusterStore,
   type ObjectRef,
+  isOnlyWatched,
 } from '../../core';
 import { BATCH_NAME_PREFIX } from './batchNotifications';
 import { BatchNotifier } from './BatchNotifier';
@@ -18,6 +19,7 @@ import { pruneNotifications } from './pruneNotifications';
 import { MAX_EVENT_AGE_MS, subtractMs } from './timing';
 import { isLongFinished, listAttemptsToNotify } from './listAttemptsToNotify';
 import { notifyForWorkload } from './notifyForWorkload';
+import { notifyOwners } from './notifyOwners';
 
 /** Pages throughout Backstage wait on its notifications backend, so few are sent at a time. */
 const CONCURRENCY = 2;
@@ -26,6 +28,9 @@ const RECONCILE_TIMEOUT_MS = 60_000;
 const PRUNE_INTERVAL_MS = 60 * 60_000;
 /** The keys of workloads and batches have a slash. */
 const PRUNE_KEY = 'prune';
+const OWNERS_KEY = 'owners';
+/** Sends what had to wait for the end of its hour. */
+const OWNERS_INTERVAL_MS = 60_000;
 
 /**
  * Sends notifications about the gates and runs of one cluster while this replica is the leader. It compares the archive
@@ -55,6 +60,8 @@ export class Notifier {
     this.#controller = controller;
     this.#unsubscribe = this.#followWorkloads(controller);
     controller.enqueue(PRUNE_KEY, 'low');
+    if ([...this.#store.connections.values()].some(each => each.showAllRuns))
+      controller.enqueue(OWNERS_KEY, 'low');
     controller.start();
     void this.#resync(controller);
   }
@@ -87,7 +94,10 @@ export class Notifier {
       const wasUnfinished = unfinished.delete(key);
       if (!isDeleted && !workload.status?.finishedAt) unfinished.add(key);
       if (isDeleted || wasUnfinished || !isLongFinished(workload, clock.now()))
-        enqueue(workload);
+        enqueue(
+          workload,
+          isOnlyWatched(workload, undefined) ? 'low' : undefined,
+        );
     });
   }
 
@@ -131,14 +141,20 @@ export class Notifier {
       const now = this.#options.clock.now().getTime();
       return { requeueAt: new Date(now + PRUNE_INTERVAL_MS) };
     }
-    const ref = parseQueueKey(key);
     const context: NotifierContext = {
       store: this.#store,
       options: this.#options,
       onSent: () => {
         this.#failing = false;
       },
+      onSeriesChange: () => this.#controller?.enqueue(OWNERS_KEY, 'low'),
     };
+    if (key === OWNERS_KEY) {
+      await notifyOwners(context, signal);
+      const now = this.#options.clock.now().getTime();
+      return { requeueAt: new Date(now + OWNERS_INTERVAL_MS) };
+    }
+    const ref = parseQueueKey(key);
     const times = ref.name.startsWith(BATCH_NAME_PREFIX)
       ? await this.#notifyForBatch(ref, signal)
       : await notifyForWorkload(context, ref, signal);

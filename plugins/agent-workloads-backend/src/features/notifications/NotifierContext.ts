@@ -11,6 +11,7 @@ import type {
 } from '../../core';
 import type { BatchReader } from '../batches';
 import type { NotificationStore } from './NotificationStore';
+import { type RunSeriesStore } from './RunSeriesStore';
 
 export interface NotifierOptions {
   members: Pick<GroupMembership, 'expandToUsers' | 'loadDisplayNames'>;
@@ -18,6 +19,10 @@ export interface NotifierOptions {
   log: Pick<
     NotificationStore,
     'listForWorkload' | 'has' | 'put' | 'listOpenWorkloads' | 'close' | 'prune'
+  >;
+  series: Pick<
+    RunSeriesStore,
+    'put' | 'listChanged' | 'markNotified' | 'prune'
   >;
   history: Pick<History, 'get' | 'list'>;
   sealer: Sealer;
@@ -35,4 +40,6 @@ export interface NotifierContext {
   options: NotifierOptions;
   /** Called when Backstage has accepted a notification. */
   onSent(): void;
+  /** Called when the owner of a connected namespace may have to hear of a run. */
+  onSeriesChange(): void;
 }

@@ -5,6 +5,7 @@ import { remindBatchApprovers } from './remindBatchApprovers';
 import { Reminders } from './Reminders';
 import { addReminderRoutes } from './router';
 import type { CoreServices, ExtensionRegistry } from '../../core';
+import { RunSeriesStore } from './RunSeriesStore';
 
 /** Notifies approvers about gates, and requesters about results. */
 export function initNotifications(
@@ -14,6 +15,7 @@ export function initNotifications(
   const options = {
     ...services,
     log: new NotificationStore(services.db),
+    series: new RunSeriesStore(services.db),
     batches: new BatchReader(services),
   };
   extensions.addRoutes((router, helpers) =>

@@ -2,6 +2,7 @@ import {
   getProposalError,
   type AttemptRecord,
   type ObjectRef,
+  isImportedRun,
 } from '../../core';
 import type { BatchRecord } from '../batches';
 import type { SentNotification } from './NotificationStore';
@@ -23,6 +24,7 @@ import { getRequesterOrOwner } from './recipients';
 import { notifyFailedSteps } from './notifyFailedSteps';
 import { notifyBypasses } from './notifyBypasses';
 import { sendStepNotifications } from './sendStepNotifications';
+import { trackRunSeries } from './notifyOwners';
 
 /** Sends the notifications that are due for a workload. Returns the times at which to reconcile again. */
 export async function notifyForWorkload(
@@ -33,6 +35,7 @@ export async function notifyForWorkload(
   const { batches, log, history, clock } = context.options;
   const { clusterUid, workloads } = context.store;
   const workload = workloads.get(ref);
+  if (workload && isImportedRun(workload)) return [];
   const member = workload && (await batches.findMembership(workload));
   const sent = await log.listForWorkload(clusterUid, ref);
   const times: number[] = [];
@@ -63,6 +66,7 @@ async function notifyForAttempt(
   sent: readonly SentNotification[],
   signal: AbortSignal,
 ): Promise<number[]> {
+  if (await trackRunSeries(context, run)) context.onSeriesChange();
   const gates = getVerifiedGates(context, run);
   const times: number[] = [];
   for (const gate of gates) {

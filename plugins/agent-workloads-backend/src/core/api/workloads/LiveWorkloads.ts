@@ -43,7 +43,10 @@ import {
   toGateSnapshots,
   type WorkloadSnapshot,
 } from './WorkloadSnapshot';
-import { isExternalRun } from '../../domain/workload/externalRun';
+import {
+  isExternalRun,
+  getRunCreationTime,
+} from '../../domain/workload/externalRun';
 import { getRunKind, getArchivedKind } from '../../domain/run/runKind';
 import { readSuspension } from '../../domain/run/start/suspension';
 import { getOriginalAttempt } from '../../domain/run/attempts';
@@ -279,7 +282,7 @@ export class LiveWorkloads {
         requester: requester.kind === 'known' ? requester.by : undefined,
       },
       uid: metadata.uid,
-      createdAt: metadata.creationTimestamp,
+      createdAt: getRunCreationTime(stored, status),
       attempt,
       stopping: stop !== undefined,
       spec,

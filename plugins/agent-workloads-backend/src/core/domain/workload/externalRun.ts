@@ -2,6 +2,7 @@ import {
   type AgentWorkload,
   type AgentWorkloadStatus,
   isFinalPhase,
+  ANNOTATIONS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Connection } from '../pipeline/connected/Connection';
 import { sha256Hex } from '../digest';
@@ -11,6 +12,8 @@ import { readNodes } from '../argo/nodes/nodes';
 import { describeSuspendNodes } from '../run/suspend/describeSuspendNodes';
 import { RUN_KINDS } from '../run/runKind';
 import { listTemplateTasks } from '../argo/templates/calls';
+import { matchesPattern } from '../matchesPattern';
+import { readTrigger } from '../run/triggerLabels';
 
 // An external run is a Workflow that started outside Backstage. Its workload only records it.
 
@@ -60,21 +63,95 @@ export function needsWorkload(
   );
 }
 
+/** The watch reports the end of a run within this time, also if the clocks differ. */
+export const MAX_END_DELAY_MS = 10 * 60_000;
+
+/** True if `showAllRuns` applies to the Workflow. */
+export function isShownRun(
+  workflow: Workflow,
+  connection: Connection,
+): boolean {
+  const { showAllRuns, excludedRuns = [] } = connection;
+  if (!showAllRuns) return false;
+  const isExcluded = listSeriesNames(workflow).some(name =>
+    excludedRuns.some(pattern => matchesPattern(pattern, name)),
+  );
+  return (
+    !isExcluded ||
+    (hasSuspendTemplate(workflow) &&
+      listGateNodes(workflow, connection)?.length !== 0)
+  );
+}
+
+/** What a run has in common with others of its kind, the most telling first. */
+export function listSeriesNames({ metadata, spec }: Workflow): string[] {
+  return [
+    spec.workflowTemplateRef?.name,
+    readTrigger(metadata).cronWorkflow,
+    'generateName' in metadata
+      ? String(metadata.generateName).replace(/[-.]+$/, '')
+      : undefined,
+  ].flatMap(name => name ?? []);
+}
+
+/** True for a run that was over before its namespace showed all runs. Anybody may set the annotation, so it can't hide a later one. */
+export function isImportedRun(
+  { metadata, spec, status }: AgentWorkload,
+  finishedAt = status?.finishedAt,
+): boolean {
+  return (
+    isExternalRun({ spec }) &&
+    metadata.annotations?.[ANNOTATIONS.imported] === 'true' &&
+    Date.parse(finishedAt ?? '') <= Date.parse(metadata.creationTimestamp)
+  );
+}
+
+/** Lists are sorted by this time, so an outside run that was recorded after its end has that of its start. */
+export function getRunCreationTime(
+  { metadata, spec }: AgentWorkload,
+  status: AgentWorkloadStatus,
+): string {
+  const isLate =
+    isExternalRun({ spec }) &&
+    isLater(metadata.creationTimestamp, status.finishedAt);
+  return (isLate && status.startedAt) || metadata.creationTimestamp;
+}
+
 /** A namespace can have thousands of Workflows, so the backend keeps only those that it may need. */
 export function isWorthCaching(
   workflow: Workflow,
   connection: Connection,
   workload: AgentWorkload | undefined,
+  now: Date,
 ): boolean {
-  if (workflow.status?.finishedAt) {
-    if (!workload) return hasGateFromBeforeRetry(workflow, connection);
+  const { finishedAt } = workflow.status ?? {};
+  if (finishedAt && workload) {
     const { status = {} } = workload;
     return !isFinalPhase(status.phase) || wasRetried(workflow, status);
   }
-  if (workload) return true;
+  if (finishedAt) {
+    const isRecent = now.getTime() - Date.parse(finishedAt) < MAX_END_DELAY_MS;
+    return (
+      (isRecent && isShownRun(workflow, connection)) ||
+      hasGateFromBeforeRetry(workflow, connection)
+    );
+  }
+  if (workload || isShownRun(workflow, connection)) return true;
   // At startup, the workloads may not be listed yet. So a gate that has ended counts too.
   const gates = listGateNodes(workflow, connection);
   return gates ? gates.length > 0 : hasSuspendTemplate(workflow);
+}
+
+/** True if nobody waits for the workload, so that gates and people's actions go first. */
+export function isOnlyWatched(
+  workload: AgentWorkload,
+  workflow: Workflow | undefined,
+): boolean {
+  return (
+    isExternalRun(workload) &&
+    !workload.status?.gates?.length &&
+    !(workflow && !workflow.status?.finishedAt && hasSuspendTemplate(workflow))
+  );
 }
 
 /** `argo retry` keeps the Workflow's UID and its node IDs, and resets their start times. */

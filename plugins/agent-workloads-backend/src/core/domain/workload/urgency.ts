@@ -8,7 +8,7 @@ import { getEffectiveVotes, hasQuorum } from '../gate/evaluateGate';
 import type { Workflow } from '../argo/types';
 import { getCurrentAttempt } from '../run/attempts';
 import { readNodes } from '../argo/nodes/nodes';
-import { isExternalRun, wasRetried } from './externalRun';
+import { isExternalRun, wasRetried, isOnlyWatched } from './externalRun';
 
 // These functions only schedule reconciles, so they check no seals.
 
@@ -20,7 +20,7 @@ export function isUrgent(
   workflow: Workflow | undefined,
 ): boolean {
   const { metadata, status } = workload;
-  if (!status?.phase) return true;
+  if (!status?.phase) return !isOnlyWatched(workload, workflow);
   const requested = status.runRequests?.map(({ attempt }) => attempt);
   if (getCurrentAttempt(workload, requested) !== status.attempt) return true;
   if (isFinalPhase(status.phase))

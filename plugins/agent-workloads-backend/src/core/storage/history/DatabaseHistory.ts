@@ -54,6 +54,9 @@ export interface AttemptRow {
   finished_at: string | null;
   search: string;
   search_title: string | null;
+  cron_workflow: string | null;
+  /** When an ended outside run without a gate finished. */
+  gateless_finished_at: string | null;
   record: string;
 }
 
@@ -336,6 +339,13 @@ export class DatabaseHistory {
     return row !== undefined;
   }
 
+  /** Deletes the outside runs without a gate that finished before this time. */
+  async pruneGateless(finishedBefore: Date): Promise<void> {
+    await this.#db<AttemptRow>(TABLE)
+      .where('gateless_finished_at', '<', finishedBefore.toISOString())
+      .delete();
+  }
+
   /** Deletes ended attempts that finished before this time. Returns how many. */
   async prune(finishedBefore: Date): Promise<number> {
     return this.#db<AttemptRow>(TABLE)
@@ -406,13 +416,16 @@ function toAttemptRow(record: AttemptRecord): AttemptRow {
     standing,
     ended: record.ended,
     newest: true,
-    summed: false,
+    summed: record.isGateless ?? false,
     created_at: record.createdAt,
     finished_at: record.finishedAt ?? null,
     search: toStorable(
       toSearchText(listSearchTexts(record.name, record.spec).join('\n')),
     ),
     search_title: record.searchTitle ?? null,
+    cron_workflow: record.trigger?.cronWorkflow ?? null,
+    gateless_finished_at:
+      (record.isGateless && record.ended && record.finishedAt) || null,
     record: JSON.stringify(record),
   };
 }

@@ -12,6 +12,7 @@ import type { RunOutputs } from '../../domain/run/readRunOutputs';
 import type { RunParameter } from '../../domain/run/runParameters';
 import type { RunTrace } from '../../domain/run/runTrace';
 import type { Search } from '../../domain/workload/parseSearch';
+import { type Trigger } from '../../domain/run/triggerLabels';
 
 export interface AttemptKey {
   clusterUid: string;
@@ -71,6 +72,10 @@ export interface AttemptRecord extends AttemptKey {
   parameters?: RunParameter[];
   /** Absent if there are none, and in old rows. */
   outputs?: RunOutputs;
+  /** What started an outside run. */
+  trigger?: Trigger;
+  /** Set for an outside run that only `showAllRuns` recorded. Insights leaves it out, and it is pruned early. */
+  isGateless?: true;
   /** The nodes that a retry runs again, which replaces their files. The first ones have the masked end of their log. */
   replacedSteps?: Record<string, { log?: string }>;
 }

@@ -59,8 +59,12 @@ export async function startNotifications(options: {
         },
         async init({ database, ...deps }) {
           await DatabaseHistory.create(database);
-          const log = new NotificationStore(await database.getClient());
-          services = { ...deps, log };
+          const db = await database.getClient();
+          services = {
+            ...deps,
+            log: new NotificationStore(db),
+            series: new RunSeriesStore(db),
+          };
         },
       }),
   });

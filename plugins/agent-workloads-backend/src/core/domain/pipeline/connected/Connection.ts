@@ -20,6 +20,10 @@ export interface Connection {
   timedGates: string[];
   /** Suspend steps that are never gates. */
   excludedSteps: string[];
+  /** If true, runs that start elsewhere are recorded even if they reach no gate. */
+  showAllRuns?: boolean;
+  /** Patterns for the templates and CronWorkflows whose runs `showAllRuns` leaves out. */
+  excludedRuns?: string[];
   /** What the backend may read. The prefix is empty or ends with a slash. */
   artifacts?: { bucket: string; prefix: string; endpoint?: string };
   /** The `instanceID` of the Argo controller that runs what Backstage launches. */

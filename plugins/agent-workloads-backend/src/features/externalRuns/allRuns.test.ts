@@ -1,0 +1,199 @@
+import { mockCredentials } from '@backstage/backend-test-utils';
+import request from 'supertest';
+import type { Connection, Workflow } from '../../core';
+import { reconcile } from '../../core/reconciler/reconcile';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
+import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
+import { BatchReader } from '../batches';
+import { NotificationStore } from '../notifications/NotificationStore';
+import { notifyForWorkload } from '../notifications/notifyForWorkload';
+import { notifyOwners } from '../notifications/notifyOwners';
+import { RunSeriesStore } from '../notifications/RunSeriesStore';
+import { RunRecorder } from './RunRecorder';
+import { WatermarkStore } from './WatermarkStore';
+
+jest.setTimeout(60_000);
+
+const MINUTE = 60_000;
+const { signal } = new AbortController();
+let api: Awaited<ReturnType<typeof startApi>>;
+afterEach(() => api.stop());
+
+async function setUp(settings: Partial<Connection> = {}) {
+  api = await startApi();
+  const { store, services, clock } = api;
+  const connection = aConnectedNamespace({ showAllRuns: true, ...settings });
+  store.connections.set('demo', connection);
+  const send = jest.fn();
+  const notifier = {
+    store,
+    options: {
+      ...services,
+      notifications: { send },
+      log: new NotificationStore(services.db),
+      series: new RunSeriesStore(services.db),
+      batches: new BatchReader(services),
+    },
+    onSent() {},
+    onSeriesChange() {},
+  };
+  const queue = new Set<string>();
+  let recorder: RunRecorder | undefined;
+  store.externalWorkflows.onChange(
+    (workflow, isDeleted) => isDeleted || recorder?.onWorkflowChange(workflow),
+  );
+
+  async function settle() {
+    await recorder?.sync(signal);
+    for (const name of [...queue, '']) {
+      if (name && (await recorder?.record(name, signal))) queue.delete(name);
+      for (const { metadata } of store.workloads.list()) {
+        await reconcile(api.ports, metadata, signal);
+        await notifyForWorkload(notifier, metadata, signal);
+      }
+    }
+    await notifyOwners(notifier, signal);
+  }
+  return {
+    settle,
+    listTitles: () => send.mock.calls.map(([{ payload }]) => payload.title),
+    listRecorded: () =>
+      store.workloads.list().map(({ spec }) => spec.objective),
+    listArchived: async () =>
+      (await services.history.list({ limit: 100, sort: 'name' })).items.map(
+        ({ spec }) => spec.objective,
+      ),
+    stop: () => (recorder = undefined),
+    async start() {
+      recorder = new RunRecorder(services, store, {
+        connection,
+        limits: { imported: 2, records: 4, waiting: 3 },
+        enqueue: name => queue.add(name),
+      });
+      await settle();
+    },
+    /** Adds a run of a CronWorkflow. A minute passes before and after it. */
+    async run(
+      name: string,
+      phase: 'Running' | 'Succeeded' | 'Failed' = 'Succeeded',
+      cronWorkflow = 'backup',
+    ) {
+      await clock.advance(MINUTE);
+      const at = clock.now().toISOString().replace('.000', '');
+      const labels = { 'workflows.argoproj.io/cron-workflow': cronWorkflow };
+      store.put<Workflow>({
+        apiVersion: 'argoproj.io/v1alpha1',
+        kind: 'Workflow',
+        metadata: {
+          namespace: 'demo',
+          name,
+          uid: name,
+          resourceVersion: '1',
+          creationTimestamp: at,
+          labels,
+        },
+        spec: {
+          entrypoint: 'main',
+          templates: [{ name: 'main', container: {} }],
+        },
+        status: {
+          phase,
+          startedAt: at,
+          ...(phase !== 'Running' && { finishedAt: at }),
+        },
+      });
+      await clock.advance(MINUTE);
+    },
+  };
+}
+
+it('imports the newest finished runs silently, and leaves out the excluded ones', async () => {
+  const { run, start, listTitles } = await setUp({ excludedRuns: ['ping-*'] });
+  for (const name of ['a', 'b', 'c']) await run(name, 'Failed');
+  await run('ping', 'Failed', 'ping-db');
+  await run('d', 'Running');
+  const before = api.store.externalWorkflows.list();
+  await start();
+  const { body } = await request(api.server)
+    .get('/api/agent-workloads/workloads?sort=-created')
+    .set('Authorization', mockCredentials.user.header('user:default/ada'))
+    .expect(200);
+  expect(body.items).toMatchObject([
+    { objective: 'd', phase: 'Running' },
+    { objective: 'c', phase: 'Failed' },
+    { objective: 'b', phase: 'Failed' },
+  ]);
+  expect(listTitles()).toEqual([]);
+  expect(api.store.externalWorkflows.list()).toEqual(before);
+  expect(await api.services.db('attempts').where({ summed: false })).toEqual(
+    [],
+  );
+});
+
+it('catches up after a restart, and records no ended run twice', async () => {
+  const { run, start, stop, settle, listRecorded, listArchived, listTitles } =
+    await setUp();
+  const { store, services, clock } = api;
+  await start();
+  await run('a');
+  await settle();
+  stop();
+  await run('b', 'Failed');
+  store.workloads
+    .list()
+    .forEach(({ metadata }) => store.remove('AgentWorkload', metadata));
+  await start();
+  expect(listRecorded()).toEqual(['b']);
+  expect(listTitles()).toEqual(['Failing: backup in demo']);
+
+  await clock.advance(20 * MINUTE);
+  await settle();
+  store.workloads
+    .list()
+    .forEach(({ metadata }) => store.remove('AgentWorkload', metadata));
+  await services.history.pruneGateless(clock.now());
+  await start();
+  expect([listRecorded(), await listArchived()]).toEqual([[], []]);
+});
+
+it('moves the oldest ended records to the archive at the limit, and says when it skips runs', async () => {
+  const { run, start, settle, listRecorded, listArchived } = await setUp();
+  await start();
+  await run('a', 'Running');
+  for (const name of ['b', 'c', 'd', 'e']) {
+    await run(name);
+    await settle();
+  }
+  expect(listRecorded()).toEqual(['a', 'c', 'd', 'e']);
+  const listSkips = () =>
+    new WatermarkStore(api.services.db).listSkips(new Date(0));
+  expect(await listSkips()).toEqual([]);
+
+  for (const name of ['f', 'g', 'h', 'i']) await run(name);
+  await settle();
+  expect(await listArchived()).toEqual([...'abcdefgh']);
+  expect(await listSkips()).toMatchObject([{ namespace: 'demo' }]);
+});
+
+it('tells the owner once that a series fails or has recovered, and at most once an hour', async () => {
+  const { run, start, settle, listTitles } = await setUp();
+  await start();
+  for (const [name, phase] of [
+    ['a', 'Succeeded'],
+    ['b', 'Failed'],
+    ['c', 'Failed'],
+    ['d', 'Succeeded'],
+  ] as const) {
+    await run(name, phase);
+    await settle();
+  }
+  await run('other', 'Failed', 'report');
+  await settle();
+  expect(listTitles()).toEqual([
+    'Failing: backup in demo',
+    'Failing: report in demo',
+  ]);
+  await api.clock.advance(60 * MINUTE);
+  await settle();
+  expect(listTitles().slice(2)).toEqual(['Recovered: backup in demo']);
+});

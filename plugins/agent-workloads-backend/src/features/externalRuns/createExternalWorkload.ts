@@ -1,0 +1,45 @@
+import {
+  findLabeledUsers,
+  hasErrorName,
+  isExternalRun,
+  listCreatorValues,
+  type ClusterStore,
+  type Connection,
+  type CoreServices,
+  type Workflow,
+} from '../../core';
+import { buildExternalWorkload } from './buildExternalWorkload';
+
+/** Creates the workload that follows a Workflow, unless it exists. */
+export async function createExternalWorkload(
+  services: CoreServices,
+  store: ClusterStore,
+  {
+    workflow,
+    connection,
+    isImported,
+  }: { workflow: Workflow; connection: Connection; isImported?: boolean },
+): Promise<void> {
+  const authors = await findLabeledUsers(services, listCreatorValues(workflow));
+  const workload = buildExternalWorkload(workflow, connection, {
+    authors,
+    isImported,
+  });
+  const create = (dryRun: boolean) =>
+    // eslint-disable-next-line no-restricted-syntax -- This workload starts nothing, so it needs no admission.
+    store.createWorkload(workload, { dryRun });
+  try {
+    // An older CRD drops the reference, and the workload would then launch the template a second time.
+    if (!isExternalRun(await create(true)))
+      throw new Error(
+        "The cluster's AgentWorkload CRD is outdated. Apply install/base again",
+      );
+    await create(false);
+  } catch (error) {
+    if (
+      !hasErrorName(error, 'ConflictError') ||
+      !(await store.readWorkload(workload.metadata))
+    )
+      throw error;
+  }
+}
