@@ -59,6 +59,8 @@ export const CONFIG_KEYS = {
     "templates": {},
     "timedGates": {},
     "excludedSteps": {},
+    "showAllRuns": {},
+    "excludedRuns": {},
     "artifacts": {
       "bucket": {},
       "prefix": {},

@@ -9,7 +9,6 @@ import type { KubeRequest } from './KubeHttp';
 import { KINDS } from './kinds';
 import { listWatch } from './listWatch';
 import { Reflector } from './Reflector';
-import { FakeClock } from '../../testUtils/FakeClock';
 
 const REF = { namespace: 'demo', name: 'deploy', uid: 'outside' };
 const RUNNING = { phase: 'Running' };

@@ -2,6 +2,7 @@ import { aWorkload, FakeClock, InMemoryClusterStore } from '../../testUtils';
 import { openTestDatabase } from '../../testUtils/openTestDatabase';
 import { NotificationStore } from './NotificationStore';
 import { pruneNotifications } from './pruneNotifications';
+import { RunSeriesStore } from './RunSeriesStore';
 
 const OLD = '2026-11-01T00:00:00Z';
 const RECENT = '2026-11-22T00:00:00Z';
@@ -20,7 +21,11 @@ it('deletes only the records that can no longer prevent a repetition, on every p
     return log.put(store.clusterUid, { namespace, name }, sent, new Date(at));
   };
   async function prune() {
-    await pruneNotifications(store, { log, clock: new FakeClock() });
+    await pruneNotifications(store, {
+      log,
+      series: new RunSeriesStore(db),
+      clock: new FakeClock(),
+    });
     return db('notices')
       .whereNot({ name: 'running' })
       .orderBy('scope')

@@ -29,8 +29,9 @@ import { Notifier } from '../Notifier';
 import type { NotifierOptions } from '../NotifierContext';
 import { createTestBackend } from '../../../testUtils/createTestBackend';
 import { BatchReader } from '../../batches/BatchReader';
+import { RunSeriesStore } from '../RunSeriesStore';
 
-type Services = Pick<NotifierOptions, 'notifications' | 'log'> &
+type Services = Pick<NotifierOptions, 'notifications' | 'log' | 'series'> &
   Pick<ConstructorParameters<typeof GroupMembership>[0], 'auth' | 'catalog'>;
 
 interface SeenNotification {
