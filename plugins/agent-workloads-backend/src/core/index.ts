@@ -616,7 +616,8 @@ export {
   readSuspension,
 } from './domain/run/start/suspension';
 export { getNextAttemptSpec, evaluateRetry } from './domain/workload/runAgain';
-export { getStartGateId } from './domain/run/start/startGateId';
+export { getStartGateId, isStartGate } from './domain/run/start/startGateId';
+export { getOriginalAttempt } from './domain/run/attempts';
 export { matchStartRules } from './domain/rules/approval/matchStartRules';
 export {
   resetNodes,

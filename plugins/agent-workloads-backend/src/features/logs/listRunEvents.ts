@@ -28,14 +28,17 @@ export async function listRunEvents(
   if (!store) return [];
   const targets = listEventTargets(ref, attempt);
   const events = await store.listEvents(ref.namespace, targets, signal);
-  const { view, podNameFormat } = attempt;
-  const { startedAt = '' } = view;
-  // A deleted run may have had pods of the same names.
-  const own = events.filter(
-    event =>
-      event.involvedObject?.kind !== 'Pod' ||
-      getLastEventTime(event).getTime() >= (Date.parse(startedAt) || 0),
-  );
+  const { view, podNameFormat, replacedSteps } = attempt;
+  // A deleted run may have had pods of the same names, and a retry also has the same Workflow.
+  const from = Date.parse(view.startedAt ?? '') || 0;
+  const to = (replacedSteps && Date.parse(view.finishedAt ?? '')) || Infinity;
+  const own = events.filter(event => {
+    const time = getLastEventTime(event).getTime();
+    return (
+      event.involvedObject?.kind === 'AgentWorkload' ||
+      (time >= from && time <= to)
+    );
+  });
   const mask = await getLogMask(services, attempt);
   const disclosure = getDisclosure(
     await services.permissions.authorize(credentials, CONTENT_PERMISSIONS),

@@ -11,7 +11,9 @@ import {
   describeEarlyActions,
   EMERGENCY_STOP_PREFIX,
   getEffectiveVotes,
+  getOriginalAttempt,
   getProposalError,
+  isStartGate,
   POLICY_ACTOR,
   readSelection,
   type AttemptRecord,
@@ -69,6 +71,11 @@ const hasFailed = (run: AttemptRecord) =>
 const hasOutcomeChanged = (run: AttemptRecord, { before }: ScheduleHistory) =>
   hasFailed(run) !== (before !== undefined && hasFailed(before));
 
+/** A retry has the Workflow of an earlier attempt, but a result of its own. */
+const isRetry = ({ spec, status, attempt }: AttemptRecord) =>
+  !spec.orchestration.workflowRef &&
+  getOriginalAttempt({ ...status, attempt }) < attempt;
+
 const isDecidedByPeople = ({ resolution }: WorkloadGate) =>
   (resolution?.by ?? []).some(by => by !== POLICY_ACTOR);
 
@@ -78,7 +85,10 @@ export function buildResultNotification(
   gates: readonly WorkloadGate[],
   series?: ScheduleHistory,
 ): NotificationDraft | undefined {
+  const start = gates.find(({ nodeId }) => isStartGate(nodeId));
   const [gate] = gates
+    // A retry also lists the gates that an earlier attempt passed.
+    .filter(({ openedAt }) => !start || openedAt >= start.openedAt)
     .filter(({ state }) => !['Waiting', 'Cancelled'].includes(state))
     .filter(
       candidate =>
@@ -91,6 +101,7 @@ export function buildResultNotification(
     run.workflow?.uid ??
       gate?.workflowUid ??
       `${run.workloadUid} ${run.attempt}`,
+    ...(isRetry(run) ? [`${run.attempt}`] : []),
   );
   // A rejection already says that the run ends, and so does an approval that no step waits for.
   const impliesEnd =

@@ -452,3 +452,30 @@ it('asks again after a change, but not after every change of a file', () => {
     ),
   ).toEqual([false, true, true]);
 });
+
+describe('the result of a retry', () => {
+  const argoWorkflow = { name: 'gone-1', namespace: 'demo', uid: 'uid' };
+  const attempt = (number: number) => ({
+    ...RUN,
+    attempt: number,
+    phase: 'Failed' as const,
+    status: { argoWorkflow },
+  });
+
+  it('is news, although the attempt before had the same Workflow', () => {
+    const [first, second] = [1, 2].map(
+      number => buildResultNotification(attempt(number), [])?.scope,
+    );
+    expect(second).toBeDefined();
+    expect(second).not.toBe(first);
+  });
+
+  it('isn’t an approval from an earlier attempt', () => {
+    const gates = [
+      aGate({ state: 'Approved' }),
+      aGate({ nodeId: 'start_2', openedAt: '2026-11-23T13:00:00Z' }),
+    ];
+    const waiting = { ...attempt(2), ended: false };
+    expect(buildResultNotification(waiting, gates)).toBeUndefined();
+  });
+});

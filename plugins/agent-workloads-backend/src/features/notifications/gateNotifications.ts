@@ -117,6 +117,10 @@ export function buildApproverNotification(
       title: formatNotificationTitle(formatPrefix(getName), run, gate),
       description: [
         gate.revision?.changes[0]?.replace(/\.$/, ''),
+        suspend?.beforeStart &&
+          (suspend.isRetry
+            ? 'A retry of the failed steps'
+            : 'The run starts only after approval'),
         summarizeActions(run, dossier),
         formatTimeLeft(gate, now),
         suspend?.continuesAt === gate.deadline &&
