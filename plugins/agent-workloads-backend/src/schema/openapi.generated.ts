@@ -6931,6 +6931,17 @@ export const spec = {
             },
             "description": "The connected namespace's approval rules that may apply at the pipeline's gates, in addition to `terms`."
           },
+          "startRules": {
+            "type": "array",
+            "items": {
+              "$ref": "#/components/schemas/GateRule"
+            },
+            "description": "The connected namespace's `beforeStart` rules that may hold a run at a start gate. The `reason` is empty if a rule holds every run. `previewLaunch` says which apply to a launch."
+          },
+          "hasOnlyStartGate": {
+            "type": "boolean",
+            "description": "True if the pipeline would be `gateless` without its `startRules`."
+          },
           "terms": {
             "allOf": [
               {
@@ -7391,6 +7402,10 @@ export const spec = {
           "hasQuestions": {
             "type": "boolean",
             "description": "True if approving also requires entering values, because the gate's Argo suspend step has output parameters with `valueFrom.supplied`."
+          },
+          "beforeStart": {
+            "type": "boolean",
+            "description": "True for a start gate, at which the whole Workflow waits before it starts or is retried."
           },
           "waitingForMe": {
             "type": "boolean",
@@ -8256,6 +8271,10 @@ export const spec = {
           "beforeStart": {
             "type": "boolean",
             "description": "True for a start gate, at which the whole Workflow waits before it starts or is retried. Argo has no node for it."
+          },
+          "isRetry": {
+            "type": "boolean",
+            "description": "True for the start gate of a retry, whose steps in `next` may have done part of their work."
           },
           "isGate": {
             "type": "boolean",
@@ -12871,6 +12890,14 @@ export const spec = {
           },
           "terms": {
             "$ref": "#/components/schemas/GateTerms"
+          },
+          "startGate": {
+            "allOf": [
+              {
+                "$ref": "#/components/schemas/GateTerms"
+              }
+            ],
+            "description": "The terms of the start gate at which the run would wait. Absent if no `beforeStart` rule matches its values."
           },
           "problems": {
             "type": "array",

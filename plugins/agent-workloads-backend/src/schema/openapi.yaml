@@ -1923,6 +1923,8 @@ components:
         forPrograms: { type: boolean, description: 'True if the pipeline is meant to be launched by API clients, and not by people in the UI.' }
         external: { type: boolean, description: "True if the pipeline's catalog entity is registered from a repository, instead of being generated from the cluster." }
         rules: { type: array, items: { $ref: '#/components/schemas/GateRule' }, description: "The connected namespace's approval rules that may apply at the pipeline's gates, in addition to `terms`." }
+        startRules: { type: array, items: { $ref: '#/components/schemas/GateRule' }, description: "The connected namespace's `beforeStart` rules that may hold a run at a start gate. The `reason` is empty if a rule holds every run. `previewLaunch` says which apply to a launch." }
+        hasOnlyStartGate: { type: boolean, description: True if the pipeline would be `gateless` without its `startRules`. }
         terms:
           allOf: [{ $ref: '#/components/schemas/ApprovalRules' }]
           description: "The approval settings that apply at the pipeline's gates by default. A launch can change them within the approval floors (minimum requirements). With `targetParameter`, the component's owner must also approve."
@@ -2051,6 +2053,7 @@ components:
         deadline: { type: string, format: date-time, description: "When the gate expires or escalates. With `onTimeout` set to `Hold`, it stays open after this time. `9999-12-31T00:00:00Z` if the gate has no deadline." }
         openedAt: { type: string, format: date-time, description: When the run reached the gate. }
         hasQuestions: { type: boolean, description: "True if approving also requires entering values, because the gate's Argo suspend step has output parameters with `valueFrom.supplied`." }
+        beforeStart: { type: boolean, description: "True for a start gate, at which the whole Workflow waits before it starts or is retried." }
         waitingForMe: { type: boolean, description: True if the caller can decide at this gate. }
         approvers: { type: array, items: { type: string }, description: 'The users and groups who can decide, without the users whose approval already counts. Absent if only the policy decides.' }
         actions: { type: integer, description: 'The number of actions that the agent proposes at this gate, excluding those that are skipped because an earlier attempt ran them, or may have. Absent until the policy has evaluated them.' }
@@ -2301,6 +2304,7 @@ components:
       required: [isGate]
       properties:
         beforeStart: { type: boolean, description: "True for a start gate, at which the whole Workflow waits before it starts or is retried. Argo has no node for it." }
+        isRetry: { type: boolean, description: "True for the start gate of a retry, whose steps in `next` may have done part of their work." }
         isGate: { type: boolean, description: 'True if the step waits for approvers. False if it waits for a timer or another system, in which case nobody is asked.' }
         description: { type: string, description: "Explanatory text from the annotation `workflows.argoproj.io/description` on the step's template, or else on the Workflow." }
         continuesAt: { type: string, format: date-time, description: 'When Argo resumes the step automatically, if it has a duration.' }
@@ -3626,6 +3630,9 @@ components:
         name: { type: string, description: The name that the workload would get. }
         manifest: { type: string, description: 'The `AgentWorkload` that would be created, as YAML. For an approval request, it has only `metadata` and `spec`.' }
         terms: { $ref: '#/components/schemas/GateTerms' }
+        startGate:
+          allOf: [{ $ref: '#/components/schemas/GateTerms' }]
+          description: The terms of the start gate at which the run would wait. Absent if no `beforeStart` rule matches its values.
         problems:
           type: array
           description: Why the launch would fail. Empty if it would succeed.

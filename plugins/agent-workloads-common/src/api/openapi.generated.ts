@@ -2310,6 +2310,10 @@ export interface components {
             external?: boolean;
             /** @description The connected namespace's approval rules that may apply at the pipeline's gates, in addition to `terms`. */
             rules?: components["schemas"]["GateRule"][];
+            /** @description The connected namespace's `beforeStart` rules that may hold a run at a start gate. The `reason` is empty if a rule holds every run. `previewLaunch` says which apply to a launch. */
+            startRules?: components["schemas"]["GateRule"][];
+            /** @description True if the pipeline would be `gateless` without its `startRules`. */
+            hasOnlyStartGate?: boolean;
             /** @description The approval settings that apply at the pipeline's gates by default. A launch can change them within the approval floors (minimum requirements). With `targetParameter`, the component's owner must also approve. */
             terms?: components["schemas"]["ApprovalRules"];
             /** @description The pipeline's limits on model usage. Absent if they can't be read. */
@@ -2500,6 +2504,8 @@ export interface components {
             openedAt?: string;
             /** @description True if approving also requires entering values, because the gate's Argo suspend step has output parameters with `valueFrom.supplied`. */
             hasQuestions?: boolean;
+            /** @description True for a start gate, at which the whole Workflow waits before it starts or is retried. */
+            beforeStart?: boolean;
             /** @description True if the caller can decide at this gate. */
             waitingForMe: boolean;
             /** @description The users and groups who can decide, without the users whose approval already counts. Absent if only the policy decides. */
@@ -2855,6 +2861,8 @@ export interface components {
         SuspendDetails: {
             /** @description True for a start gate, at which the whole Workflow waits before it starts or is retried. Argo has no node for it. */
             beforeStart?: boolean;
+            /** @description True for the start gate of a retry, whose steps in `next` may have done part of their work. */
+            isRetry?: boolean;
             /** @description True if the step waits for approvers. False if it waits for a timer or another system, in which case nobody is asked. */
             isGate: boolean;
             /** @description Explanatory text from the annotation `workflows.argoproj.io/description` on the step's template, or else on the Workflow. */
@@ -4606,6 +4614,8 @@ export interface components {
             /** @description The `AgentWorkload` that would be created, as YAML. For an approval request, it has only `metadata` and `spec`. */
             manifest: string;
             terms: components["schemas"]["GateTerms"];
+            /** @description The terms of the start gate at which the run would wait. Absent if no `beforeStart` rule matches its values. */
+            startGate?: components["schemas"]["GateTerms"];
             /** @description Why the launch would fail. Empty if it would succeed. */
             problems: {
                 /** @description The field that causes the problem, if it is a specific one. Usually a path in the `AgentWorkload`, such as `spec.targetUrls`. */

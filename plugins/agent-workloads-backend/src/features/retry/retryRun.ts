@@ -41,10 +41,11 @@ export async function previewRetry(
         laterSteps: [],
         exitHandlers: [],
       };
-    const { steps, gateTerms: terms } = answer;
-    if (!terms) return { attempt, ...steps };
+    const { steps, gateTerms } = answer;
+    if (!gateTerms) return { attempt, ...steps };
+    const terms = { ...gateTerms, approvers: listQuorumApprovers(gateTerms) };
     const [check] = await context.approverValidator.check([
-      { ...terms, approvers: listQuorumApprovers(terms), authors },
+      { ...terms, authors },
     ]);
     return {
       attempt,

@@ -5,7 +5,10 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { readArgoTitle } from '../../domain/argo/argoTitle';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
-import { previewApprovalRules } from '../../domain/rules/approval/previewApprovalRules';
+import {
+  previewApprovalRules,
+  previewStartRules,
+} from '../../domain/rules/approval/previewApprovalRules';
 import {
   computeEffectiveTerms,
   type TermsSettings,
@@ -44,6 +47,7 @@ export function toConnectedPipelineView(
     template,
     lookup,
   );
+  const startRules = previewStartRules(connection, template, lookup);
   return {
     cluster,
     namespace,
@@ -57,7 +61,9 @@ export function toConnectedPipelineView(
       listSettableParameters(connection, template).map(toParameterView),
     ),
     gates,
-    ...(isGateless && { gateless: true }),
+    ...(startRules.length > 0
+      ? { startRules, ...(isGateless && { hasOnlyStartGate: true }) }
+      : isGateless && { gateless: true }),
     terms,
     ...previewApprovalRules(connection, template, lookup),
     budget: {},

@@ -28,6 +28,7 @@ import type {
   CallContext,
   CoreServices,
 } from '../../wiring/createCoreServices';
+import { listQuorumApprovers } from '../../domain/gate/requirements';
 
 interface Launch extends PreparedLaunch {
   id: string;
@@ -95,6 +96,12 @@ export async function previewLaunch(
       spec: launch.workload.spec,
     }),
     terms: launch.terms,
+    ...(launch.startGate && {
+      startGate: {
+        ...launch.startGate,
+        approvers: listQuorumApprovers(launch.startGate),
+      },
+    }),
     problems: [
       ...launch.problems.map(({ field, message }) => ({ field, message })),
       ...dryRunProblems,

@@ -10,6 +10,7 @@ import {
   findApproverWarning,
   type TermsSettings,
 } from '../../domain/workload/gates/terms';
+import { withRules } from '../../domain/workload/gates/gateTerms';
 import { lintTemplate, readSafeSecrets } from '../../domain/pipeline/lint';
 import { preflight } from '../../domain/workload/launch/preflight';
 import type { Problem } from '../../domain/pipeline/problem';
@@ -52,6 +53,8 @@ const PLACEHOLDER_METADATA = {
 
 export interface RunStartValidation {
   terms: GateTerms;
+  /** Set if the run would wait at a start gate. */
+  startGate?: GateTerms;
   /** Who wrote what it runs, and so can't approve it. */
   authors: string[];
   /** Why the run would not start, or could never pass its gates. */
@@ -166,6 +169,7 @@ export async function validateRunStart(
   ].flatMap(warning => warning ?? []);
   return {
     terms,
+    ...(startRules.length > 0 && { startGate: withRules(terms, startRules) }),
     authors,
     problems: [...problems, ...masks.problems, ...approvers.problems],
     approverWarnings: approvers.warnings,

@@ -9,6 +9,7 @@ import {
 import { getCurrentDeadline } from '../../domain/gate/deadlines';
 import { isDoneBefore } from '../../domain/gate/doneBefore';
 import { listPendingApprovers } from '../../domain/gate/evaluateGate';
+import { isStartGate } from '../../domain/run/start/startGateId';
 import { toKubeTimestamp } from '../../domain/time';
 import { findBlockedMessage } from '../../domain/workload/blockedStep';
 import { computeStanding } from '../../domain/workload/standing';
@@ -179,6 +180,7 @@ function summarizeWaitingGates(
   return snapshot.openGates.map(open => ({
     nodeId: open.gate.nodeId,
     name: open.gate.name,
+    ...(isStartGate(open.gate.nodeId) && { beforeStart: true }),
     ...describeGateStep(snapshot, open.gate),
     openedAt: open.gate.openedAt,
     deadline: toKubeTimestamp(getCurrentDeadline(open.trusted ?? open.gate)),

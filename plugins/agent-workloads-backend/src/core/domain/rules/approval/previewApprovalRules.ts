@@ -12,6 +12,7 @@ import type {
 } from '../../pipeline/connected/Connection';
 import { type GateSite, listCallNames } from '../../run/GateSite';
 import { findMatchingPattern } from './findMatchingPattern';
+import type { GateRule } from './matchApprovalRules';
 import { describeCondition } from './matchParameter';
 
 /** What a template says about all its gates together. Only a run shows which value reaches which gate. */
@@ -92,16 +93,39 @@ export function previewApprovalRules(
       ({ match, beforeStart }) =>
         !beforeStart && outline && matchesNames(match, outline),
     )
-    .map(({ match, beforeStart: _beforeStart, ...rule }) => {
-      const isKnown = Object.keys(match.parameters).every(name =>
-        outline?.parameters.includes(name),
-      );
-      const reason = `${describeMatch(match)}${
-        isKnown ? '' : ' or is missing'
-      }`;
-      return { ...rule, reason };
-    });
+    .map(rule => toPreviewedRule(rule, outline));
   return rules.length > 0 ? { rules } : {};
+}
+
+/** The `beforeStart` rules that may hold a template's runs. The reason is empty if a rule holds them all. */
+export function previewStartRules(
+  connection: Connection,
+  template: WorkflowTemplate,
+  lookup: TemplateLookup,
+): GateRule[] {
+  const rules = connection.approvalRules.filter(rule => rule.beforeStart);
+  if (rules.length === 0) return [];
+  const outline = outlineStart(connection, template, lookup);
+  return rules.flatMap(rule => {
+    const { template: patterns = [], parameters } = rule.match;
+    const own = toPreviewedRule({ ...rule, match: { parameters } }, outline);
+    if (findMatchingPattern(patterns, [template.metadata.name])) return own;
+    const called = findMatchingPattern(patterns, outline?.templates ?? []);
+    if (!called) return [];
+    const conditions = [`a step calls ${called}`, own.reason].filter(Boolean);
+    return { ...own, reason: conditions.join(' and '), uncertain: true };
+  });
+}
+
+function toPreviewedRule(
+  { match, beforeStart: _beforeStart, ...rule }: ApprovalRule,
+  outline: GateOutline | undefined,
+): GateRule {
+  const isKnown = Object.keys(match.parameters).every(name =>
+    outline?.parameters.includes(name),
+  );
+  const reason = `${describeMatch(match)}${isKnown ? '' : ' or is missing'}`;
+  return { ...rule, reason };
 }
 
 /** Says why a rule is probably misspelled. */

@@ -21,6 +21,7 @@ export function describeStartGate(
   return {
     isGate: true,
     beforeStart: true,
+    ...(retry && { isRetry: true }),
     next: {
       afterApprove: names.slice(0, MAX_LISTED_STEPS).map(name => ({ name })),
       afterReject: [],
@@ -60,13 +61,11 @@ export function previewStartSteps(
   const names = inner.length > 0 ? [...new Set(inner)] : [''];
   return {
     ...withHandler,
-    afterApprove: names
-      .slice(0, MAX_LISTED_STEPS)
-      .map(name =>
-        show(`${workflow.metadata.name}/${name}`, {
-          name: name || String(spec.entrypoint),
-        }),
-      ),
+    afterApprove: names.slice(0, MAX_LISTED_STEPS).map(name =>
+      show(`${workflow.metadata.name}/${name}`, {
+        name: name || String(spec.entrypoint),
+      }),
+    ),
     ...((!isComplete || names.length > MAX_LISTED_STEPS) && {
       isIncomplete: true,
     }),

@@ -100,7 +100,7 @@ export function computeConfigDigest(connection: Connection): string {
   ]).slice(-DIGEST_LENGTH);
 }
 
-function withRules(terms: GateTerms, rules: GateRule[]): GateTerms {
+export function withRules(terms: GateTerms, rules: GateRule[]): GateTerms {
   if (rules.length === 0) return terms;
   // The rules imply this number. Policies and clients that don't know rules read only that.
   const requiredApprovals = Math.max(
