@@ -11,6 +11,7 @@ import { formatTotal } from './formatTotal';
 import { useLinks } from '../shared/hooks/useLinks';
 import { type ChosenGate, getReasonToOpenGate } from './approvable';
 import { listFailedChecks } from '../gate/evidence/boundEvidence';
+import { formatGateLabel } from '../gate/gates';
 import { GateChip } from '../list/GateChip';
 import { ListRow } from '../list/ListRow';
 import { getDraftKey, parseDraft } from '../gate/decision/draftStorage';
@@ -75,10 +76,10 @@ export const ApprovalRow = (props: {
     ) : (
       count !== undefined && t('approvals.actions', { count })
     );
-  const gateName =
-    waiting.title ??
-    ((workload.gates.length > 1 || isConnected) && waiting.name);
-  const gateLabel = gateName && t('workload.banner.gate', { gate: gateName });
+  const isNamed = waiting.title || workload.gates.length > 1 || isConnected;
+  const gateLabel = dossier?.context?.suspend?.isRetry
+    ? t('gate.start.retryLabel')
+    : isNamed && formatGateLabel(t, waiting);
   const id = [workload.target, props.id, gateLabel].filter(Boolean).join(', ');
   const label = toHeadline(workload.objective) + (id && ` (${id})`);
   return (

@@ -62,7 +62,7 @@ function Rejection(props: ChosenGate & { suspend?: SuspendDetails }) {
       </div>
       <ContextPart title={t('gate.next.reject')}>
         {suspend?.next ? (
-          <AfterReject next={suspend.next} />
+          <AfterReject next={suspend.next} beforeStart={suspend.beforeStart} />
         ) : (
           t(workload.connection ? 'approvals.rejectUnknown' : 'gate.next.stops')
         )}

@@ -7,8 +7,10 @@ import { useText } from '../shared/hooks/useText';
 import { ArgoDeadlineNotice } from './context/ArgoDeadlineNotice';
 import { ContextSection } from './context/ContextSection';
 import { OtherRunsNotices } from './context/OtherRunsNotices';
+import { StartGateText } from './context/StartGateText';
 import { GateLayout } from './GateLayout';
 import { GateNotices } from './GateNotices';
+import { formatGateLabel } from './gates';
 import { GateSummary } from './GateSummary';
 import { PolicyErrorNotice } from './PolicyErrorNotice';
 import { RevisionNotice } from './RevisionNotice';
@@ -37,9 +39,7 @@ export const ConnectedGatePanel = (props: {
         <ArgoDeadlineNotice deadline={gate.deadline} suspend={suspend} />
       )}
       {isOpen && <GateNotices review={review} />}
-      <Section
-        title={t('workload.banner.gate', { gate: gate.title ?? gate.name })}
-      >
+      <Section title={formatGateLabel(t, gate)}>
         <GateSummary
           review={review}
           // Every gate here is manual, so only a denial needs an explanation.
@@ -47,6 +47,7 @@ export const ConnectedGatePanel = (props: {
           // An outcome names the state itself, and so does the reason of an inherited decision.
           showsState={!gate.outcome && !gate.reason?.startsWith(gate.state)}
         />
+        {isOpen && suspend?.beforeStart && <StartGateText review={review} />}
         <ContextSection review={review} />
         <GateDetails review={review} />
       </Section>

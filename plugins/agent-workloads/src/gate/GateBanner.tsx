@@ -9,6 +9,7 @@ import { ToneIcon } from '../shared/components/ToneIcon';
 import { RefText } from '../shared/components/RefText';
 import { useLinks } from '../shared/hooks/useLinks';
 import { isWaitingForOthers, RemindButton } from './decision/RemindButton';
+import { formatGateLabel } from './gates';
 import { useText } from '../shared/hooks/useText';
 
 const useStyles = makeStyles<Theme>(theme => ({
@@ -60,9 +61,7 @@ export const GateBanner = (props: {
         )}
       </span>
       {workload.gateHistory.length > 1 && (
-        <span>
-          {t('workload.banner.gate', { gate: gate.title ?? gate.name })}
-        </span>
+        <span>{formatGateLabel(t, gate)}</span>
       )}
       <Muted aria-live="off">
         <TimeLeft deadline={gate.deadline} openedAt={gate.openedAt} />

@@ -6,6 +6,7 @@ import {
   type WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { WaitingGate } from '../list/GateChip';
+import type { Text } from '../shared/hooks/useText';
 
 /** The gate to show: the requested one, or else a waiting one, or else the newest. */
 export function chooseGate(
@@ -35,6 +36,20 @@ export function findNextGate(
     .sort(
       (a, b) => Date.parse(a.gate.deadline) - Date.parse(b.gate.deadline),
     )[0];
+}
+
+/** What to call a gate in a heading or a row. */
+export function formatGateLabel(
+  t: Text,
+  {
+    name,
+    title,
+    beforeStart,
+  }: Pick<GateView, 'name' | 'title' | 'beforeStart'>,
+): string {
+  return beforeStart
+    ? t('gate.start.title')
+    : t('workload.banner.gate', { gate: title ?? name });
 }
 
 /** A decision about the proposal. */
@@ -121,13 +136,17 @@ export function getCommentProblem(
     : undefined;
 }
 
-/** True if a gate is from before the retry in Argo that began its attempt, so that the earlier attempt has its decisions. */
+/** True if a gate is from before the retry that began its attempt, so that the earlier attempt has its decisions. */
 export function isInherited(
-  { external, startedAt = '' }: Pick<WorkloadSummary, 'external' | 'startedAt'>,
-  { state, openedAt, outcome, decisions }: GateView,
+  {
+    connection,
+    startedAt = '',
+  }: Pick<WorkloadSummary, 'connection' | 'startedAt'>,
+  { state, openedAt, outcome, decisions, beforeStart }: GateView,
 ): boolean {
   return (
-    external !== undefined &&
+    connection !== undefined &&
+    !beforeStart &&
     state !== 'Waiting' &&
     !outcome &&
     decisions.length === 0 &&

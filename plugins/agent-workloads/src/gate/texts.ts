@@ -122,6 +122,16 @@ export const gateMessages = {
       digests: 'The signed record has only their digests.',
     },
   },
+  start: {
+    title: 'Start gate',
+    first: 'Nothing has run yet. The run starts only after approval.',
+    retry:
+      'This is a retry. The failed steps run again, and may have done part of their work. Steps that succeeded don’t run again.',
+    retryLabel: 'Retry of the failed steps',
+    failedAttempt: 'See why attempt {{attempt}} failed',
+    lock: 'While it waits, this run blocks others that need its lock. So the gate expires after an hour, on {{time}}, which ends the run.',
+    reject: 'The run ends without running any step or exit handler.',
+  },
   newer: {
     passed_one: 'A newer run has already passed this gate',
     passed_other: 'Newer runs have already passed this gate',
@@ -511,6 +521,7 @@ export const gateMessages = {
     recorded: 'Your decision is saved.',
     waits: 'The run is now waiting at another gate.',
     goesOn: 'The run continues.',
+    starts: 'The run starts.',
     complete: 'The run is complete.',
     ended: 'The run has ended.',
     mayAskAgain: 'The requester gets your comment and can ask again.',
@@ -544,6 +555,7 @@ export const gateMessages = {
     nobody: 'No approver decided.',
     inherited:
       'The run was retried in Argo, which didn’t open this gate again. Any decisions and the signed record belong to the earlier attempt.',
+    kept: 'The retry didn’t open this gate again. Its decisions and signed record belong to the earlier attempt.',
     earlierAttempt: 'View attempt {{attempt}}',
     unverified:
       'The decisions can’t be verified, so they no longer count. Their integrity key was removed, or the record was changed outside Backstage.',

@@ -29,7 +29,7 @@ import {
   splitMaskedValues,
 } from './copyDefaults';
 import { DroppedValues } from './DroppedValues';
-import { formatApproval } from './formatApproval';
+import { formatApproval, formatStartApproval } from './formatApproval';
 import { LaunchFields, TaskFields } from './LaunchFields';
 import { EMPTY_RULES, toLaunchRequest } from './launchForm';
 import { LaunchNotices } from './LaunchNotices';
@@ -233,6 +233,8 @@ export const LaunchPanel = (props: {
     ...pipeline?.terms,
     ...getHiddenTerms(source),
   };
+  const startApproval =
+    pipeline && formatStartApproval(t, pipeline, dryRun).join(' ');
   const formatAction = (key: 'button' | 'pending' | 'failed') => {
     if (schedule) return t(`schedule.change.${key}`);
     if (isBatch && key === 'button') return t('launch.targets.tryFirst');
@@ -362,7 +364,12 @@ export const LaunchPanel = (props: {
       {launch.error && (
         <ErrorAlert title={formatAction('failed')} error={launch.error} />
       )}
-      {pipeline && !pipeline.gateless && (
+      {startApproval && (
+        <div role="status">
+          <RefText text={startApproval} />
+        </div>
+      )}
+      {pipeline && !pipeline.gateless && !pipeline.hasOnlyStartGate && (
         <div>
           <RefText
             text={

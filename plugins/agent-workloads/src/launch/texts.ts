@@ -140,6 +140,10 @@ export const launchMessages = {
   approval: {
     none: 'Runs without approval.',
     policy: 'Only the policy can approve this run. Nobody is asked.',
+    startAlways: 'Every run needs {{approvals}} before it starts.',
+    startIf: 'If {{reason}}, a run needs {{approvals}} before it starts.',
+    startHeld: 'This run waits for approval before it starts.',
+    startFree: 'With these values, it runs without approval.',
     anyGate: 'Any gate that the run reaches needs {{approvals}}.',
     ruledGate: 'If {{reason}}, a gate needs {{approvals}}.',
     otherGate: 'Other gates need {{approvals}}.',

@@ -2,7 +2,7 @@ import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workl
 import { Link } from '@backstage/core-components';
 import { LaunchHint } from '../entity/LaunchHint';
 import { useListedEnvironment } from '../entity/useListedEnvironment';
-import { formatApproval } from '../launch/formatApproval';
+import { formatApproval, formatStartApproval } from '../launch/formatApproval';
 import { formatBudget } from './formatBudget';
 import { PipelineContainers } from './PipelineContainers';
 import { TruncatedText } from '../shared/components/TruncatedText';
@@ -98,13 +98,8 @@ function Launchers({ launchers = [] }: PipelineView) {
   return <RefText text={lists.join(t('pipelines.launchers.also'))} />;
 }
 
-function Approval({
-  terms = {},
-  rules,
-  gates,
-  connected,
-  targetParameter,
-}: PipelineView) {
+function Approval(pipeline: PipelineView) {
+  const { terms = {}, rules, gates, connected, targetParameter } = pipeline;
   const t = useText();
   const owners = targetParameter ? [t('pipelines.targetOwner')] : [];
   const shown = {
@@ -113,9 +108,11 @@ function Approval({
     approvers: terms.approvers?.length ? terms.approvers : owners,
     mustInclude: [...owners, ...(terms.mustInclude ?? [])],
   };
-  return (
-    <RefText
-      text={formatApproval(t, shown, connected ? undefined : gates.length)}
-    />
-  );
+  const sentences = [
+    ...formatStartApproval(t, pipeline),
+    ...(pipeline.hasOnlyStartGate
+      ? []
+      : [formatApproval(t, shown, connected ? undefined : gates.length)]),
+  ];
+  return <RefText text={sentences.join(' ')} />;
 }

@@ -7,10 +7,8 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findNeededIds } from '../list/rowIds';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
-import { Muted } from '../shared/components/Muted';
 import { Notice } from '../shared/components/Notice';
 import { asError } from '../shared/format/errors';
-import { getShownState } from '../shared/theme/tone';
 import { useControl } from './useControl';
 import {
   type ControlAction,
@@ -124,9 +122,6 @@ export const ControlDialog = (props: {
       {isOpen && [...effects].map(key => <div key={key}>{t(key)}</div>)}
       {isOpen && displayed && action === 'runAgain' && (
         <div ref={attempts.form} style={{ display: 'contents' }}>
-          {displayed.connection && getShownState(displayed) === 'Failed' && (
-            <Muted as="div">{t('control.noArgoRetry')}</Muted>
-          )}
           {displayed.gates.length > 0 && (
             <Notice severity="info">
               {t('control.endsFirst', { attempt: String(displayed.attempt) })}

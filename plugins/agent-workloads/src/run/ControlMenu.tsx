@@ -14,6 +14,7 @@ import {
   type ControlAction,
   getEffectText,
   getDisabledReason,
+  hasRetry,
 } from './controls';
 import { StopDialog } from '../stop/StopDialog';
 import { useStops } from '../stop/useStops';
@@ -30,7 +31,7 @@ export const ControlMenu = (props: {
   workload: WorkloadDetail;
   /** The launch page with the same inputs. */
   copyLink?: string;
-  onChoose(action: ControlAction): void;
+  onChoose(action: ControlAction | 'retry'): void;
 }) => {
   const { workload, copyLink, onChoose } = props;
   const t = useText();
@@ -40,7 +41,7 @@ export const ControlMenu = (props: {
   const [isStopping, setStopping] = useState(false);
   const isGateless = useIsGateless()(workload);
   const close = () => setAnchor(undefined);
-  const renderItem = (action: ControlAction) => {
+  const renderItem = (action: ControlAction | 'retry') => {
     const refusal = getDisabledReason(workload, action);
     // People must be able to reach a refused action with the keyboard to read why.
     return (
@@ -56,7 +57,14 @@ export const ControlMenu = (props: {
       >
         <ListItemText
           primary={t(`control.${action}`)}
-          secondary={refusal ?? t(getEffectText(workload, action, isGateless))}
+          secondary={
+            refusal ??
+            t(
+              action === 'retry'
+                ? 'control.effect.retry'
+                : getEffectText(workload, action, isGateless),
+            )
+          }
         />
       </MenuItem>
     );
@@ -72,6 +80,7 @@ export const ControlMenu = (props: {
         <MoreVertIcon />
       </IconButton>
       <Menu open={anchor !== undefined} anchorEl={anchor} onClose={close}>
+        {hasRetry(workload) && renderItem('retry')}
         {!workload.external && renderItem(runAgainAction)}
         {copyLink && (
           <MenuItem component={Link} to={copyLink} className={classes.item}>

@@ -2,7 +2,7 @@ import { Link } from '@backstage/core-components';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { AnswerList } from '../gate/decision/AnswerList';
 import { getSuppliedAnswers } from '../gate/decision/suppliedAnswers';
-import { formatGateEnd } from '../gate/gates';
+import { formatGateEnd, formatGateLabel } from '../gate/gates';
 import { Notice } from '../shared/components/Notice';
 import { QuotingText } from '../shared/components/RefText';
 import { useLinks } from '../shared/hooks/useLinks';
@@ -43,7 +43,7 @@ export const GateEndNotice = ({ workload }: { workload: WorkloadDetail }) => {
           attempt: gate.attempt,
         })}
       >
-        {t('workload.banner.gate', { gate: gate.title ?? gate.name })}
+        {formatGateLabel(t, gate)}
       </Link>
       {' · '}
       <QuotingText text={formatGateEnd(gate)} />

@@ -6,9 +6,14 @@ import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { getAttemptParam, useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-import { type ControlAction, getDisabledReason } from './controls';
+import {
+  type ControlAction,
+  getDisabledReason,
+  isRetrySuggested,
+} from './controls';
 import { ControlDialog } from './ControlDialog';
 import { ControlMenu } from './ControlMenu';
+import { RetryDialog } from './RetryDialog';
 import { RevokeButton } from './RevokeButton';
 import { useControl } from './useControl';
 import { useSwitchAttempt } from './useAttemptParams';
@@ -32,9 +37,9 @@ export const RunControls = (props: {
   const classes = useStyles();
   const { invalidate } = useControl();
   const links = useLinks();
-  const [openAction, setOpenAction] = useState<ControlAction>();
+  const [openAction, setOpenAction] = useState<ControlAction | 'retry'>();
   const switchAttempt = useSwitchAttempt();
-  const open = (action: ControlAction) => {
+  const open = (action: ControlAction | 'retry') => {
     // A link to a step names its attempt, which would keep the page from showing the next one.
     if (action === 'runAgain') switchAttempt();
     // No signal tells an ended run's page that its pipeline has changed.
@@ -56,6 +61,16 @@ export const RunControls = (props: {
       : 'stop';
   return (
     <>
+      {hasControls && isRetrySuggested(workload) && (
+        <Button
+          variant="contained"
+          color="primary"
+          className={classes.wide}
+          onClick={() => open('retry')}
+        >
+          {t('control.retry')}
+        </Button>
+      )}
       {hasControls &&
         !(waitsForMe && primaryAction === 'stop') &&
         getDisabledReason(workload, primaryAction) === undefined && (
@@ -77,7 +92,13 @@ export const RunControls = (props: {
         </ButtonLink>
       )}
       {workload.canRevoke && <RevokeButton workload={workload} />}
-      {openAction && (
+      {openAction === 'retry' && (
+        <RetryDialog
+          workload={workload}
+          onClose={() => setOpenAction(undefined)}
+        />
+      )}
+      {openAction && openAction !== 'retry' && (
         <ControlDialog
           action={openAction}
           runs={[workload]}

@@ -5,6 +5,7 @@ export const controlMessages = {
   chosen: '{{number}} selected',
   chooseAll: 'Select all',
   choose: 'Select {{name}}',
+  retry: 'Retry',
   runAgain: 'Run again',
   copy: 'Copy to a new workload',
   stop: 'Stop',
@@ -13,18 +14,21 @@ export const controlMessages = {
   title: '{{action}}: {{name}}',
   titleMany: '{{action}}: {{number}} workloads',
   effect: {
+    retry:
+      'Continues from the failed steps as a new attempt, with you as the requester. Steps that succeeded don’t run again.',
     runAgain:
       'Starts a new attempt with you as the requester. It reuses what failed attempts stored, and needs approval again.',
     changeAgain:
       'Makes the change again on the latest code, with the owner’s earlier comments and edits. You become the requester. The owner must approve again, and sees what differs from the last approved diff.',
     runAnew:
-      'Starts a new attempt from the beginning, with you as the requester. It needs approval again.',
+      'Starts a new attempt from the beginning, with you as the requester. Earlier approvals don’t count for it.',
     runInArgo:
       'A run that started outside Backstage can only be run again in Argo.',
     deleteRecord:
       'For a run that started outside Backstage, this removes only Backstage’s record. The Workflow isn’t stopped or deleted. If it is still waiting at a gate, it reappears without the approvals given so far.',
     copy: 'Opens the launch form with the same inputs.',
     stop: 'Ends the run and closes its gates. Exit handlers still run.',
+    stopBeforeStart: 'Ends the run without running any step or exit handler.',
     terminate: 'Ends the run immediately, without exit handlers.',
     delete:
       'Ends the run immediately and removes the workload from its cluster. The archive keeps its attempts and files.',
@@ -36,8 +40,20 @@ export const controlMessages = {
       'Starts a new attempt from the beginning, with you as the requester.',
     stop: 'Ends the run. Exit handlers still run.',
   },
-  noArgoRetry:
-    'Backstage launched this run, so the cluster refuses argo retry and argo resubmit.',
+  retryPreview: {
+    failed: 'Couldn’t check what a retry would run',
+    refused: 'This run can’t be retried',
+    failedSteps: 'Runs again',
+    laterSteps: 'May follow',
+    partial_one:
+      'The failed step may have done part of its work. Check that it is safe to repeat.',
+    partial_other:
+      'The failed steps may have done part of their work. Check that they are safe to repeat.',
+    exitHandlers:
+      'The exit handler has already run ({{names}}), and will run again. Check that it removed nothing that the retry needs.',
+    approval: 'The retry waits for approval before any step runs.',
+    noApprover: 'This retry may never get its approvals',
+  },
   endsFirst:
     'Attempt {{attempt}} will be stopped first, because its gate can’t be approved.',
   unclear:

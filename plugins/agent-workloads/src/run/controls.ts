@@ -4,6 +4,7 @@ import {
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { maskByName } from '../form/secretValues';
+import { getShownState } from '../shared/theme/tone';
 
 /** What people can do with a run, in the order of the menu. */
 export const CONTROL_ACTIONS = [
@@ -19,9 +20,25 @@ type Controlled = Pick<WorkloadDetail, 'controls'>;
 /** Why the user can't do this now. Undefined if they can. */
 export function getDisabledReason(
   { controls }: Controlled,
-  action: ControlAction,
+  action: ControlAction | 'retry',
 ): string | undefined {
   return controls?.refusals[action === 'terminate' ? 'stop' : action];
+}
+
+/** True if Backstage launched the run in a connected namespace, and it didn't complete. */
+export function hasRetry(run: WorkloadDetail): boolean {
+  return Boolean(
+    run.controls && run.connection && !run.external && run.phase === 'Failed',
+  );
+}
+
+/** True if Retry is the likely next action. After a stop or a rejection, it would be refused. */
+export function isRetrySuggested(run: WorkloadDetail): boolean {
+  return (
+    hasRetry(run) &&
+    getShownState(run) === 'Failed' &&
+    getDisabledReason(run, 'retry') === undefined
+  );
 }
 
 /** True if the next attempt would run something else than the last one did. */
@@ -61,6 +78,8 @@ export function getEffectText(
 ) {
   if (action === 'delete' && run.external) return 'control.effect.deleteRecord';
   if (action === 'runAgain' && run.external) return 'control.effect.runInArgo';
+  if (action === 'stop' && run.gates.some(gate => gate.beforeStart))
+    return 'control.effect.stopBeforeStart';
   // The run may wait at a gate that its pipeline no longer has.
   if (action === 'stop' && isGateless && run.gates.length === 0)
     return 'control.gateless.stop';

@@ -17,6 +17,9 @@ import { ScheduleControls } from './ScheduleControls';
 import { ScheduleDifferences } from './ScheduleDifferences';
 import { ScheduleRuns } from './ScheduleRuns';
 import { ScheduleStateLabel } from './ScheduleStateLabel';
+import { formatStartApproval } from '../launch/formatApproval';
+import { RefText } from '../shared/components/RefText';
+import { useFindPipeline } from '../shared/hooks/useFindPipeline';
 import { Section } from '../shared/components/Section';
 import { RelativeTime } from '../shared/components/Times';
 import { useText } from '../shared/hooks/useText';
@@ -147,9 +150,15 @@ function Settings({ schedule }: Props) {
       }),
     ],
   ];
+  const pipeline = useFindPipeline()(schedule);
+  const approval = pipeline && formatStartApproval(t, pipeline).join(' ');
   const workloadItems: Array<[string, ReactNode]> = [
     [t('workload.meta.name'), schedule.name],
     [t('workload.meta.pipeline'), <PipelineLink workload={schedule} />],
+    [
+      t('pipelines.approval'),
+      approval ? <RefText text={approval} /> : undefined,
+    ],
     [t('workload.meta.owner'), <EntityLink entityRef={schedule.owner} />],
     [t('workload.meta.requester'), <EntityLink entityRef={requester} />],
     [t('workload.meta.where'), `${cluster} / ${namespace}`],

@@ -4,13 +4,16 @@ import { useText } from '../../shared/hooks/useText';
 import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
 import type { SuspendDetails } from './plainGate';
 
-/** Says when Argo ends the wait by itself: it continues after a `duration`, and fails the run at its deadline. */
+/**
+ * Says when the wait ends by itself. Argo continues after a `duration`, and fails the run at its deadline. A start gate
+ * has a deadline only because of a lock.
+ */
 export const ArgoDeadlineNotice = (props: {
   deadline: string;
   suspend: SuspendDetails;
 }) => {
   const { deadline, suspend } = props;
-  const { continuesAt } = suspend;
+  const { continuesAt, beforeStart } = suspend;
   const t = useText();
   const { exact } = useTimeFormat();
   // A gate's deadline has only whole seconds.
@@ -22,7 +25,9 @@ export const ArgoDeadlineNotice = (props: {
     );
   return hasDeadline(deadline) ? (
     <Notice severity="info" gutterBottom>
-      {t('gate.context.fails', { time: exact(deadline) })}
+      {t(beforeStart ? 'gate.start.lock' : 'gate.context.fails', {
+        time: exact(deadline),
+      })}
     </Notice>
   ) : null;
 };

@@ -66,7 +66,11 @@ export const ContextSection = (props: Props) => {
         </Await>
       )}
       {next && !dossier.data && dossier.error && (
-        <NextSteps next={next} hasQuestions={false} />
+        <NextSteps
+          next={next}
+          hasQuestions={false}
+          beforeStart={suspend?.beforeStart}
+        />
       )}
     </div>
   );
@@ -102,6 +106,15 @@ function Content(props: Props & { context: GateContext }) {
   const groups = useShowMore(inner, MORE_STEPS, SHOWN_STEPS);
   const logs = useShowMore(context.previousSteps, MORE_STEPS, SHOWN_STEPS);
   const { attempt } = gate;
+  const runValues = parameters.length > 0 && (
+    <ContextPart title={t('gate.context.parameters')}>
+      <ValueList
+        values={parameters}
+        initialCount={SHOWN_RUN_VALUES}
+        inner={inner}
+      />
+    </ContextPart>
+  );
   return (
     <>
       {suspend?.description && (
@@ -110,6 +123,8 @@ function Content(props: Props & { context: GateContext }) {
         </p>
       )}
       {problem && <Notice severity="warning">{problem}</Notice>}
+      {/* They are what a start gate asks about. */}
+      {gate.beforeStart && runValues}
       {inputs.length > 0 && (
         <ContextPart title={t('gate.context.inputs')}>
           <ValueList values={inputs} />
@@ -126,7 +141,11 @@ function Content(props: Props & { context: GateContext }) {
       ))}
       {groups.moreButton}
       {gate.state === 'Waiting' && suspend?.next && (
-        <NextSteps next={suspend.next} hasQuestions={questions.length > 0} />
+        <NextSteps
+          next={suspend.next}
+          hasQuestions={questions.length > 0}
+          beforeStart={gate.beforeStart}
+        />
       )}
       {logs.shown.length > 0 && (
         <ButtonRow gap={16}>
@@ -161,15 +180,7 @@ function Content(props: Props & { context: GateContext }) {
         </ContextPart>
       ))}
       {outputs.moreButton}
-      {parameters.length > 0 && (
-        <ContextPart title={t('gate.context.parameters')}>
-          <ValueList
-            values={parameters}
-            initialCount={SHOWN_RUN_VALUES}
-            inner={inner}
-          />
-        </ContextPart>
-      )}
+      {!gate.beforeStart && runValues}
     </>
   );
 }

@@ -24,7 +24,11 @@ const useStyles = makeStyles(theme => ({
 }));
 
 /** The steps that run after each decision. */
-export const NextSteps = (props: { next: Next; hasQuestions: boolean }) => {
+export const NextSteps = (props: {
+  next: Next;
+  hasQuestions: boolean;
+  beforeStart?: boolean;
+}) => {
   const { afterApprove, exitAfterApprove, handlers, isIncomplete } = props.next;
   const t = useText();
   const classes = useStyles();
@@ -40,16 +44,23 @@ export const NextSteps = (props: { next: Next; hasQuestions: boolean }) => {
         <Ending next={props.next} steps={exitAfterApprove} />
       </ContextPart>
       <ContextPart title={t('gate.next.reject')}>
-        <AfterReject next={props.next} />
+        <AfterReject next={props.next} beforeStart={props.beforeStart} />
       </ContextPart>
     </div>
   );
 };
 
 /** Everything that a rejection starts or skips. */
-export function AfterReject({ next }: { next: Next }) {
+export function AfterReject({
+  next,
+  beforeStart,
+}: {
+  next: Next;
+  beforeStart?: boolean;
+}) {
   const { afterReject, rejectStopsRun, stopReason, skippedRollback } = next;
   const t = useText();
+  if (beforeStart) return <div>{t('gate.start.reject')}</div>;
   return (
     <>
       <StepNames steps={afterReject} />

@@ -25,7 +25,8 @@ export const OtherRunsNotices = ({ review }: { review: GateReview }) => {
           gutterBottom
         />
       )}
-      {locks.length > 0 && (
+      {/* A start gate explains its lock with its deadline. */}
+      {locks.length > 0 && !review.gate.beforeStart && (
         <Notice severity="info" gutterBottom>
           {t('gate.context.locks', {
             count: locks.length,

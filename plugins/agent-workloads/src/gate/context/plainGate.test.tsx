@@ -356,3 +356,25 @@ describe('a run that started outside Backstage', () => {
     expect(screen.queryByText('Open the gate')).toBeNull();
   });
 });
+
+it.each([
+  [false, 'Nothing has run yet'],
+  [true, 'may have done part of their work'],
+])(
+  'says what a start gate holds (retry: %s), and that only its lock limits the wait',
+  async (isRetry, text) => {
+    const { container } = await renderRun({
+      gate: { beforeStart: true, deadline: LATER },
+      suspend: { beforeStart: true, isRetry },
+    });
+    await screen.findByText('Run parameters');
+    expect(
+      screen.getByRole('region', { name: 'Start gate' }),
+    ).toHaveTextContent(text);
+    expect(getPart('After Reject')).toHaveTextContent(
+      'without running any step or exit handler',
+    );
+    expect(container).toHaveTextContent(/blocks others.*expires after an hour/);
+    expect(container).not.toHaveTextContent(/Argo (fails|continues)/);
+  },
+);

@@ -55,7 +55,14 @@ export const DecisionResult = (props: {
       </strong>{' '}
       {/* The card says whom the gate still waits for. */}
       <span role="status">
-        {effect !== 'needsMore' && t(`gate.result.${effect}`)}
+        {effect !== 'needsMore' &&
+          t(
+            `gate.result.${
+              effect === 'goesOn' && gate.beforeStart && decision === 'approve'
+                ? 'starts'
+                : effect
+            }`,
+          )}
       </span>{' '}
       {runEffect === 'complete' && !isRequest(workload) && (
         <Link

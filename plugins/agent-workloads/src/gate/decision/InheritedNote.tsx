@@ -6,7 +6,7 @@ import type {
 import { useLinks } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
 
-/** Leads from a gate that a retry in Argo didn't reopen to the attempt before. */
+/** Leads from a gate that a retry didn't reopen to the attempt before. */
 export const InheritedNote = (props: {
   workload: WorkloadDetail;
   gate: GateView;
@@ -16,7 +16,7 @@ export const InheritedNote = (props: {
   const links = useLinks();
   return (
     <div>
-      {t('gate.decisions.inherited')}{' '}
+      {t(`gate.decisions.${props.workload.external ? 'inherited' : 'kept'}`)}{' '}
       {/* A retry after the workload has left the cluster starts a new one. */}
       {attempt > 1 && (
         <Link

@@ -48,7 +48,8 @@ export const TermsList = (props: {
   );
 };
 
-function* formatWhoApproves(t: Text, terms: Terms) {
+/** Who must approve, as sentences. */
+export function* formatWhoApproves(t: Text, terms: Terms): Generator<string> {
   const {
     mode,
     requiredApprovals: count,

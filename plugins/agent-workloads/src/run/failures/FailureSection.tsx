@@ -1,3 +1,5 @@
+import { useState } from 'react';
+import Button from '@material-ui/core/Button';
 import Typography from '@material-ui/core/Typography';
 import type {
   AttemptView,
@@ -9,8 +11,10 @@ import { Section } from '../../shared/components/Section';
 import { getStepTitle } from '../../shared/format/stepTitle';
 import { useLinks } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
+import { isRetrySuggested } from '../controls';
 import { listContainers } from '../logs/logSteps';
 import { LogTail } from '../logs/LogTail';
+import { RetryDialog } from '../RetryDialog';
 import { useSelection } from '../useAttemptParams';
 import { listShownFailures } from './failedSteps';
 
@@ -24,6 +28,7 @@ export const FailureSection = (props: {
   const t = useText();
   const links = useLinks();
   const [selected, select] = useSelection('node', attempt);
+  const [isRetrying, setRetrying] = useState(false);
   const steps = listShownFailures(view);
   const step = steps.find(({ id }) => id === selected) ?? steps[0];
   const hasLog = step?.type === 'Pod';
@@ -35,15 +40,26 @@ export const FailureSection = (props: {
     <Section
       title={t('workload.failure.title', { step: getStepTitle(step) })}
       aside={
-        hasLog && (
-          <ButtonLink
-            to={links.workload(workload, 'logs', { node: step.id, attempt })}
-            size="small"
-            color="primary"
-          >
-            {t('workload.logs.open')}
-          </ButtonLink>
-        )
+        <>
+          {attempt === workload.attempt && isRetrySuggested(workload) && (
+            <Button
+              size="small"
+              color="primary"
+              onClick={() => setRetrying(true)}
+            >
+              {t('control.retry')}
+            </Button>
+          )}
+          {hasLog && (
+            <ButtonLink
+              to={links.workload(workload, 'logs', { node: step.id, attempt })}
+              size="small"
+              color="primary"
+            >
+              {t('workload.logs.open')}
+            </ButtonLink>
+          )}
+        </>
       }
     >
       {steps.length > 1 && (
@@ -71,6 +87,9 @@ export const FailureSection = (props: {
           message={step.message}
           fitsScreen
         />
+      )}
+      {isRetrying && (
+        <RetryDialog workload={workload} onClose={() => setRetrying(false)} />
       )}
     </Section>
   );

@@ -119,31 +119,44 @@ export const StepPanel = ({
         </Notice>
       )}
       {log}
-      <div className={classes.columns}>
-        <Parameters
-          title={t('workload.node.inputs')}
-          none={t('workload.node.noInputs')}
-          items={step.inputs ?? []}
-        />
-        <Parameters
-          title={t('workload.node.outputs')}
-          none={t(
-            step.finishedAt
-              ? 'workload.node.noOutputs'
-              : 'workload.node.noOutputsYet',
-          )}
-          items={step.outputs ?? []}
-        />
-      </div>
+      {!step.suspend?.beforeStart && (
+        <div className={classes.columns}>
+          <Parameters
+            title={t('workload.node.inputs')}
+            none={t('workload.node.noInputs')}
+            items={step.inputs ?? []}
+          />
+          <Parameters
+            title={t('workload.node.outputs')}
+            none={t(
+              step.finishedAt
+                ? 'workload.node.noOutputs'
+                : 'workload.node.noOutputsYet',
+            )}
+            items={step.outputs ?? []}
+          />
+        </div>
+      )}
     </Section>
   );
 };
 
-/** Says how a suspend step ends if nobody decides. */
-function WaitNotice({ isGate, continuesAt }: NonNullable<NodeView['suspend']>) {
+/** Says what a start gate holds, or how a suspend step ends if nobody decides. */
+function WaitNotice({
+  isGate,
+  continuesAt,
+  beforeStart,
+  isRetry,
+}: NonNullable<NodeView['suspend']>) {
   const t = useText();
   const classes = useStyles();
   const { exact } = useTimeFormat();
+  if (beforeStart)
+    return (
+      <Notice severity="info" className={classes.message}>
+        {t(isRetry ? 'gate.start.retry' : 'gate.start.first')}
+      </Notice>
+    );
   if (isGate && !continuesAt) return null;
   const key = isGate ? 'gate.context.continues' : 'workload.node.waitsUntil';
   return (

@@ -1,0 +1,83 @@
+import { screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import type {
+  RetryPreview,
+  WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { anOutsideRun, OUTSIDE_RUN } from '../../dev/outsideRun';
+import { RecordedPortal } from '../../dev/RecordedPortal';
+import { expectNoA11yProblems, renderPages } from '../__testUtils__';
+
+const EMPTY = { attempt: 1, failedSteps: [], laterSteps: [], exitHandlers: [] };
+
+afterEach(() => jest.restoreAllMocks());
+
+async function renderFailedRun(change: Partial<WorkloadDetail> = {}) {
+  const outsideRun = anOutsideRun({ gate: { state: 'Approved' } });
+  const failed = { phase: 'Failed', state: 'Failed', external: undefined };
+  const orchestration = { workflowTemplateRef: { name: 'terraform' } };
+  const spec = { objective: 'Apply', orchestration };
+  Object.assign(outsideRun.workload, failed, { spec }, change);
+  await renderPages(`${OUTSIDE_RUN}/overview`, { outsideRun });
+  await screen.findByRole('button', { name: 'More actions' });
+}
+
+async function openDialog(preview: Partial<RetryPreview>) {
+  jest
+    .spyOn(RecordedPortal.prototype, 'previewRetry')
+    .mockResolvedValue({ ...EMPTY, ...preview });
+  await renderFailedRun();
+  await userEvent.click(screen.getByRole('button', { name: 'Retry' }));
+  return screen.findByRole('dialog');
+}
+
+it('says what will run and who must approve, and retries the attempt that it showed', async () => {
+  const retryRun = jest
+    .spyOn(RecordedPortal.prototype, 'retryRun')
+    .mockResolvedValue({ changed: true, message: '' });
+  const dialog = await openDialog({
+    failedSteps: ['apply'],
+    laterSteps: ['announce'],
+    exitHandlers: ['unlock-state'],
+    approval: {
+      terms: anOutsideRun().dossier.gate.terms,
+      problems: ['You are the only approver'],
+    },
+  });
+  await within(dialog).findByText('You are the only approver');
+  for (const text of [
+    'Runs againapplyMay followannounce',
+    'may have done part of its work',
+    'has already run (unlock-state)',
+    'needs 1 approval from group:default/approvers',
+  ])
+    expect(dialog).toHaveTextContent(text);
+  await expectNoA11yProblems(dialog);
+
+  await userEvent.click(within(dialog).getByRole('button', { name: 'Retry' }));
+  await waitFor(() => expect(dialog).not.toBeInTheDocument());
+  expect(retryRun).toHaveBeenCalledWith(
+    expect.objectContaining({ name: 'terraform-x7k2p' }),
+    { attempt: 1 },
+  );
+});
+
+it('leads from a refusal to Run again', async () => {
+  const dialog = within(await openDialog({ refusal: 'The template is gone' }));
+  await dialog.findByText('The template is gone');
+  expect(dialog.queryByRole('button', { name: 'Retry' })).toBeNull();
+  await userEvent.click(dialog.getByRole('button', { name: 'Run again' }));
+  expect(
+    await screen.findByRole('dialog', { name: /^Run again/ }),
+  ).toHaveTextContent('from the beginning');
+});
+
+it.each([
+  ['in an environment', { connection: undefined }],
+  ['that started elsewhere', { external: { workflowName: 'nightly' } }],
+])('has no Retry for a run %s', async (_, change) => {
+  await renderFailedRun(change);
+  await userEvent.click(screen.getByRole('button', { name: 'More actions' }));
+  await screen.findByRole('menu');
+  expect(screen.queryByText('Retry')).toBeNull();
+});

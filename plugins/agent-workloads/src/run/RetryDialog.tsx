@@ -1,0 +1,103 @@
+import { useState } from 'react';
+import { useApi } from '@backstage/core-plugin-api';
+import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { agentWorkloadsApiRef } from '../api';
+import { useInvalidateWorkloads } from '../list/useWorkloads';
+import { Await } from '../shared/components/Await';
+import { ConfirmDialog } from '../shared/components/ConfirmDialog';
+import { Notice } from '../shared/components/Notice';
+import { RefText } from '../shared/components/RefText';
+import { toHeadline } from '../shared/format/headline';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
+import { useText } from '../shared/hooks/useText';
+import { ControlDialog } from './ControlDialog';
+import { getDisabledReason } from './controls';
+import { RetryEffect } from './RetryEffect';
+import { useSwitchAttempt } from './useAttemptParams';
+
+/** Says what a retry would run, and starts it. If it is refused, it says why and leads to Run again. */
+export const RetryDialog = (props: {
+  workload: WorkloadDetail;
+  onClose(): void;
+}) => {
+  const { workload, onClose } = props;
+  const t = useText();
+  const api = useApi(agentWorkloadsApiRef);
+  const invalidate = useInvalidateWorkloads();
+  const switchAttempt = useSwitchAttempt();
+  const [isRunningAgain, setRunningAgain] = useState(false);
+  const [whyUnchanged, setWhyUnchanged] = useState<string>();
+  const query = useServerQuery(['retry', workload.uid], (client, options) =>
+    client.previewRetry(workload, options),
+  );
+  if (isRunningAgain)
+    return (
+      <ControlDialog
+        action="runAgain"
+        runs={[workload]}
+        displayed={workload}
+        onClose={onClose}
+      />
+    );
+
+  const preview = query.data;
+  const handleConfirm = async () => {
+    if (!preview) return;
+    if (preview.refusal) setRunningAgain(true);
+    else {
+      const { changed, message } = await api
+        .retryRun(workload, { attempt: preview.attempt })
+        .catch(error => {
+          // A new refusal then leads to Run again too.
+          query.refetch();
+          throw error;
+        });
+      if (changed) onClose();
+      else setWhyUnchanged(message);
+    }
+    // A link to a step names its attempt, which would keep the page from showing the next one.
+    switchAttempt();
+    invalidate();
+  };
+  const action = preview?.refusal ? 'runAgain' : 'retry';
+  const isPossible =
+    !whyUnchanged &&
+    (action === 'retry' || getDisabledReason(workload, action) === undefined);
+  return (
+    <ConfirmDialog
+      title={t('control.title', {
+        action: t('control.retry'),
+        name: toHeadline(workload.objective) || workload.name,
+      })}
+      action={isPossible ? t(`control.${action}`) : undefined}
+      disabled={!preview}
+      onConfirm={handleConfirm}
+      onClose={onClose}
+    >
+      {whyUnchanged ? (
+        <Notice severity="info">
+          <RefText text={whyUnchanged} />
+        </Notice>
+      ) : (
+        <Await
+          query={query}
+          errorTitle={t('control.retryPreview.failed')}
+          skeleton={160}
+        >
+          {data =>
+            data.refusal ? (
+              <Notice
+                severity="warning"
+                title={t('control.retryPreview.refused')}
+              >
+                <RefText text={data.refusal} />
+              </Notice>
+            ) : (
+              <RetryEffect preview={data} />
+            )
+          }
+        </Await>
+      )}
+    </ConfirmDialog>
+  );
+};

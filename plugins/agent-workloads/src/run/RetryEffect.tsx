@@ -1,0 +1,61 @@
+import type { RetryPreview } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { formatWhoApproves } from '../gate/decision/TermsList';
+import { Definitions } from '../shared/components/Definitions';
+import { Notice } from '../shared/components/Notice';
+import { RefText } from '../shared/components/RefText';
+import { useText } from '../shared/hooks/useText';
+
+/** The steps that a retry runs, what to check before it, and who must approve it. */
+export const RetryEffect = ({ preview }: { preview: RetryPreview }) => {
+  const { failedSteps, laterSteps, exitHandlers, approval } = preview;
+  const t = useText();
+  const warnings = [
+    failedSteps.length > 0 &&
+      t('control.retryPreview.partial', { count: failedSteps.length }),
+    exitHandlers.length > 0 &&
+      t('control.retryPreview.exitHandlers', {
+        names: exitHandlers.join(', '),
+      }),
+  ].flatMap(text => text || []);
+  return (
+    <>
+      <div>{t('control.effect.retry')}</div>
+      <Definitions
+        items={[
+          [
+            t('control.retryPreview.failedSteps'),
+            failedSteps.join(', ') || undefined,
+          ],
+          [
+            t('control.retryPreview.laterSteps'),
+            laterSteps.join(', ') || undefined,
+          ],
+        ]}
+      />
+      {warnings.map(text => (
+        <Notice key={text} severity="info">
+          {text}
+        </Notice>
+      ))}
+      {approval && (
+        <div>
+          <RefText
+            text={[
+              t('control.retryPreview.approval'),
+              ...formatWhoApproves(t, approval.terms),
+            ].join(' ')}
+          />
+        </div>
+      )}
+      {approval && approval.problems.length > 0 && (
+        <Notice
+          severity="warning"
+          title={t('control.retryPreview.noApprover')}
+          items={approval.problems.map(text => (
+            <RefText text={text} />
+          ))}
+        />
+      )}
+    </>
+  );
+};
