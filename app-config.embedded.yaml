@@ -25,4 +25,10 @@ agentWorkloads:
               env: { except: [dev, staging] }
           approvers: [group:default/release-managers]
           requiredApprovals: 2
+        - name: production-report
+          beforeStart: true
+          match:
+            template: sales-report
+            parameters: { env: production }
+          approvers: [group:default/approvers]
       artifacts: { bucket: agent-artifacts, prefix: team-platform }

@@ -37,6 +37,7 @@ nav:
   - Set up:
       - how-to/add-approvals.md
       - how-to/connect-a-namespace.md
+      - how-to/self-service-job.md
       - how-to/add-agents.md
       - how-to/rbac-plugin.md
       - how-to/notifications.md

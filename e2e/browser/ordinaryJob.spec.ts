@@ -1,37 +1,68 @@
 import { readFile } from 'node:fs/promises';
-import { expect } from '@playwright/test';
-import { open, openTab, test } from './portal';
+import { expect, type Page } from '@playwright/test';
+import { open, openTab, step, test } from './portal';
 import { choose, pick } from './templates';
 
-test('a job without a gate says why it failed, and then what it produced', async ({
+const APPROVE = { name: 'Approve', exact: true };
+const ERROR = 'answered 503 Service Unavailable';
+
+async function fillForm(page: Page) {
+  await open(page, '/agent-workloads/launch');
+  await pick(page, /^Pipeline/, 'Publish the sales report');
+  await choose(page, /^Fail first try/i, 'true');
+  await expect(page.getByText('it runs without approval')).toBeVisible();
+}
+
+async function expectResult(page: Page, env: string) {
+  const result = page.getByRole('region', { name: 'Result' });
+  await expect(result.getByText('2171750 EUR')).toBeInViewport();
+  await expect(
+    result.getByRole('link', { name: /reports\.example\.com/ }),
+  ).toHaveAttribute('href', `https://reports.example.com/${env}/sales/2026-12`);
+}
+
+test('a job is approved before it starts, and retried from its failed step', async ({
+  adam,
   rita,
 }) => {
-  await open(rita, '/agent-workloads/launch');
-  await pick(rita, /^Pipeline/, 'Publish the sales report');
-  await choose(rita, /^Fail first try/i, 'true');
-  await expect(rita.getByRole('main')).not.toContainText(/approv|agent\b/i);
+  await fillForm(rita);
+  await choose(rita, /^Env/i, 'production');
+  await expect(
+    rita.getByText(/waits for approval before it starts/),
+  ).toContainText('1 approval from Approvers');
+  await expect(rita.getByRole('main')).not.toContainText(/agent\b/i);
   await rita.getByRole('button', { name: 'Launch', exact: true }).click();
+  await expect(step(rita, 'start Waiting')).toBeVisible();
+  await expect(step(rita, 'export Not started')).toBeVisible();
+  const gatePath = `${new URL(rita.url()).pathname}/gate`;
+
+  await open(adam, gatePath);
+  const gate = adam.getByRole('region', { name: 'Start gate' });
+  await expect(gate).toContainText('Nothing has run yet');
+  await expect(gate).toContainText('production');
+  await adam.getByRole('button', APPROVE).click();
 
   const failure = rita.getByRole('region', { name: 'publish failed' });
-  const error = failure.getByText('answered 503 Service Unavailable');
-  await expect(error).toBeInViewport({ ratio: 1 });
+  await expect(failure.getByText(ERROR)).toBeInViewport({ ratio: 1 });
   await failure.getByRole('link', { name: 'Open the log' }).click();
   await openTab(rita, 'Overview');
   const linkToFailure = new URL(rita.url());
 
-  await rita.getByRole('button', { name: 'Run again' }).click();
-  await rita
-    .getByRole('dialog')
-    .getByRole('button', { name: 'Run again' })
-    .click();
-  const result = rita.getByRole('region', { name: 'Result' });
-  await expect(result.getByText('2171750 EUR')).toBeInViewport();
+  await failure.getByRole('button', { name: 'Retry' }).click();
+  const dialog = rita.getByRole('dialog');
+  await expect(dialog.getByRole('definition')).toHaveText(['publish']);
+  await expect(dialog).toContainText('1 approval from Approvers');
+  await dialog.getByRole('button', { name: 'Retry' }).click();
+  await expect(step(rita, 'start Waiting')).toBeVisible();
+  await expect(step(rita, 'export Completed')).toBeVisible();
+
+  await open(adam, gatePath);
+  await expect(gate).toContainText('This is a retry');
   await expect(
-    result.getByRole('link', { name: /reports\.example\.com/ }),
-  ).toHaveAttribute(
-    'href',
-    'https://reports.example.com/staging/sales/2026-12',
-  );
+    gate.getByRole('group', { name: 'After Approve' }).getByRole('listitem'),
+  ).toHaveText(['publish']);
+  await adam.getByRole('button', APPROVE).click();
+  await expectResult(rita, 'production');
 
   await openTab(rita, 'Artifacts');
   const saving = rita.waitForEvent('download');
@@ -45,6 +76,26 @@ test('a job without a gate says why it failed, and then what it produced', async
   await expect(rita.getByRole('cell', { name: 'Asia Pacific' })).toBeVisible();
 
   await open(rita, linkToFailure.pathname + linkToFailure.search);
-  await expect(error).toBeInViewport();
+  await expect(failure.getByText(ERROR)).toBeInViewport();
   await expect(rita.getByText('Attempt 2 is the latest')).toBeVisible();
+  await expect(rita.getByRole('button', { name: 'Retry' })).toBeHidden();
+});
+
+test('a job that no rule holds starts at once, and can run again', async ({
+  rita,
+}) => {
+  await fillForm(rita);
+  await rita.getByRole('button', { name: 'Launch', exact: true }).click();
+  await rita
+    .getByRole('region', { name: 'publish failed' })
+    .getByRole('link', { name: 'Open the log' })
+    .click();
+  await openTab(rita, 'Overview');
+
+  await rita.getByRole('button', { name: 'Run again' }).click();
+  await rita
+    .getByRole('dialog')
+    .getByRole('button', { name: 'Run again' })
+    .click();
+  await expectResult(rita, 'staging');
 });

@@ -1,4 +1,4 @@
-# An ordinary Argo job without a gate. Its steps only write sample data.
+# An ordinary Argo job without a suspend step. Its steps only write sample data.
 apiVersion: argoproj.io/v1alpha1
 kind: WorkflowTemplate
 metadata:
@@ -80,17 +80,18 @@ spec:
           - { name: TARGET, value: '{{workflow.parameters.env}}' }
           - { name: MONTH, value: '{{workflow.parameters.month}}' }
           - { name: FAIL, value: '{{workflow.parameters.fail-first-try}}' }
-          - { name: WORKFLOW, value: '{{workflow.name}}' }
+          - { name: LABELS, value: '{{workflow.labels.json}}' }
           - { name: OUT, value: /out }
         volumeMounts:
           - { name: out, mountPath: /out }
         source: |
           echo "Uploading the report for $MONTH to $TARGET"
-          # Backstage ends a Workflow's name with the number of its attempt.
-          if [ "$FAIL" = true ] && [ "${WORKFLOW##*-}" = 1 ]; then
+          # Backstage labels a Workflow with its attempt. Reading that label
+          # directly would make the template invalid for runs without it.
+          case "$FAIL $LABELS" in true*'"agent-workloads.io/attempt":"1"'*)
             echo 'ERROR: the report server answered 503 Service Unavailable' >&2
             exit 1
-          fi
+          esac
           printf 'https://reports.example.com/%s/sales/%s' "$TARGET" "$MONTH" >"$OUT/url"
           echo 'Published'
       volumes:
