@@ -74,8 +74,13 @@ async function deleteReplacedPods(
   { store }: ReconcilerPorts,
   run: Run,
 ): Promise<EffectProblem | undefined> {
-  const list = async () =>
-    (await store.listStepPods(run)).filter(({ nodeId }) => !run.nodes[nodeId]);
+  const list = async () => {
+    const all = await store.listStepPods(run);
+    const pods = all.filter(({ nodeId }) => !run.nodes[nodeId]);
+    // `run` may be outdated. The pods are the old ones only if it was still suspended after they were listed.
+    if (pods.length > 0) await assertUnchanged(store, run);
+    return pods;
+  };
   const wait = (message: string): EffectProblem => ({
     code: 'PodsNotDeleted',
     field: '',
@@ -108,6 +113,15 @@ async function deleteReplacedPods(
       )}`,
     );
   }
+}
+
+async function assertUnchanged(
+  store: ReconcilerPorts['store'],
+  run: Run,
+): Promise<void> {
+  const live = await store.readWorkflow(run);
+  if (live?.metadata.resourceVersion !== run.resourceVersion)
+    throw new ConflictError(`Workflow ${run.name} has changed`);
 }
 
 function testVersion({ resourceVersion }: { resourceVersion: string }): object {

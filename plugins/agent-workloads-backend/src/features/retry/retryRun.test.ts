@@ -267,3 +267,18 @@ it('is refused after a bypass, and for somebody who may not launch the template'
   });
   await job.post('/retry', { attempt: 1 }).expect(403);
 });
+
+it("doesn't delete the new try's pod while its cache still has the suspended Workflow", async () => {
+  const job = await startJob();
+  await job.run(FAILURE);
+  const [, failed] = job.store.stepPods;
+  await job.post('/retry', { attempt: 1 }).expect(200);
+  job.store.workflows.hold();
+  const settle = () => job.settle().catch(() => {});
+  await settle();
+  expect(listPods(job)).toEqual(['build']);
+
+  job.store.stepPods.push(...(failed ? [{ ...failed, uid: 'new' }] : []));
+  await settle();
+  expect(listPods(job)).toEqual(['build', 'deploy']);
+});
