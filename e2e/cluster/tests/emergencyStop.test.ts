@@ -89,6 +89,9 @@ it(
     const waiting = await apply('waiting', 'gates-only');
     const [opened] = (await untilPhase(admin, waiting, 'Suspended')).status
       .gates;
+    // A replica fetches Backstage's keys for its first request, which can time out while 20 pods start.
+    for (const user of [petra, adam])
+      expect((await user.workload(namespace, waiting.name)).status).toBe(200);
     const runs: WorkloadRef[] = [];
     for (let i = 0; i < RUNS; i += 1)
       runs.push(await apply(`stubborn-${i}`, 'stubborn'));

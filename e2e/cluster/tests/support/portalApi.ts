@@ -56,9 +56,12 @@ export class PortalApi {
     decision: 'approve' | 'reject',
     comment: string,
   ): Promise<PortalAnswer> {
-    const { body } = await this.workload(at.namespace, at.name);
-    const [gate] = body.gateHistory;
-    if (!gate) throw new Error(`workload ${at.name} shows no gate`);
+    const { status, body } = await this.workload(at.namespace, at.name);
+    const [gate] = body.gateHistory ?? [];
+    if (!gate)
+      throw new Error(
+        `workload ${at.name} shows no gate: ${status} ${JSON.stringify(body)}`,
+      );
     return this.post(
       `/workloads/${CLUSTER}/${at.namespace}/${at.name}/gates/${gate.nodeId}/decisions`,
       { decision, comment, evidenceDigest: gate.evidenceDigest },
