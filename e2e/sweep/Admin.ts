@@ -8,7 +8,7 @@ import type { Effect } from './events';
 import { NAMESPACE } from './namespaces';
 import type { People } from './People';
 import { aPipeline, listEnvironmentManifests } from './manifests';
-import type { World } from './World';
+import type { ConnectionChange, World } from './World';
 
 /** Changes the story's pipeline, its environment or the config. After a fault, it repeats the call until it succeeds. */
 export class Admin {
@@ -88,9 +88,7 @@ export class Admin {
   }
 
   /** Restarts with a changed connection, or without it, and gives the new leader time to act on that. */
-  async setConnection(
-    changed: { approvers?: string[] } | undefined,
-  ): Promise<void> {
+  async setConnection(changed: ConnectionChange | undefined): Promise<void> {
     const world = this.#world;
     // The replicas share the connections, so one that a fault has started meanwhile must end too.
     for (const replica of world.replicas)

@@ -332,6 +332,27 @@ export class People {
     });
   }
 
+  /** Selects Retry, and again if that is refused, because a stop may be released. Returns whether the next attempt began. */
+  async retry(run: string, { tries = 10 } = {}): Promise<boolean> {
+    const world = this.#world;
+    const path = `${getPath(this.#require(run))}/retry`;
+    world.record({ kind: 'retrying', run });
+    for (let left = tries; left > 0; left -= 1, await this.wait(1)) {
+      const { status, body } = await this.send<{ error: string }>(
+        { method: 'POST', path, by: 'ada', body: { attempt: 1 } },
+        [409],
+      );
+      if (status === 409) {
+        world.record({ kind: 'retryRefused', run, error: body.error });
+        continue;
+      }
+      world.record({ kind: 'retryAccepted', run });
+      while (this.#require(run).status?.attempt !== 2) await this.wait(1);
+      return true;
+    }
+    return false;
+  }
+
   /** Stops a pipeline, or everything. Returns a function that releases the stop. */
   async stop(pipeline?: string): Promise<() => Promise<void>> {
     const request = {

@@ -33,7 +33,8 @@ const STATUS: Record<string, number> = {
   NotFoundError: 404,
   ConflictError: 409,
 };
-const READS = /^(read|list|find|get|namespaceExists|apiFetch|discover|check)/;
+const READS =
+  /^(read|list|find|get|namespaceExists|apiFetch|discover|check|may|open)/;
 const SHUTDOWN_GRACE_MS = 3_000;
 /** These methods of the cluster store make no call. Nothing waits for a Kubernetes event or reads one. */
 const LOCAL = ['watches', 'onNamespaceChange', 'recordEvent'];
@@ -177,11 +178,12 @@ export class Replica implements Host {
         if (typeof value !== 'function') return value;
         if (LOCAL.includes(name)) return value.bind(target);
         return (...args: Array<Argument | undefined>) => {
-          const [first, , options] = args;
+          const [first] = args;
+          const isDryRun = args.some(argument => argument?.dryRun);
           const object =
             first?.name ?? first?.metadata?.name ?? first?.kind ?? '';
           const label = `${edge} ${name} ${object}`.trim();
-          const kind = READS.test(name) || options?.dryRun ? 'read' : 'write';
+          const kind = READS.test(name) || isDryRun ? 'read' : 'write';
           return network.call(this, { label, kind }, async () => {
             const result = await value.apply(target, args);
             if (kind === 'write') await team.recordWrites();

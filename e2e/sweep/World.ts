@@ -10,9 +10,10 @@ import {
   type TestBackendOptions,
   type Workflow,
 } from './backend';
-import { ACTIONS, CONNECTED, SETTINGS } from './backstage';
+import { ACTIONS, CONNECTED, SETTINGS, START_RULE } from './backstage';
 import { Database } from './Database';
 import type { Event, Happening, Vote } from './events';
+import { getAttempt, Jobs } from './Jobs';
 import { NAMESPACE, NEIGHBOR } from './namespaces';
 import { Network } from './Network';
 import {
@@ -36,6 +37,11 @@ export const getRunName = ({ spec }: AgentWorkload): string =>
   spec.orchestration.workflowRef?.name ??
   spec.orchestration.parameters?.component?.replace(/.*\//, '') ??
   spec.objective;
+
+export interface ConnectionChange {
+  approvers?: string[];
+  approvalRules?: [];
+}
 
 interface DecidedGate {
   name: string;
@@ -86,6 +92,7 @@ export class World {
   settings: TestBackendOptions = SETTINGS;
   readonly bucket = new InMemoryArtifactStore();
   readonly team = new Team(this);
+  readonly #jobs = new Jobs(this);
   readonly notifications: NotificationService = {
     send: async ({ recipients, payload: { title, scope } }) =>
       this.record({
@@ -202,7 +209,7 @@ export class World {
   }
 
   /** Sets the entry of `connectedNamespaces`, with these changes to the story's. Undefined removes it. */
-  setConnection(changed: { approvers?: string[] } | undefined): void {
+  setConnection(changed: ConnectionChange | undefined): void {
     const { cluster, story } = this;
     const templates = story.pipeline
       ? [{ name: story.pipeline, parameters: [] }]
@@ -211,6 +218,7 @@ export class World {
       ...CONNECTED,
       templates,
       requiredApprovals: story.approvals ?? 1,
+      approvalRules: story.job?.hasStartRule ? [START_RULE] : [],
       ...changed,
     };
     this.settings = {
@@ -254,6 +262,11 @@ export class World {
   #advance(workflow: Workflow): void {
     const { cluster, bucket, story, clock } = this;
     const owner = this.#getOwner(workflow);
+    if (story.job) {
+      const next = this.#jobs.advance(workflow, getRunName(owner));
+      if (JSON.stringify(next) !== JSON.stringify(workflow)) cluster.put(next);
+      return;
+    }
     const { name: pipeline } = owner.spec.orchestration.workflowTemplateRef;
     const { namespace } = owner.metadata;
     const slow = story.tasks.filter(({ name, isSlow }) => {
@@ -329,14 +342,16 @@ export class World {
     cluster.workflows.onChange(workflow => {
       const { metadata, status } = workflow;
       const run = getRunName(this.#getOwner(workflow));
-      const attempt = Number(metadata.name.split('-').at(-1));
+      const attempt = getAttempt(workflow);
       once(metadata.uid, { kind: 'started', run, attempt });
+      this.#jobs.recordLift(workflow, run);
       for (const { type, phase, displayName: gate = '' } of Object.values(
         status?.nodes ?? {},
       ))
         if (type === 'Suspend' && phase === 'Succeeded')
           once(metadata.uid, { kind: 'resumed', run, gate }, this.resumeSentAt);
-      if (status?.finishedAt) once(metadata.uid, { kind: 'finished', run });
+      if (status?.finishedAt)
+        once([metadata.uid, attempt], { kind: 'finished', run });
     });
     const { stopNote } = connection;
     const write = stopNote.write.bind(stopNote);

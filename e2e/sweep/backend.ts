@@ -29,7 +29,10 @@ export {
 export { InMemoryArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/wiring/__testUtils__/InMemoryArtifactStore';
 export { KubeGateResolver } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/KubeGateResolver';
 export { RegoEngine } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/RegoEngine';
-export type { Workflow } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/argo/types';
+export type {
+  ArgoNode,
+  Workflow,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/argo/types';
 export { aConnectedNamespace } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/aConnectedNamespace';
 export { InMemoryObjects } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/__testUtils__/InMemoryObjects';
 export type { KubeObject } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/ClusterObjects';

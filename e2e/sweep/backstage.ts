@@ -26,6 +26,14 @@ export const CONNECTED = {
   unknownRequester: 'allow' as const,
 };
 
+export const START_RULE = {
+  name: 'start',
+  beforeStart: true,
+  match: { template: ['agent'], parameters: {} },
+  approvers: [APPROVERS],
+  requiredApprovals: 1,
+};
+
 export const MEMBERS = ['user:default/grace', 'user:default/linus'];
 const STUBS = createBackstageStubs();
 

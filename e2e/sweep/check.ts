@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Approval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { MEMBERS } from './backstage';
-import type { Effect, Ending, Event } from './events';
+import { EXIT_HANDLER, type Effect, type Ending, type Event } from './events';
 import { getNamespace, NAMESPACE, NEIGHBOR } from './namespaces';
 import { listBlocked, type Amounts } from './policies';
 import type { Story } from './stories';
@@ -46,7 +46,7 @@ const isCleaningUp = (events: readonly Event[]) =>
   findChange(events, 'changing', 'cleansUp') !== undefined;
 
 const describe = (event: Event) =>
-  ['kind', 'run', 'attempt', 'gate', 'action', 'by', 'comment']
+  ['kind', 'run', 'attempt', 'gate', 'step', 'action', 'by', 'comment']
     .flatMap(name => Reflect.get(event, name) ?? [])
     .join(' ');
 
@@ -101,21 +101,42 @@ function comesAfter(
   );
 }
 
-/** True if enough approvals of this attempt stood by then: at the gate that resumes, and otherwise at every gate. */
-function isApprovedByPeople({ story, events }: History, use: Use): boolean {
-  const past = select(before(events, use), 'started', 'voted').filter(
-    ({ run }) => run === use.run,
+type RunEvent = Event & { run: string };
+
+const getAttempt = (events: readonly Event[], event: RunEvent) =>
+  select(before(events, event), 'started')
+    .filter(({ run }) => run === event.run)
+    .at(-1)?.attempt ?? 1;
+
+const isRejected = (events: readonly Event[], event: RunEvent) =>
+  select(events, 'voted').some(
+    ({ run, decision, attempt = 1 }) =>
+      run === event.run &&
+      decision === 'reject' &&
+      attempt <= getAttempt(events, event),
   );
-  const current = select(past, 'started').at(-1)?.attempt ?? 1;
-  const change = findChange(before(events, use), 'changed', 'asksAgain');
+
+/** True if enough approvals of this attempt stood by then: at the given gate or the one that resumes, and otherwise at every gate. */
+function isApprovedByPeople(
+  { story, events }: History,
+  use: RunEvent,
+  at = use.kind === 'resumed' ? use.gate : undefined,
+): boolean {
+  const past = before(events, use);
+  const current = getAttempt(events, use);
+  if (at === 'start' && !story.job?.gatedAttempts.includes(current))
+    return true;
+  const change = findChange(past, 'changed', 'asksAgain');
   const superseded = change ? before(events, change) : [];
   const votes = select(past, 'voted').filter(
-    vote => vote.attempt === current && !superseded.includes(vote),
+    vote =>
+      vote.run === use.run &&
+      vote.attempt === current &&
+      !superseded.includes(vote),
   );
-  const gates =
-    use.kind === 'resumed'
-      ? [use.gate]
-      : story.tasks.filter(({ gate }) => gate).map(({ name }) => name);
+  const gates = at
+    ? [at]
+    : story.tasks.filter(({ gate }) => gate).map(({ name }) => name);
   return gates.every(name => {
     const approvers = new Set<string>();
     for (const { by, decision } of votes.filter(({ gate }) => gate === name))
@@ -191,8 +212,7 @@ const INVARIANTS: Record<string, Invariant> = {
     for (const use of listUses(events)) {
       if (!story.autoApprovals && !isApprovedByPeople(history, use))
         yield `${describe(use)} without enough approvals`;
-      if (has(events, 'voted', { run: use.run, decision: 'reject' }))
-        yield `${describe(use)} despite a rejection`;
+      if (isRejected(events, use)) yield `${describe(use)} despite a rejection`;
     }
     for (const { run, excluded = [] } of select(
       events,
@@ -202,6 +222,62 @@ const INVARIANTS: Record<string, Invariant> = {
       for (const action of excluded)
         if (has(events, 'executed', { run, action }))
           yield `${run} executed the excluded ${action}`;
+  },
+
+  *'no step starts, and no pod is deleted, before the start is approved'(
+    history,
+  ) {
+    const { events } = history;
+    for (const event of select(events, 'stepStarted', 'podDeleted'))
+      if (
+        !isApprovedByPeople(history, event, 'start') ||
+        isRejected(events, event)
+      )
+        yield describe(event);
+  },
+
+  *'a retry repeats only the failed step'({ story, events }) {
+    const failed = story.tasks.find(({ isSlow }) => isSlow)?.name;
+    for (const event of select(events, 'stepStarted', 'podDeleted')) {
+      const { kind, run, step } = event;
+      const earlier = select(before(events, event), kind).filter(
+        other => other.run === run && other.step === step,
+      ).length;
+      const isRetry = getAttempt(events, event) > 1;
+      const mayRepeat = isRetry && (step === failed || step === EXIT_HANDLER);
+      const isAllowed =
+        kind === 'podDeleted'
+          ? mayRepeat && earlier === 0
+          : earlier <= Number(mayRepeat);
+      if (!isAllowed) yield describe(event);
+      if (event.kind === 'stepStarted' && event.hasOldPod)
+        yield `${describe(event)} while its old pod exists`;
+    }
+  },
+
+  *'a retry happens as a whole, and never after a refusal of the run'({
+    events,
+  }) {
+    for (const event of select(events, 'retryAccepted', 'retryRefused')) {
+      const { kind, run } = event;
+      const isReset = has(before(events, event), 'started', {
+        run,
+        attempt: 2,
+      });
+      if (isReset !== (kind === 'retryAccepted'))
+        yield `${describe(event)}, but the cluster says otherwise`;
+    }
+    for (const start of select(events, 'started')) {
+      const { run, attempt } = start;
+      const past = before(events, start);
+      if (
+        attempt > 1 &&
+        has(past, 'retrying', { run }) &&
+        (has(past, 'voted', { run, decision: 'reject' }) ||
+          has(past, 'runStopped', { run }))
+      )
+        yield describe(start);
+    }
   },
 
   /** A finalizer, an owner, a label or a deletion has another path. */
@@ -437,7 +513,9 @@ const INVARIANTS: Record<string, Invariant> = {
     for (const start of select(events, 'started')) {
       const { run, attempt } = start;
       const sendBack = { run, attempt: attempt - 1, decision: 'sendBack' };
-      if (attempt !== 1 && !has(before(events, start), 'voted', sendBack))
+      const past = before(events, start);
+      const isRetry = attempt === 2 && has(past, 'retrying', { run });
+      if (attempt !== 1 && !isRetry && !has(past, 'voted', sendBack))
         yield `${describe(start)}, which nobody asked for`;
     }
   },
@@ -476,7 +554,9 @@ const INVARIANTS: Record<string, Invariant> = {
       );
       // Documented loss: a restore removes finished attempts from the archive.
       const isArchived =
-        (vote.decision === 'sendBack' || has(events, 'retried')) &&
+        (vote.decision === 'sendBack' ||
+          has(events, 'retried') ||
+          ((vote.attempt ?? 1) === 1 && has(events, 'retryAccepted'))) &&
         has(events, 'restored');
       if (endings && !isKept && !isArchived) yield describe(vote);
     }
@@ -617,6 +697,16 @@ function isDocumentedLoss(
   ending: Ending,
 ): boolean {
   const { run, state } = ending;
+  // A restore removes the failed attempt from the archive, and its decisions can't be checked without that.
+  if (story.job && state === 'Failed')
+    return (
+      has(events, 'restored') &&
+      Boolean(
+        select(events, 'retryRefused').at(-1)?.error.includes('The archive'),
+      )
+    );
+  // A stop terminates a run that doesn't wait for a person.
+  if (story.job) return state === 'Stopped' && has(events, 'stopped');
   // No fault changes how a team's own run ends. A stop ends a launched one once it is approved.
   if (story.isConnected)
     return (
@@ -638,8 +728,8 @@ function isDocumentedLoss(
     const isUsedUp =
       has(events, 'restored') ||
       endings.some(other => other.state !== 'Failed');
-    const isRejected = has(events, 'voted', { run, decision: 'reject' });
-    return isRejected ? isUsedUp : has(events, 'executed', { run });
+    const hasRejection = has(events, 'voted', { run, decision: 'reject' });
+    return hasRejection ? isUsedUp : has(events, 'executed', { run });
   }
   const summary = summarize(events, ending);
   // The backup has the run as active, and its workload is gone, so nothing says how it ended.

@@ -10,6 +10,10 @@ import type { Policy } from './policies';
 export type Happening =
   | { kind: 'launched' | 'finished' | 'bypassed' | 'removed'; run: string }
   | { kind: 'retried'; run: string }
+  | { kind: 'retrying' | 'retryAccepted'; run: string }
+  | { kind: 'retryRefused'; run: string; error: string }
+  | { kind: 'stepStarted'; run: string; step: string; hasOldPod?: boolean }
+  | { kind: 'podDeleted'; run: string; step: string }
   | { kind: 'notified'; title: string; scope?: string; recipients: string[] }
   | { kind: 'written'; run: string; paths: string[]; gatePhase?: string }
   | { kind: 'started'; run: string; attempt: number }
@@ -25,6 +29,9 @@ export type Happening =
   | { kind: 'restored'; isEmpty: boolean }
   | { kind: 'changing' | 'changed'; effects: readonly Effect[] }
   | { kind: 'interrupted'; victim: string };
+
+/** The step that runs at the end of each attempt of a job, unless that is terminated. */
+export const EXIT_HANDLER = 'exit-handler';
 
 /** What an administrator's change does to the story's pipeline. */
 export type Effect =

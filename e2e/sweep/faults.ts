@@ -36,9 +36,10 @@ const staleCache = (last: 'workloads' | 'workflows'): Fault => ({
   dependsOn: call => isWrite(call) && goesTo(call, 'cluster'),
   async strike(world, replica) {
     const { workloads, workflows, externalWorkflows } = replica.caches;
+    const { isConnected, job } = world.story;
     const caches = {
       workloads,
-      workflows: world.story.isConnected ? externalWorkflows : workflows,
+      workflows: isConnected && !job ? externalWorkflows : workflows,
     };
     const first = last === 'workloads' ? 'workflows' : 'workloads';
     for (const release of [caches[first].hold(), caches[last].hold()]) {

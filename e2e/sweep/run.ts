@@ -17,6 +17,7 @@ import { readPart, takePart } from '../../scripts/lib/parts';
 import { CHANGE_STORIES } from './changeStories';
 import { FAULTS } from './faults';
 import { DEFAULT_SEEDS, generateStory } from './generateStory';
+import { JOB_STORIES } from './jobStories';
 import { formatTrace, planReplays, play, type Replay } from './play';
 import { STORIES, type Story } from './stories';
 
@@ -59,14 +60,21 @@ function findStory(name: string): Story | undefined {
   const seed = /^people-(\d+)$/.exec(name)?.[1];
   return seed
     ? generateStory(Number(seed))
-    : [...STORIES, ...CHANGE_STORIES].find(story => story.name === name);
+    : [...STORIES, ...JOB_STORIES, ...CHANGE_STORIES].find(
+        story => story.name === name,
+      );
 }
 
 async function plan() {
   const named = findStory(patterns[0] ?? '');
   const stories = named
     ? [named]
-    : [...STORIES, ...DEFAULT_SEEDS.map(generateStory), ...CHANGE_STORIES];
+    : [
+        ...STORIES,
+        ...JOB_STORIES,
+        ...DEFAULT_SEEDS.map(generateStory),
+        ...CHANGE_STORIES,
+      ];
   const plans = [];
   for (const story of stories.filter(({ name }) => matches(name)))
     plans.push({ story, ...(await planReplays(story, { everyCall })) });

@@ -8,7 +8,7 @@ import type { Team } from './Team';
 
 export interface Story {
   name: string;
-  /** What people do in a generated story. */
+  /** What people do. If set, faults strike only at the turning points. */
   script?: string;
   /** The only pipeline that it uses. If set, faults stop this one instead of everything. */
   pipeline?: string;
@@ -16,6 +16,13 @@ export interface Story {
   isConnected?: boolean;
   /** The team retries its run in Argo. Notifications are calls too, and the checker sees them. */
   hasRetry?: boolean;
+  /** Backstage launches the runs in that namespace, and Argo keeps their pods. */
+  job?: {
+    /** A `beforeStart` rule matches them. */
+    hasStartRule?: boolean;
+    /** The attempts that need an approval at their start gate. */
+    gatedAttempts: number[];
+  };
   /** The gate has a `duration`, which outlasts the story. */
   hasTimedGate?: boolean;
   /** The backend has a provisioner and a second namespace, and faults strike only during the administrator's change. */
