@@ -42,7 +42,9 @@ export const GateNotices = ({ review }: { review: GateReview }) => {
       {attempt.data?.pipelineChanged && (
         <Notice
           severity="warning"
-          title={t('gate.notice.pipelineChanged')}
+          title={t(
+            `gate.${gate.beforeStart ? 'start' : 'notice'}.pipelineChanged`,
+          )}
           gutterBottom
         >
           {t('gate.notice.pipelineChangedText')}

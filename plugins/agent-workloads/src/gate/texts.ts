@@ -127,6 +127,7 @@ export const gateMessages = {
     first: 'Nothing has run yet. The run starts only after approval.',
     retry:
       'This is a retry. The failed steps run again, and may have done part of their work. Steps that succeeded don’t run again.',
+    pipelineChanged: 'The pipeline has changed since this run was launched',
     retryLabel: 'Retry of the failed steps',
     failedAttempt: 'See why attempt {{attempt}} failed',
     lock: 'While it waits, this run blocks others that need its lock. So the gate expires after an hour, on {{time}}, which ends the run.',

@@ -29,7 +29,8 @@ import {
   splitMaskedValues,
 } from './copyDefaults';
 import { DroppedValues } from './DroppedValues';
-import { formatApproval, formatStartApproval } from './formatApproval';
+import { formatStartApproval } from '../gate/decision/formatStartApproval';
+import { formatApproval } from './formatApproval';
 import { LaunchFields, TaskFields } from './LaunchFields';
 import { EMPTY_RULES, toLaunchRequest } from './launchForm';
 import { LaunchNotices } from './LaunchNotices';

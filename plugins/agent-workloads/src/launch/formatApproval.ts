@@ -1,10 +1,8 @@
 import type {
   ApprovalRules,
   GateTerms,
-  LaunchPreview,
-  PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { formatWhoApproves } from '../gate/decision/TermsList';
+import { formatApprovalCount } from '../gate/decision/formatWhoApproves';
 import type { Text } from '../shared/hooks/useText';
 
 /** One line on who will approve a run. */
@@ -18,7 +16,7 @@ export function formatApproval(
   if (gateCount === 0) return t('launch.approval.none');
   if (mode === 'Policy') return t('launch.approval.policy');
   const approvals = [
-    formatCount(t, terms.requiredApprovals ?? 1, approvers),
+    formatApprovalCount(t, terms.requiredApprovals ?? 1, approvers),
     mustInclude.length > 0 &&
       // A component's owner is both the only approver and the required group.
       !(approvers.length === 1 && mustInclude.join() === approvers[0]) &&
@@ -35,7 +33,11 @@ export function formatApproval(
       ...terms.rules.map(rule =>
         t('launch.approval.ruledGate', {
           reason: rule.reason,
-          approvals: formatCount(t, rule.requiredApprovals, rule.approvers),
+          approvals: formatApprovalCount(
+            t,
+            rule.requiredApprovals,
+            rule.approvers,
+          ),
         }),
       ),
       t('launch.approval.otherGate', { approvals }),
@@ -44,32 +46,5 @@ export function formatApproval(
     return t('launch.approval.anyGate', { approvals });
   return t(`launch.approval.${mode === 'Manual' ? 'always' : 'unlessAuto'}`, {
     approvals,
-  });
-}
-
-/** When a pipeline's runs need approval before they start. With a preview, whether that launch does. */
-export function formatStartApproval(
-  t: Text,
-  { startRules = [], hasOnlyStartGate }: PipelineView,
-  preview?: LaunchPreview,
-): string[] {
-  if (preview?.startGate)
-    return [
-      t('launch.approval.startHeld'),
-      ...formatWhoApproves(t, preview.startGate),
-    ];
-  if (preview) return hasOnlyStartGate ? [t('launch.approval.startFree')] : [];
-  return startRules.map(({ reason, requiredApprovals, approvers }) => {
-    const approvals = formatCount(t, requiredApprovals, approvers);
-    return reason
-      ? t('launch.approval.startIf', { reason, approvals })
-      : t('launch.approval.startAlways', { approvals });
-  });
-}
-
-function formatCount(t: Text, count: number, refs: string[]): string {
-  return t('launch.approval.from', {
-    count,
-    from: refs.join(t('launch.terms.or')) || t('launch.terms.nobody'),
   });
 }

@@ -2,7 +2,8 @@ import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workl
 import { Link } from '@backstage/core-components';
 import { LaunchHint } from '../entity/LaunchHint';
 import { useListedEnvironment } from '../entity/useListedEnvironment';
-import { formatApproval, formatStartApproval } from '../launch/formatApproval';
+import { formatStartApproval } from '../gate/decision/formatStartApproval';
+import { formatApproval } from '../launch/formatApproval';
 import { formatBudget } from './formatBudget';
 import { PipelineContainers } from './PipelineContainers';
 import { TruncatedText } from '../shared/components/TruncatedText';

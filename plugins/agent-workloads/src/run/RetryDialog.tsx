@@ -1,19 +1,17 @@
 import { useState } from 'react';
-import { useApi } from '@backstage/core-plugin-api';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { agentWorkloadsApiRef } from '../api';
 import { useInvalidateWorkloads } from '../list/useWorkloads';
 import { Await } from '../shared/components/Await';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
 import { toHeadline } from '../shared/format/headline';
-import { useServerQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
 import { ControlDialog } from './ControlDialog';
 import { getDisabledReason } from './controls';
 import { RetryEffect } from './RetryEffect';
 import { useSwitchAttempt } from './useAttemptParams';
+import { useRetryRun } from './useRetryRun';
 
 /** Says what a retry would run, and starts it. If it is refused, it says why and leads to Run again. */
 export const RetryDialog = (props: {
@@ -22,14 +20,11 @@ export const RetryDialog = (props: {
 }) => {
   const { workload, onClose } = props;
   const t = useText();
-  const api = useApi(agentWorkloadsApiRef);
   const invalidate = useInvalidateWorkloads();
   const switchAttempt = useSwitchAttempt();
   const [isRunningAgain, setRunningAgain] = useState(false);
   const [whyUnchanged, setWhyUnchanged] = useState<string>();
-  const query = useServerQuery(['retry', workload.uid], (client, options) =>
-    client.previewRetry(workload, options),
-  );
+  const { query, retry } = useRetryRun(workload);
   if (isRunningAgain)
     return (
       <ControlDialog
@@ -45,13 +40,7 @@ export const RetryDialog = (props: {
     if (!preview) return;
     if (preview.refusal) setRunningAgain(true);
     else {
-      const { changed, message } = await api
-        .retryRun(workload, { attempt: preview.attempt })
-        .catch(error => {
-          // A new refusal then leads to Run again too.
-          query.refetch();
-          throw error;
-        });
+      const { changed, message } = await retry(preview.attempt);
       if (changed) onClose();
       else setWhyUnchanged(message);
     }
@@ -86,10 +75,7 @@ export const RetryDialog = (props: {
         >
           {data =>
             data.refusal ? (
-              <Notice
-                severity="warning"
-                title={t('control.retryPreview.refused')}
-              >
+              <Notice severity="warning">
                 <RefText text={data.refusal} />
               </Notice>
             ) : (

@@ -1,5 +1,5 @@
 import type { RetryPreview } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { formatWhoApproves } from '../gate/decision/TermsList';
+import { formatWhoApproves } from '../gate/decision/formatWhoApproves';
 import { Definitions } from '../shared/components/Definitions';
 import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';

@@ -42,7 +42,6 @@ export const controlMessages = {
   },
   retryPreview: {
     failed: 'Couldn’t check what a retry would run',
-    refused: 'This run can’t be retried',
     failedSteps: 'Runs again',
     laterSteps: 'May follow',
     partial_one:

@@ -17,7 +17,7 @@ import { ScheduleControls } from './ScheduleControls';
 import { ScheduleDifferences } from './ScheduleDifferences';
 import { ScheduleRuns } from './ScheduleRuns';
 import { ScheduleStateLabel } from './ScheduleStateLabel';
-import { formatStartApproval } from '../launch/formatApproval';
+import { formatStartApproval } from '../gate/decision/formatStartApproval';
 import { RefText } from '../shared/components/RefText';
 import { useFindPipeline } from '../shared/hooks/useFindPipeline';
 import { Section } from '../shared/components/Section';

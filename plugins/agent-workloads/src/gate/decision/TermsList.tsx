@@ -1,15 +1,9 @@
-import type {
-  ApprovalRules,
-  GateView,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { formatThreshold } from '../../policies/groupRules';
 import { BulletList } from '../../shared/components/BulletList';
 import { RefText } from '../../shared/components/RefText';
 import { type Text, useText } from '../../shared/hooks/useText';
 import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
-import { formatRule } from './formatRule';
-
-type Terms = ApprovalRules | GateView['terms'];
+import { formatWhoApproves, type Terms } from './formatWhoApproves';
 
 /** The terms of a gate as sentences: who must approve and in what time, and then the others. */
 export const TermsList = (props: {
@@ -47,38 +41,6 @@ export const TermsList = (props: {
     </>
   );
 };
-
-/** Who must approve, as sentences. */
-export function* formatWhoApproves(t: Text, terms: Terms): Generator<string> {
-  const {
-    mode,
-    requiredApprovals: count,
-    approvers = [],
-    mustInclude = [],
-  } = terms;
-  if (mode === 'Policy') {
-    yield t('launch.terms.policyOnly');
-    return;
-  }
-  const rules = ('rules' in terms && terms.rules) || [];
-  // Beside such a rule, the quorum would suggest that other approvers are enough.
-  const isMetByRule = rules.some(
-    rule =>
-      rule.requiredApprovals >= (count ?? 1) &&
-      rule.approvers.every(ref => approvers.includes(ref)),
-  );
-  if (count !== undefined && !isMetByRule)
-    yield t('launch.terms.needs', {
-      count,
-      from: approvers.join(t('launch.terms.or')) || t('launch.terms.nobody'),
-    });
-  for (const rule of rules) yield formatRule(t, rule);
-  if (mustInclude.length > 0)
-    yield t('launch.terms.mustInclude', {
-      count: mustInclude.length,
-      groups: mustInclude.join(', '),
-    });
-}
 
 function* formatExceptions(
   t: Text,

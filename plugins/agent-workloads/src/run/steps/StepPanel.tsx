@@ -66,6 +66,9 @@ const SEVERITIES: ReadonlyMap<Tone, 'error' | 'warning'> = new Map([
   ['retrying', 'warning'],
 ]);
 
+/** The backend ends a gate's message with it, and only the backend reads it. */
+const SEAL = / \[resolution [0-9a-f]{16} [0-9a-f]{64}\]$/;
+
 /** All details of one step. */
 export const StepPanel = ({
   step,
@@ -80,7 +83,7 @@ export const StepPanel = ({
   const { tone } = getStepState(step);
   // While a step waits for its next try, Argo only says for how long.
   const retry = formatRetry(t, step);
-  const message = retry ?? answers ?? step.message;
+  const message = retry ?? answers ?? step.message?.replace(SEAL, '');
   return (
     <Section
       title={getStepTitle(step)}

@@ -3,6 +3,7 @@ import {
   type GateState,
   NO_DEADLINE,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isStartGate } from '../run/start/startGateId';
 import { describeGateEnd } from '../gate/resolution';
 
 /** A status change that is worth an event. */
@@ -73,7 +74,9 @@ function listGateTransitions(
         type: NORMAL_GATE_STATES.includes(gate.state) ? 'Normal' : 'Warning',
         reason: opened ? 'GateOpened' : `Gate${gate.state}`,
         message: opened
-          ? `Gate ${gate.name} waits ${until}`
+          ? `${
+              isStartGate(gate.nodeId) ? 'The start gate' : `Gate ${gate.name}`
+            } waits ${until}`
           : describeGateEnd(gate),
       },
     ];
