@@ -48,7 +48,7 @@ export const ANNOTATIONS = {
    * the attempt.
    */
   terms: `${GROUP}/terms`,
-  /** On a Workflow that was suspended before its start, JSON `{at, message}`: when it was released, and the sealed outcome of its start gate. */
+  /** On a Workflow that was suspended before its start, JSON `{at, message}`: when the backend lifted that, and the sealed outcome of its start gate. */
   startOutcome: `${GROUP}/start-outcome`,
   /** On the workload of an outside run: `"true"` if the run had ended before `showAllRuns` was set. Nobody is notified about it. */
   imported: `${GROUP}/imported`,

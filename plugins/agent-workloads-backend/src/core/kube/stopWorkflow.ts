@@ -1,7 +1,11 @@
 import type { Workflow } from '../domain/argo/types';
 import { hasErrorName } from '../runtime/hasErrorName';
 import type { ClusterStore, ObjectRef } from './ClusterStore';
-import { isAwaitingStart } from '../domain/run/start/suspension';
+import {
+  isAwaitingStart,
+  toOutcomePatch,
+  type StartOutcome,
+} from '../domain/run/start/suspension';
 
 /** Ends a run early. Returns false if there was nothing to do. */
 export async function stopWorkflow(
@@ -34,11 +38,18 @@ export async function stopWorkflow(
 export function buildShutdownPatch(
   workflow: Workflow,
   strategy: string,
+  outcome: StartOutcome = {},
 ): object[] {
-  // Stop would run the exit handler of a run that nobody has let start.
-  const value = isAwaitingStart(workflow) ? 'Terminate' : strategy;
+  const isWaiting = isAwaitingStart(workflow);
   return [
-    { op: 'add', path: '/spec/shutdown', value },
+    // Stop would run the exit handler of a run that nobody has let start.
+    {
+      op: 'add',
+      path: '/spec/shutdown',
+      value: isWaiting ? 'Terminate' : strategy,
+    },
+    // Argo gives a terminated retry the results of its old pods, as if somebody had resumed it.
+    ...(isWaiting ? [toOutcomePatch(outcome)] : []),
     ...(workflow.spec.suspend === undefined
       ? []
       : [{ op: 'remove', path: '/spec/suspend' }]),

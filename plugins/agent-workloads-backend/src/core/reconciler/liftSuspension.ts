@@ -3,12 +3,11 @@ import {
   ForwardedError,
   stringifyError,
 } from '@backstage/errors';
-import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Run } from '../domain/run/Run';
 import {
   isAwaitingStart,
   readSuspension,
-  type StartOutcome,
+  toOutcomePatch,
 } from '../domain/run/start/suspension';
 import { toKubeTimestamp } from '../domain/time';
 import type {
@@ -39,7 +38,7 @@ export async function startSuspendedRun(
   const at = toKubeTimestamp(ports.clock.now());
   await ports.store.patchWorkflow(run, [
     testVersion(run),
-    recordOutcome({ at, message }),
+    toOutcomePatch({ at, message }),
     // With false, Argo would no longer check templateReferencing: Secure.
     { op: 'remove', path: '/spec/suspend' },
     // Argo counts the run's deadline from here.
@@ -64,8 +63,10 @@ export async function rejectSuspendedRun(
     );
   await store.patchWorkflow(run, [
     testVersion(live.metadata),
-    recordOutcome({ at: toKubeTimestamp(now), message }),
-    ...buildShutdownPatch(live, 'Terminate'),
+    ...buildShutdownPatch(live, 'Terminate', {
+      at: toKubeTimestamp(now),
+      message,
+    }),
   ]);
 }
 
@@ -129,16 +130,5 @@ function testVersion({ resourceVersion }: { resourceVersion: string }): object {
     op: 'test',
     path: '/metadata/resourceVersion',
     value: resourceVersion,
-  };
-}
-
-function recordOutcome(outcome: StartOutcome): object {
-  return {
-    op: 'add',
-    path: `/metadata/annotations/${ANNOTATIONS.startOutcome.replace(
-      '/',
-      '~1',
-    )}`,
-    value: JSON.stringify(outcome),
   };
 }

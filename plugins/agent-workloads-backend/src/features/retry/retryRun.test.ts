@@ -119,6 +119,23 @@ it("asks again with today's terms for a gate that was approved, and deletes no p
   });
 });
 
+it('shows no step as run if a waiting retry is stopped, although Argo copies the old result', async () => {
+  const job = await startJob({ connection: { approvalRules: [START_RULE] } });
+  await job.decide('approve');
+  await job.run(FAILURE);
+  await job.post('/retry', { attempt: 1 }).expect(200);
+  await job.settle();
+  await job.argo(() => {});
+  await job.post('/stop', { attempt: 2, strategy: 'Stop' }).expect(200);
+  await job.run({ deploy: 'Failed', verify: 'Omitted' });
+  expect(job.status().gates).toMatchObject([{ state: 'Cancelled' }]);
+  const { nodes, failures } = (await job.get('/attempts/2').expect(200)).body;
+  expect(nodes).toContainEqual(
+    expect.objectContaining({ displayName: 'deploy', phase: 'NotStarted' }),
+  );
+  expect(failures).toBeUndefined();
+});
+
 it('stays suspended while a failed pod has not ended', async () => {
   const job = await startJob();
   await job.run(FAILURE);

@@ -68,7 +68,7 @@ export function readWorkflow(
     : undefined;
   const ownNodes = correctRetryNodes(
     startGate?.phase === 'Failed'
-      ? omitNeverStartedSteps(argoNodes)
+      ? omitNeverStartedSteps(argoNodes, startGate)
       : argoNodes,
     workflow,
     kind,

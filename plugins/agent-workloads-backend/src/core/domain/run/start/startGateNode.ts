@@ -98,12 +98,10 @@ export function addStartGateNode(nodes: Nodes, gate: ArgoNode): Nodes {
   ]);
 }
 
-/** When Argo terminates a suspended run, it fails the first steps without running them. */
-export function omitNeverStartedSteps(nodes: Nodes): Nodes {
-  return toDictionary(
-    Object.entries(nodes).filter(
-      ([, { type, message, hostNodeName }]) =>
-        type !== 'Pod' || hostNodeName || !message?.startsWith(NEVER_STARTED),
-    ),
-  );
+/** When Argo terminates a suspended run, it fails the first steps without running them. After a retry, it copies their old results. */
+export function omitNeverStartedSteps(nodes: Nodes, gate: ArgoNode): Nodes {
+  const isNew = ({ startedAt = '', message, hostNodeName }: ArgoNode) =>
+    Date.parse(startedAt) > Date.parse(gate.startedAt ?? '') ||
+    (!hostNodeName && message?.startsWith(NEVER_STARTED));
+  return toDictionary(Object.entries(nodes).filter(([, node]) => !isNew(node)));
 }

@@ -19,7 +19,8 @@ export interface Suspension {
 
 /** What the backend writes when it lifts a suspension. `message` is sealed like that of a gate's node. */
 export interface StartOutcome {
-  at: string;
+  /** Absent after a stop. */
+  at?: string;
   message?: string;
 }
 
@@ -36,12 +37,23 @@ export function readSuspension({
 export function readStartOutcome({
   metadata,
 }: Workflow): StartOutcome | undefined {
-  const { at, message } = Object(
-    parseJson(metadata.annotations?.[ANNOTATIONS.startOutcome]),
-  );
-  return typeof at === 'string'
-    ? { at, message: message && String(message) }
-    : undefined;
+  const text = metadata.annotations?.[ANNOTATIONS.startOutcome];
+  const { at, message } = Object(parseJson(text));
+  return text === undefined
+    ? undefined
+    : { at: at && String(at), message: message && String(message) };
+}
+
+/** The JSON Patch operation that records an outcome. */
+export function toOutcomePatch(outcome: StartOutcome): object {
+  return {
+    op: 'add',
+    path: `/metadata/annotations/${ANNOTATIONS.startOutcome.replace(
+      '/',
+      '~1',
+    )}`,
+    value: JSON.stringify(outcome),
+  };
 }
 
 /** True until anybody lifts the backend's suspension. A later `argo suspend` doesn't count. */
@@ -49,7 +61,7 @@ export function isAwaitingStart(workflow: Workflow): boolean {
   return workflow.spec.suspend === true && isUnstarted(workflow);
 }
 
-/** True if the backend has neither released nor rejected the suspended attempt, and none of its steps has run. */
+/** True if the backend has neither released nor ended the suspended attempt, and none of its steps has run. */
 export function isUnstarted(workflow: Workflow): boolean {
   const suspension = readSuspension(workflow);
   if (!suspension || readStartOutcome(workflow)) return false;
