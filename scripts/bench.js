@@ -17,6 +17,7 @@ const ALL = [
   'waiting',
   'memory',
   'connected',
+  'allRuns',
   'steps',
   'launch',
   'replay',

@@ -6,24 +6,14 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { startOperator, type Operator } from '../contract/engine/startOperator';
+import type { Operator } from '../contract/engine/startOperator';
 import { aTeamWorkflow, NAMESPACE } from './aTeamWorkflow';
-import {
-  aConnectedNamespace,
-  connectCluster,
-  SILENT_LOGGER,
-  systemClock,
-} from './backend';
 import { checkLimit } from './checkLimit';
+import { measureHeap, startBackend, timeInbox } from './teamBackend';
 
 const COUNT = 5_000;
 const GATES = 20;
 const IDLE_MS = 5_000;
-const TEAM = {
-  namespace: NAMESPACE,
-  owner: 'group:default/platform',
-  approvers: ['group:default/risk'],
-};
 
 /** Includes refused requests. The leader renews its Lease whatever the namespace holds. */
 let clusterWrites = 0;
@@ -33,42 +23,6 @@ subscribe('undici:request:create', message => {
   ).request;
   if (method !== 'GET' && !path.includes('/leases')) clusterWrites += 1;
 });
-
-function measureHeap(): number {
-  global.gc?.();
-  return process.memoryUsage().heapUsed;
-}
-
-function startBackend(kubeconfig: string): Promise<Operator> {
-  const connection = connectCluster({
-    cluster: {
-      name: 'embedded',
-      access: { kind: 'kubeconfig', path: kubeconfig },
-    },
-    namespaces: [],
-    namespaceSelector: 'agent-workloads.io/environment=true',
-    connections: [aConnectedNamespace(TEAM)],
-    clusterTemplates: false,
-    lease: { namespace: NAMESPACE, name: 'bench' },
-    clock: systemClock,
-    logger: SILENT_LOGGER,
-  });
-  return startOperator(connection, {
-    instance: 'bench',
-    approves: () => undefined,
-    config: { connectedNamespaces: [TEAM] },
-  });
-}
-
-async function timeInbox({ api }: Operator, name: string): Promise<number> {
-  const since = performance.now();
-  for (; performance.now() - since < 30_000; await sleep(10)) {
-    const { items } = await api.listWorkloads({ waitingForMe: true });
-    if (items.some(({ external }) => external?.workflowName === name))
-      return performance.now() - since;
-  }
-  throw new Error(`${name} never reached the inbox`);
-}
 
 /** Leaves out the restore marker, which a timer writes. */
 async function countRows({ services: { db } }: Operator): Promise<number> {

@@ -1,15 +1,44 @@
-/** The API server of `connected.ts`. It has its own process, so that its objects aren't on the measured heap. */
+/** The API server of `connected.ts` and `allRuns.ts`. It has its own process, so that its objects aren't on the measured heap. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { applyObject } from '@agent-workloads/dev-cluster/src/applyObject';
-import { KINDS, openObjectStore } from '@agent-workloads/dev-cluster/src/store';
+import {
+  KINDS,
+  openObjectStore,
+  type ObjectStore,
+} from '@agent-workloads/dev-cluster/src/store';
 import { parse } from 'yaml';
+import { aJobRun } from './aJobRun';
 import { aTeamWorkflow, NAMESPACE } from './aTeamWorkflow';
 import { listen } from './startCluster';
 
 const CRDS = join(__dirname, '../../plugins/agent-workloads-common/crds');
 const STATES = ['running', 'delayed', 'finished'] as const;
 const CHANGES_PER_SECOND = 20;
+
+/** Takes runs without a gate to their next stage. A string instead names a new run that waits at a gate. */
+export interface StageMessage {
+  names: string[];
+  stage: number;
+  startedAt: string;
+}
+
+async function advance(
+  store: ObjectStore,
+  { names, stage, startedAt }: StageMessage,
+): Promise<void> {
+  for (const name of names) {
+    const next = aJobRun(name, stage, startedAt);
+    if (stage === 0) await store.create(KINDS.Workflow, next);
+    else
+      await store.mutate(KINDS.Workflow, next.metadata, workflow => ({
+        ...workflow,
+        metadata: { ...workflow.metadata, ...next.metadata },
+        status: next.status,
+      }));
+  }
+  process.send?.('advanced');
+}
 
 async function main(folder: string, count: number): Promise<void> {
   const store = await openObjectStore({ dir: join(folder, 'state') });
@@ -45,8 +74,10 @@ async function main(folder: string, count: number): Promise<void> {
       }),
     );
   if (count > 0) setInterval(change, 1000 / CHANGES_PER_SECOND);
-  process.on('message', (name: string) =>
-    store.create(KINDS.Workflow, aTeamWorkflow(name, 'atGate')),
+  process.on('message', (message: string | StageMessage) =>
+    typeof message === 'string'
+      ? store.create(KINDS.Workflow, aTeamWorkflow(message, 'atGate'))
+      : advance(store, message),
   );
   process.on('disconnect', () => process.exit());
   process.send?.('ready');

@@ -76,6 +76,8 @@ export async function serveTestBackend(options: TestBackendOptions = {}) {
   const server = express()
     .use(backend.router, middleware.error())
     .listen(0, '127.0.0.1');
+  // On a busy machine, closing an idle connection races with the client's next request.
+  server.keepAliveTimeout = 0;
   await once(server, 'listening');
   return {
     ...backend,
