@@ -81,7 +81,12 @@ export class WorkloadCollatorFactory implements DocumentCollatorFactory {
 
   /** Reads until a page has nothing new, and then repeats what it knows. */
   async *#readArchive(): AsyncGenerator<Entry> {
-    const query = { sort: '-created', archived: true } as const;
+    // A job that runs every minute would push all other runs out of the index within a week.
+    const query = {
+      sort: '-created',
+      archived: true,
+      gateless: false,
+    } as const;
     let cursor: string | undefined;
     let hasNews = true;
     while (hasNews) {

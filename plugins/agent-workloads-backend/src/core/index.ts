@@ -634,3 +634,5 @@ export { findEndingNodes } from './domain/argo/nodes/findEndingNodes';
 export { hasFailed } from './domain/argo/nodes/hasFailed';
 export { limitToConnection } from './api/artifacts/limitToConnection';
 export { TRIGGER_LABELS } from './domain/run/triggerLabels';
+export { WatermarkStore, type Watermark } from './storage/WatermarkStore';
+export { listSkippedRuns } from './api/inventory/listSkippedRuns';

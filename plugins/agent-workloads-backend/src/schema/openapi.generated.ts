@@ -2206,6 +2206,25 @@ export const spec = {
             }
           },
           {
+            "name": "cronWorkflow",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Returns only runs started by the Argo CronWorkflow with this name. Use it with `cluster` and `namespace`.",
+            "schema": {
+              "type": "string",
+              "maxLength": 63
+            }
+          },
+          {
+            "name": "gateless",
+            "in": "query",
+            "allowReserved": true,
+            "description": "If true, returns only runs that started outside Backstage and have reached no gate. If false, leaves them out.",
+            "schema": {
+              "type": "boolean"
+            }
+          },
+          {
             "name": "kubernetesId",
             "in": "query",
             "allowReserved": true,
@@ -2260,6 +2279,15 @@ export const spec = {
             "in": "query",
             "allowReserved": true,
             "description": "If true, returns only workloads whose latest attempt the caller started, or that the caller or one of their groups owns.",
+            "schema": {
+              "type": "boolean"
+            }
+          },
+          {
+            "name": "startedByMe",
+            "in": "query",
+            "allowReserved": true,
+            "description": "If true, returns only workloads whose latest attempt the caller started, and runs that they submitted in Argo, according to its labels.",
             "schema": {
               "type": "boolean"
             }
@@ -5738,6 +5766,28 @@ export const spec = {
             },
             "description": "Namespaces that the backend can't read, although the rest of the cluster works."
           },
+          "skippedRuns": {
+            "type": "array",
+            "description": "The connected namespaces in which `showAllRuns` had to skip runs in the last 24 hours, limited to those that the caller may view. Absent if there are none.",
+            "items": {
+              "type": "object",
+              "required": [
+                "namespace",
+                "skippedAt"
+              ],
+              "properties": {
+                "namespace": {
+                  "type": "string",
+                  "description": "The name of the connected namespace."
+                },
+                "skippedAt": {
+                  "type": "string",
+                  "format": "date-time",
+                  "description": "When a run was last skipped there."
+                }
+              }
+            }
+          },
           "newNamespaces": {
             "type": "array",
             "items": {
@@ -7214,6 +7264,14 @@ export const spec = {
               "creator": {
                 "type": "string",
                 "description": "Who started the Workflow, according to Argo's labels. It isn't verified."
+              },
+              "cronWorkflow": {
+                "type": "string",
+                "description": "The name of the CronWorkflow that started the Workflow, according to Argo's labels."
+              },
+              "sensor": {
+                "type": "string",
+                "description": "The name of the Argo Events Sensor that started the Workflow, according to its labels."
               }
             }
           },

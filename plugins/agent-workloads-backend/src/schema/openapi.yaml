@@ -656,12 +656,15 @@ paths:
         - { name: requester, in: query, allowReserved: true, description: Returns only workloads whose latest attempt was started by the user with this entity ref., schema: { type: string, maxLength: 253 } }
         - { name: pipeline, in: query, allowReserved: true, description: Returns only results for the pipeline with this name., schema: { type: string, maxLength: 253 } }
         - { name: schedule, in: query, allowReserved: true, description: Returns only workloads launched by the schedule with this name. Use it with `cluster` and `namespace`., schema: { type: string, maxLength: 63 } }
+        - { name: cronWorkflow, in: query, allowReserved: true, description: Returns only runs started by the Argo CronWorkflow with this name. Use it with `cluster` and `namespace`., schema: { type: string, maxLength: 63 } }
+        - { name: gateless, in: query, allowReserved: true, description: 'If true, returns only runs that started outside Backstage and have reached no gate. If false, leaves them out.', schema: { type: boolean } }
         - { name: kubernetesId, in: query, allowReserved: true, description: 'Returns only workloads whose Argo Workflow has this value in the label `backstage.io/kubernetes-id`. To find all runs that have ended, use it with `archived`.', schema: { type: string, maxLength: 253 } }
         - { name: target, in: query, allowReserved: true, description: Returns only workloads that work on the catalog entity with this ref., schema: { type: string, maxLength: 253 } }
         - { name: createdSince, in: query, allowReserved: true, description: Returns only workloads created at or after this time., schema: { type: string, format: date-time } }
         - { name: createdUntil, in: query, allowReserved: true, description: Returns only workloads created at or before this time., schema: { type: string, format: date-time } }
         - { name: finishedSince, in: query, allowReserved: true, description: Returns only workloads that have finished since this time., schema: { type: string, format: date-time } }
         - { name: mine, in: query, allowReserved: true, description: 'If true, returns only workloads whose latest attempt the caller started, or that the caller or one of their groups owns.', schema: { type: boolean } }
+        - { name: startedByMe, in: query, allowReserved: true, description: "If true, returns only workloads whose latest attempt the caller started, and runs that they submitted in Argo, according to its labels.", schema: { type: boolean } }
         - { name: waitingForMe, in: query, allowReserved: true, description: "If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide.", schema: { type: boolean } }
         - { name: q, in: query, allowReserved: true, description: "Returns only workloads whose name or objective contains this text, or that have an Argo Workflow or a pod with this name. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title.", schema: { type: string, maxLength: 200 } }
         - { name: withParameters, in: query, allowReserved: true, description: 'If true, the workloads of connected namespaces have their `parameters`.', schema: { type: boolean } }
@@ -1582,6 +1585,15 @@ components:
         healthy: { type: boolean, description: True if the backend's connection to the cluster works. }
         message: { type: string, description: Why the cluster is unhealthy. }
         problems: { type: array, items: { $ref: '#/components/schemas/Gap' }, description: "Namespaces that the backend can't read, although the rest of the cluster works." }
+        skippedRuns:
+          type: array
+          description: "The connected namespaces in which `showAllRuns` had to skip runs in the last 24 hours, limited to those that the caller may view. Absent if there are none."
+          items:
+            type: object
+            required: [namespace, skippedAt]
+            properties:
+              namespace: { type: string, description: The name of the connected namespace. }
+              skippedAt: { type: string, format: date-time, description: When a run was last skipped there. }
         newNamespaces: { type: array, items: { type: string }, description: 'The name patterns allowed for new namespaces, such as `team-*`. `*` matches any characters.' }
         sharedServices: { type: array, items: { type: string }, description: "The services that administrators provide for all environments in this cluster, so that an environment needn't install its own: `s3`, `postgres`, `browserless` or `litellm`." }
         offerInstall: { type: boolean, description: "Whether the form for creating an environment offers to install services, such as S3 storage or PostgreSQL, in the environment's namespace. It doesn't restrict what the API accepts." }
@@ -1998,6 +2010,8 @@ components:
           properties:
             workflowName: { type: string, description: The name of the Argo Workflow that this workload tracks. }
             creator: { type: string, description: "Who started the Workflow, according to Argo's labels. It isn't verified." }
+            cronWorkflow: { type: string, description: "The name of the CronWorkflow that started the Workflow, according to Argo's labels." }
+            sensor: { type: string, description: "The name of the Argo Events Sensor that started the Workflow, according to its labels." }
         pipeline:
           type: object
           description: The pipeline that the workload runs.

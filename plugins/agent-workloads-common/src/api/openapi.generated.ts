@@ -1858,6 +1858,16 @@ export interface components {
             message?: string;
             /** @description Namespaces that the backend can't read, although the rest of the cluster works. */
             problems?: components["schemas"]["Gap"][];
+            /** @description The connected namespaces in which `showAllRuns` had to skip runs in the last 24 hours, limited to those that the caller may view. Absent if there are none. */
+            skippedRuns?: {
+                /** @description The name of the connected namespace. */
+                namespace: string;
+                /**
+                 * Format: date-time
+                 * @description When a run was last skipped there.
+                 */
+                skippedAt: string;
+            }[];
             /** @description The name patterns allowed for new namespaces, such as `team-*`. `*` matches any characters. */
             newNamespaces?: string[];
             /** @description The services that administrators provide for all environments in this cluster, so that an environment needn't install its own: `s3`, `postgres`, `browserless` or `litellm`. */
@@ -2417,6 +2427,10 @@ export interface components {
                 workflowName: string;
                 /** @description Who started the Workflow, according to Argo's labels. It isn't verified. */
                 creator?: string;
+                /** @description The name of the CronWorkflow that started the Workflow, according to Argo's labels. */
+                cronWorkflow?: string;
+                /** @description The name of the Argo Events Sensor that started the Workflow, according to its labels. */
+                sensor?: string;
             };
             /** @description The pipeline that the workload runs. */
             pipeline: {
@@ -5945,6 +5959,10 @@ export interface operations {
                 pipeline?: string;
                 /** @description Returns only workloads launched by the schedule with this name. Use it with `cluster` and `namespace`. */
                 schedule?: string;
+                /** @description Returns only runs started by the Argo CronWorkflow with this name. Use it with `cluster` and `namespace`. */
+                cronWorkflow?: string;
+                /** @description If true, returns only runs that started outside Backstage and have reached no gate. If false, leaves them out. */
+                gateless?: boolean;
                 /** @description Returns only workloads whose Argo Workflow has this value in the label `backstage.io/kubernetes-id`. To find all runs that have ended, use it with `archived`. */
                 kubernetesId?: string;
                 /** @description Returns only workloads that work on the catalog entity with this ref. */
@@ -5957,6 +5975,8 @@ export interface operations {
                 finishedSince?: string;
                 /** @description If true, returns only workloads whose latest attempt the caller started, or that the caller or one of their groups owns. */
                 mine?: boolean;
+                /** @description If true, returns only workloads whose latest attempt the caller started, and runs that they submitted in Argo, according to its labels. */
+                startedByMe?: boolean;
                 /** @description If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide. */
                 waitingForMe?: boolean;
                 /** @description Returns only workloads whose name or objective contains this text, or that have an Argo Workflow or a pod with this name. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title. */

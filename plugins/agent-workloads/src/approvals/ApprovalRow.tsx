@@ -17,6 +17,7 @@ import { ListRow } from '../list/ListRow';
 import { getDraftKey, parseDraft } from '../gate/decision/draftStorage';
 import { getStoredItem } from '../shared/browserStorage';
 import { useUserEntityRef } from '../shared/hooks/usePeople';
+import { hasTrigger, RunTrigger } from '../shared/components/RunTrigger';
 import { useText } from '../shared/hooks/useText';
 import type { InboxRow } from './inboxRows';
 import { NewerRunsLine } from './NewerRunsLine';
@@ -137,7 +138,11 @@ export const ApprovalRow = (props: {
               disableTooltip
             />
           ),
-          workload.external && t('workload.meta.external'),
+          hasTrigger(workload) ? (
+            <RunTrigger run={workload} />
+          ) : (
+            workload.external && t('workload.meta.external')
+          ),
           workload.pipeline.title ?? workload.pipeline.name,
           gateLabel,
           props.id,

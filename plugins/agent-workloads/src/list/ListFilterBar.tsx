@@ -4,6 +4,7 @@ import Checkbox from '@material-ui/core/Checkbox';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
 import { makeStyles, type Theme } from '@material-ui/core/styles';
 import useMediaQuery from '@material-ui/core/useMediaQuery';
+import CloseIcon from '@material-ui/icons/Close';
 import FilterListIcon from '@material-ui/icons/FilterList';
 import ToggleButton from '@material-ui/lab/ToggleButton';
 import ToggleButtonGroup from '@material-ui/lab/ToggleButtonGroup';
@@ -45,6 +46,7 @@ const useStyles = makeStyles(theme => ({
     maxWidth: 220,
     [theme.breakpoints.down('xs')]: { flexBasis: '100%', maxWidth: 'none' },
   },
+  name: { textTransform: 'none', overflowWrap: 'anywhere' },
   end: { marginLeft: 'auto' },
   toggle: {
     textTransform: 'none',
@@ -94,6 +96,36 @@ export const ListFilterBar = (props: Props) => {
           ? t('list.filter.openSome', { number: String(count) })
           : t('list.filter.open')}
       </Button>
+      {!onlyWaiting && (
+        <ToggleButton
+          size="small"
+          value="startedByMe"
+          className={classes.toggle}
+          selected={filters.startedByMe === true}
+          onChange={() =>
+            onChange(
+              updateFilters(filters, {
+                startedByMe: !filters.startedByMe || undefined,
+              }),
+            )
+          }
+        >
+          {t('list.filter.startedByMe')}
+        </ToggleButton>
+      )}
+      {filters.cronWorkflow && (
+        <Button
+          variant="outlined"
+          className={classes.name}
+          endIcon={<CloseIcon />}
+          title={t('list.filter.remove')}
+          onClick={() =>
+            onChange(updateFilters(filters, { cronWorkflow: undefined }))
+          }
+        >
+          {t('list.filter.cronWorkflow', { name: filters.cronWorkflow })}
+        </Button>
+      )}
       {!onlyWaiting && (!isPhone || open || filters.archived) && (
         <div className={classes.end}>
           <HistoryToggle filters={filters} onChange={onChange} />

@@ -46,6 +46,9 @@ export type ListFilters = { [P in Facet]?: string } & {
   until?: string;
   /** Longest time since the end of the run. */
   ended?: Age;
+  /** Only a link sets it. */
+  cronWorkflow?: string;
+  startedByMe?: boolean;
   mine: boolean;
   waitingForMe: boolean;
   archived: boolean;
@@ -92,6 +95,8 @@ export function parseFilters(params: URLSearchParams): ListFilters {
     ...readParam('until', isDay),
     ...readParam('ended', isAge),
     ...readParam('sort', value => SORTS.some(sort => sort === value)),
+    ...readParam('cronWorkflow', () => true),
+    ...(params.get('startedByMe') === 'true' && { startedByMe: true }),
     ...readParam('cursor', () => true),
     ...readParam('view', value => VIEWS.some(view => view === value)),
     ...readParam('state', value => SHOWN_STATES.some(each => each === value)),
@@ -216,7 +221,7 @@ export function findActiveTile(filters: ListFilters): Tile | undefined {
   });
 }
 
-/** Number of active filters, without the search text. */
+/** Number of active filters, without those that are never folded. */
 export function countFilters(filters: ListFilters): number {
   const { state, since, until, ended, mine, waitingForMe } = filters;
   return [
@@ -231,7 +236,8 @@ export function countFilters(filters: ListFilters): number {
 
 /** Whether a filter or a search text is active. */
 export function hasActiveFilters(filters: ListFilters): boolean {
-  return filters.text !== '' || countFilters(filters) > 0;
+  const { text, startedByMe, cronWorkflow } = filters;
+  return [text, startedByMe, cronWorkflow, countFilters(filters)].some(Boolean);
 }
 
 /** The order after a click on a column. A second click reverses it. */

@@ -14,7 +14,10 @@ export const listMessages = {
     clearText: 'Clear search',
     state: 'State',
     anyState: 'Any state',
-    mine: 'Only mine',
+    mine: 'Mine and my teams’',
+    startedByMe: 'Started by me',
+    cronWorkflow: 'CronWorkflow: {{name}}',
+    remove: 'Remove this filter',
     show: 'Current workloads or history',
     live: 'Current',
     archived: 'History',
@@ -91,5 +94,8 @@ export const listMessages = {
   clusterDown: 'Can’t reach cluster “{{name}}”',
   clusterDownText: 'Its workloads may be out of date or missing.',
   clusterReadOnly: 'Can’t start runs in cluster “{{name}}”',
+  skipped: 'Some runs in {{namespaces}} are missing',
+  skippedText:
+    'In the last 24 hours, more runs ended than Backstage could record. Runs with a gate are never skipped.',
   clusterGaps: 'Some data in cluster “{{name}}” can’t be read',
 } as const;

@@ -4,6 +4,7 @@ import { useParams } from 'react-router-dom';
 import { canLaunch } from '../shared/canLaunch';
 import { PolicyTab } from '../policies/PolicyTab';
 import { ScheduleList } from '../schedules/ScheduleList';
+import { usePagedRuns } from '../schedules/useSchedules';
 import { StopBanner } from '../stop/StopBanner';
 import { PipelineActions } from './PipelineActions';
 import { PipelineRuns } from './PipelineRuns';
@@ -100,11 +101,18 @@ export const PipelinePage = () => {
 function MissingNotice(ref: PipelineRef) {
   const t = useText();
   const gaps = filterGaps(usePipelines().data?.incomplete ?? [], ref);
+  const { cluster, namespace, name } = ref;
+  // Only its runs may tell that an unlisted template exists.
+  const runs = usePagedRuns({ cluster, namespace, pipeline: name }, undefined);
+  const isUnlisted = runs.data?.items.some(run => run.connection);
+  if (gaps.length === 0 && !runs.data && !runs.error) return null;
   return gaps.length > 0 ? (
     <GapNotice title={t('launch.pipeline.failed')} gaps={gaps} />
   ) : (
     <Notice severity="info" style={{ marginTop: 8 }}>
-      {t('pipelines.gone')}
+      {isUnlisted
+        ? t('pipelines.unlisted', { namespace })
+        : t('pipelines.gone')}
     </Notice>
   );
 }

@@ -8,6 +8,8 @@ export const pipelineMessages = {
   none: 'No pipelines yet.',
   removed: 'The pipeline was removed. You can still read its runs.',
   gone: 'This pipeline wasn’t found. It may have been removed, or you may not have permission to see it.',
+  unlisted:
+    'These runs are from the connected namespace {{namespace}}. You can’t launch this pipeline from Backstage.',
   connected: 'Connected namespace in {{cluster}}',
   connectedText:
     'This template is in a connected namespace, so it has no policy or budget of its own. App-config names the approvers who decide at its gates.',

@@ -14,6 +14,7 @@ import { type BackLink, PageHeader } from '../shared/components/PageHeader';
 import { StateLabel } from '../shared/components/PhaseLabel';
 import { PipelineLink } from '../shared/components/PipelineLink';
 import { ProgressBar } from '../shared/components/ProgressBar';
+import { hasTrigger, RunTrigger } from '../shared/components/RunTrigger';
 import { Elapsed, RelativeTime, TimeLeft } from '../shared/components/Times';
 import { toHeadline } from '../shared/format/headline';
 import { useLinks } from '../shared/hooks/useLinks';
@@ -121,8 +122,13 @@ function RunFacts({ workload, record, attempt }: Props) {
         {t('workload.meta.scheduled')}
       </Link>
     ),
-    workload.external && t('workload.meta.external'),
-    workload.external?.creator &&
+    hasTrigger(workload) ? (
+      <RunTrigger run={workload} />
+    ) : (
+      workload.external && t('workload.meta.external')
+    ),
+    !hasTrigger(workload) &&
+      workload.external?.creator &&
       t('workload.meta.creator', { creator: workload.external.creator }),
     waiting && person && t('workload.meta.asks', { person }),
     waiting ? (

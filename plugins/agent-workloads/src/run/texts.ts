@@ -41,6 +41,8 @@ export const workloadMessages = {
     where: 'Environment',
     namespace: 'Connected namespace',
     external: 'Started outside Backstage',
+    cronWorkflow: 'Started by CronWorkflow {{name}}',
+    sensor: 'Started by Sensor {{name}}',
     creator: 'by {{creator}}, as reported by Argo',
     reportedCreator: 'Creator, as reported by Argo',
     workflow: 'Workflow',

@@ -17,9 +17,18 @@ export const ClusterNotice = (props: { clusters: readonly ClusterView[] }) => (
 
 function ClusterProblems(props: { cluster: ClusterView }) {
   const { name, healthy, message, problems = [], writeProblem } = props.cluster;
+  const skipped = props.cluster.skippedRuns?.map(({ namespace }) => namespace);
   const t = useText();
   return (
     <>
+      {skipped && (
+        <SetupNotice
+          severity="warning"
+          title={t('list.skipped', { namespaces: skipped.join(', ') })}
+        >
+          {t('list.skippedText')}
+        </SetupNotice>
+      )}
       {writeProblem && (
         <SetupNotice
           severity="error"

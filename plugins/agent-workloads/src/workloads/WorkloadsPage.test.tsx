@@ -60,6 +60,45 @@ describe('WorkloadsPage', () => {
     ).toBeInTheDocument();
   });
 
+  it('leads to the runs of a CronWorkflow, and to my own', async () => {
+    const external = {
+      workflowName: 'backup-1',
+      cronWorkflow: 'backup',
+      creator: 'ci-bot',
+    };
+    const { api } = await renderPages('', {
+      workloads: [{ ...aWorkload(NOW), external }],
+    });
+    await userEvent.click(await screen.findByRole('link', { name: 'backup' }));
+    await waitFor(() =>
+      expect(api.queries.at(-1)).toMatchObject({
+        namespace: 'agent-workloads-demo',
+        cronWorkflow: 'backup',
+      }),
+    );
+    expect(screen.queryByText(/ci-bot/)).toBeNull();
+    await userEvent.click(screen.getByText('CronWorkflow: backup'));
+    await userEvent.click(
+      screen.getByRole('button', { name: 'Started by me' }),
+    );
+    await waitFor(() => expect(api.queries.at(-1)?.startedByMe).toBeTruthy());
+    expect(api.queries.at(-1)?.cronWorkflow).toBeUndefined();
+  });
+
+  it('says where runs were skipped', async () => {
+    const skippedRuns = [
+      { namespace: 'team-x', skippedAt: new Date(NOW).toISOString() },
+    ];
+    await renderPages('', {
+      clusters: [
+        { name: 'embedded', namespaces: [], healthy: true, skippedRuns },
+      ],
+    });
+    expect(
+      await screen.findByText('Some runs in team-x are missing'),
+    ).toBeVisible();
+  });
+
   it('keeps its numbers while it asks for other rows', async () => {
     const { api } = await renderPages();
     const running = await screen.findByRole('button', { name: /Running/ });

@@ -10,7 +10,10 @@ import type { AttemptRecord } from '../storage/history/History';
 import { withArchivedGates } from '../domain/gate/gateWindow';
 import { getRunBucket } from '../domain/workload/getRunBucket';
 import { describeConnectionChange } from '../domain/run/runKind';
-import { getRunCreationTime } from '../domain/workload/externalRun';
+import {
+  findSubmitter,
+  getRunCreationTime,
+} from '../domain/workload/externalRun';
 import { readTrigger } from '../domain/run/triggerLabels';
 
 /**
@@ -57,7 +60,10 @@ export function buildAttemptRecord(
     searchTitle: observed.run?.readSearchTitle() ?? previous?.searchTitle,
     batch: metadata.labels?.[LABELS.batch],
     schedule: metadata.labels?.[LABELS.schedule],
-    ...(!observed.kind.isLaunched && { trigger: readTrigger(metadata) }),
+    ...(!observed.kind.isLaunched && {
+      trigger: readTrigger(metadata),
+      submitter: findSubmitter(observed.workload),
+    }),
     ...(isGateless && { isGateless }),
     pipeline: { name, kind: kind ?? 'WorkflowTemplate' },
     phase,

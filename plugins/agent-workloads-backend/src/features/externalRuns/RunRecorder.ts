@@ -6,6 +6,8 @@ import {
   type ClusterStore,
   type Connection,
   type CoreServices,
+  type Watermark,
+  WatermarkStore,
   type Workflow,
 } from '../../core';
 import { cleanUpWorkload } from '../cleanup';
@@ -17,7 +19,6 @@ import {
   toFinishedRun,
   type FinishedRun,
 } from './listMissedRuns';
-import { WatermarkStore, type Watermark } from './WatermarkStore';
 
 const MAX_REMOVAL_TRIES = 3;
 
@@ -222,7 +223,7 @@ export class RunRecorder {
     return true;
   }
 
-  /** At the limit, it moves the record that ended first to the archive. Returns false if none has ended. */
+  /** At the limit, it moves an old, ended record to the archive. Returns false if none has ended. */
   async #makeRoom(signal: AbortSignal): Promise<boolean> {
     const store = this.#store;
     const all = store.workloads
@@ -242,8 +243,13 @@ export class RunRecorder {
           Date.parse(a.status?.finishedAt ?? '') -
           Date.parse(b.status?.finishedAt ?? ''),
       );
+    // A job that runs every minute must not push last night's failure out of the list.
+    const successes = ended.filter(
+      ({ status }) => status?.phase === 'Completed',
+    );
+    const oldest = successes.length * 2 > ended.length ? successes : ended;
     // The cleanup keeps a few, such as those that somebody has applied a manifest to.
-    for (const { metadata } of ended.slice(0, MAX_REMOVAL_TRIES)) {
+    for (const { metadata } of oldest.slice(0, MAX_REMOVAL_TRIES)) {
       const { isRemoved } = await cleanUpWorkload(
         { ...this.#services, store, signal },
         metadata,

@@ -1,6 +1,7 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
-import type { Connection, Workflow } from '../../core';
+import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { listSkippedRuns, type Connection, type Workflow } from '../../core';
 import { reconcile } from '../../core/reconciler/reconcile';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
@@ -10,7 +11,6 @@ import { notifyForWorkload } from '../notifications/notifyForWorkload';
 import { notifyOwners } from '../notifications/notifyOwners';
 import { RunSeriesStore } from '../notifications/RunSeriesStore';
 import { RunRecorder } from './RunRecorder';
-import { WatermarkStore } from './WatermarkStore';
 
 jest.setTimeout(60_000);
 
@@ -18,6 +18,19 @@ const MINUTE = 60_000;
 const { signal } = new AbortController();
 let api: Awaited<ReturnType<typeof startApi>>;
 afterEach(() => api.stop());
+
+async function get(path: string) {
+  const { body } = await request(api.server)
+    .get(`/api/agent-workloads${path}`)
+    .set('Authorization', mockCredentials.user.header('user:default/ada'))
+    .expect(200);
+  return body;
+}
+
+const listShown = async (query: string): Promise<string[]> =>
+  (await get(`/workloads?${query}`)).items.map(
+    ({ objective }: { objective: string }) => objective,
+  );
 
 async function setUp(settings: Partial<Connection> = {}) {
   api = await startApi();
@@ -47,6 +60,8 @@ async function setUp(settings: Partial<Connection> = {}) {
     await recorder?.sync(signal);
     for (const name of [...queue, '']) {
       if (name && (await recorder?.record(name, signal))) queue.delete(name);
+      // As an open list does, before the record has a status.
+      services.liveWorkloads.list.read(clock.now());
       for (const { metadata } of store.workloads.list()) {
         await reconcile(api.ports, metadata, signal);
         await notifyForWorkload(notifier, metadata, signal);
@@ -114,11 +129,7 @@ it('imports the newest finished runs silently, and leaves out the excluded ones'
   await run('d', 'Running');
   const before = api.store.externalWorkflows.list();
   await start();
-  const { body } = await request(api.server)
-    .get('/api/agent-workloads/workloads?sort=-created')
-    .set('Authorization', mockCredentials.user.header('user:default/ada'))
-    .expect(200);
-  expect(body.items).toMatchObject([
+  expect((await get('/workloads?sort=-created')).items).toMatchObject([
     { objective: 'd', phase: 'Running' },
     { objective: 'c', phase: 'Failed' },
     { objective: 'b', phase: 'Failed' },
@@ -165,15 +176,71 @@ it('moves the oldest ended records to the archive at the limit, and says when it
     await settle();
   }
   expect(listRecorded()).toEqual(['a', 'c', 'd', 'e']);
-  const listSkips = () =>
-    new WatermarkStore(api.services.db).listSkips(new Date(0));
-  expect(await listSkips()).toEqual([]);
+  const listSkips = async () => (await get('/clusters')).items[0].skippedRuns;
+  expect(await listSkips()).toBeUndefined();
 
   for (const name of ['f', 'g', 'h', 'i']) await run(name);
   await settle();
   expect(await listArchived()).toEqual([...'abcdefgh']);
   expect(await listSkips()).toMatchObject([{ namespace: 'demo' }]);
+  expect(JSON.stringify(await get('/setup'))).toContain('demo: Some runs');
+  const nothing = {
+    includes: () => false,
+    isDenied: true,
+    isUnconditional: false,
+  };
+  expect(await listSkippedRuns(api.services, api.store.name, nothing)).toEqual(
+    [],
+  );
+  await api.clock.advance(25 * 60 * MINUTE);
+  expect(await listSkips()).toBeUndefined();
 });
+
+it('keeps a failure in the cluster while newer runs succeed', async () => {
+  const { run, start, settle, listRecorded } = await setUp();
+  await start();
+  for (const name of ['a', 'b', 'c', 'd', 'e']) {
+    await run(name, name === 'a' ? 'Failed' : 'Succeeded');
+    await settle();
+  }
+  expect(listRecorded()).toEqual(['a', 'c', 'd', 'e']);
+});
+
+it.each(['archived=false', 'archived=true'])(
+  'says what started a run, and filters by that, with %s',
+  async list => {
+    const { run, start, settle } = await setUp();
+    await start();
+    await run('nightly');
+    await run('report', 'Succeeded', 'report');
+    await run('by-hand', 'Succeeded', '');
+    const create = api.store.createWorkload.bind(api.store);
+    // As if the catalog had found Ada by Argo's labels, which a CronWorkflow passes on to its runs.
+    jest
+      .spyOn(api.store, 'createWorkload')
+      .mockImplementation(({ metadata, spec }, options) =>
+        create(
+          {
+            metadata: {
+              ...metadata,
+              annotations: { [ANNOTATIONS.authors]: 'user:default/ada' },
+            },
+            spec,
+          },
+          options,
+        ),
+      );
+    await settle();
+    expect(
+      (await get(`/workloads?${list}&cronWorkflow=backup`)).items,
+    ).toMatchObject([
+      { objective: 'nightly', external: { cronWorkflow: 'backup' } },
+    ]);
+    expect(await listShown(`${list}&startedByMe=true`)).toEqual(['by-hand']);
+    expect(await listShown(`${list}&gateless=true`)).toHaveLength(3);
+    expect(await listShown(`${list}&gateless=false`)).toEqual([]);
+  },
+);
 
 it('tells the owner once that a series fails or has recovered, and at most once an hour', async () => {
   const { run, start, settle, listTitles } = await setUp();

@@ -43,6 +43,7 @@ import {
   checkSignInClaim,
 } from './checkConfig';
 import { checkConnectedNamespaces } from './checkConnectedNamespaces';
+import { checkSkippedRuns } from './checkSkippedRuns';
 
 /** Many permission policies deny what they don't know. */
 const NO_PERMISSION: SetupLine = {
@@ -90,7 +91,10 @@ export function createSetupCheck(
           );
         return {
           name: store.name,
-          lines: seesAll ? lines : [summarizeChecks(lines)],
+          lines: [
+            ...(seesAll ? lines : [summarizeChecks(lines)]),
+            ...(await checkSkippedRuns(services, store.name, visible)),
+          ],
         };
       },
     );

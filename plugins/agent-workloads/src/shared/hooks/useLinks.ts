@@ -26,6 +26,8 @@ type LaunchSource = RunRef & {
 /** URLs of the plugin's pages. They work wherever the app mounts the plugin. */
 export type Links = {
   workloads(): string;
+  /** The runs of the CronWorkflow that started this one, in the list that has it. */
+  cronWorkflowRuns(run: RunRef, cronWorkflow: string): string;
   launch(query?: Query): string;
   /** The launch page with the values of an earlier run. Without `attempt`, those of its newest one. */
   launchAgain(workload: LaunchSource, attempt?: number): string;
@@ -113,6 +115,13 @@ export function createLinks(root: string, isInApprovals = false): Links {
   };
   const links: Links = {
     workloads: () => base || '/',
+    cronWorkflowRuns: ({ cluster, namespace, archived }, cronWorkflow) =>
+      url(links.workloads(), {
+        cluster,
+        namespace,
+        cronWorkflow,
+        archived: archived ? 'true' : undefined,
+      }),
     launch,
     launchAgain: (workload, attempt) =>
       launchFrom('like', workload, [attempt, getUidParam(workload)]),

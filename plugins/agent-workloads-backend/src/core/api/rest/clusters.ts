@@ -9,6 +9,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { describeSharedServices } from '../inventory/describeSharedServices';
 import { listClusterViews } from '../inventory/listClusterViews';
+import { listSkippedRuns } from '../inventory/listSkippedRuns';
 import {
   listEnvironments,
   restrictsPipelines,
@@ -43,8 +44,18 @@ export function addClusterRoutes(
           changeable: agentWorkloadManifestApplyPermission,
         },
       );
+      const views = await Promise.all(
+        listClusterViews(clusters, visible).map(async view => {
+          const skippedRuns = await listSkippedRuns(
+            services,
+            view.name,
+            visible,
+          );
+          return skippedRuns.length > 0 ? { ...view, skippedRuns } : view;
+        }),
+      );
       return {
-        items: listClusterViews(clusters, visible).map(view => ({
+        items: views.map(view => ({
           ...view,
           ...describeSharedServices(services.config.provisioning, view.name, {
             withDefaults: !changeable.isDenied,

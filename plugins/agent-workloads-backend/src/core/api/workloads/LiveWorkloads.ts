@@ -45,11 +45,13 @@ import {
 } from './WorkloadSnapshot';
 import {
   isExternalRun,
+  findSubmitter,
   getRunCreationTime,
 } from '../../domain/workload/externalRun';
 import { getRunKind, getArchivedKind } from '../../domain/run/runKind';
 import { readSuspension } from '../../domain/run/start/suspension';
 import { getOriginalAttempt } from '../../domain/run/attempts';
+import { readTrigger } from '../../domain/run/triggerLabels';
 
 const DISCONNECTED_MESSAGE =
   'The namespace is no longer connected, so this is the last state that Backstage saw. Follow the run in Argo';
@@ -300,6 +302,10 @@ export class LiveWorkloads {
       batch: metadata.labels?.[LABELS.batch],
       authors: listAttemptAuthors(stored),
       schedule: metadata.labels?.[LABELS.schedule],
+      ...(!kind.isLaunched && {
+        trigger: readTrigger(metadata),
+        submitter: findSubmitter(stored),
+      }),
       nextAttempt: [retry, ...requests].find(
         item => item && item.attempt > attempt,
       )?.attempt,

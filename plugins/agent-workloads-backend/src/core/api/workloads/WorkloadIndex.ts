@@ -98,7 +98,12 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
     for (const [key, ref] of this.#changed) {
       const snapshot = this.#find(ref);
       const row = this.#rows.get(key);
-      if (row && snapshot?.uid === row.source.uid) {
+      // An outside run that was recorded after its end moves when its status arrives.
+      if (
+        row &&
+        snapshot?.uid === row.source.uid &&
+        snapshot.createdAt === row.key
+      ) {
         row.source = snapshot;
         this.#assignGroup(row, now);
         continue;

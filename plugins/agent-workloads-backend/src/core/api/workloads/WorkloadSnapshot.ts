@@ -13,6 +13,7 @@ import type { ClusterStore } from '../../kube/ClusterStore';
 import type { WorkloadResource } from '../permissions/resource';
 import type { Workflow } from '../../domain/argo/types';
 import { type RunKind, getArchivedKind } from '../../domain/run/runKind';
+import type { Trigger } from '../../domain/run/triggerLabels';
 
 /** A gate. `trusted` has only what the backend recorded; it is missing if the gate was forged. */
 export interface GateSnapshot {
@@ -42,6 +43,9 @@ export interface WorkloadSnapshot {
   /** Of a live workload, for pages and notifications. Decisions use `findAuthors`. */
   authors?: readonly string[];
   schedule?: string;
+  /** What started an outside run, and who. Both come from Argo's labels. */
+  trigger?: Trigger;
+  submitter?: string;
   /** What approvers wrote when they sent the workload back. */
   feedback?: string;
   /** The attempt that somebody has asked for. */
@@ -92,6 +96,8 @@ export function toArchivedSnapshot(
     target: () => record.target,
     batch: record.batch,
     schedule: record.schedule,
+    trigger: record.trigger,
+    submitter: record.submitter,
     archived: true,
     archivedNodes: record.nodes,
     stopping: false,

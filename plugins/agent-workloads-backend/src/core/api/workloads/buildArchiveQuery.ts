@@ -50,6 +50,7 @@ export function buildArchiveQuery(
     ...(query.createdUntil ? [{ createdUntil: query.createdUntil }] : []),
     ...(query.finishedSince ? [{ finishedSince: query.finishedSince }] : []),
     ...(query.mine ? [buildOwnershipFilter(caller)] : []),
+    ...(query.startedByMe && !caller.person ? [{ anyOf: [] }] : []),
     // Archived gates wait for nobody.
     ...(query.waitingForMe === undefined ? [] : [{ anyOf: [] }]),
     ...(caller.readable.filter ? [caller.readable.filter] : []),
@@ -61,6 +62,11 @@ export function buildArchiveQuery(
     filter: { allOf },
     ...(query.q && { search: { ...parseSearch(query.q), titles } }),
     kubernetesId: query.kubernetesId,
+    cronWorkflow: query.cronWorkflow,
+    isGateless: query.gateless,
+    ...(query.startedByMe && {
+      startedBy: caller.person?.userEntityRef.toLowerCase(),
+    }),
     sort: query.sort ?? DEFAULT_SORT,
     cursor: query.cursor,
     ...(query.groupBatches && { groupBatches: true }),

@@ -179,13 +179,21 @@ function buildRowFilters(
   context: ViewContext,
 ): Filter[] {
   const { pipeline, schedule, createdSince, createdUntil } = query;
-  const { finishedSince, kubernetesId, q } = query;
+  const { finishedSince, kubernetesId, cronWorkflow, gateless, q } = query;
+  const me = context.caller.person?.userEntityRef;
   const target =
     query.target && (normalizeTargetRef(query.target) ?? query.target);
-  const filters: Array<Filter | '' | undefined> = [
+  const filters: Array<Filter | '' | false | undefined> = [
     pipeline &&
       (({ spec }) => spec.orchestration.workflowTemplateRef.name === pipeline),
     schedule && (({ resource }) => isScheduledRunName(schedule, resource.name)),
+    cronWorkflow && (({ trigger }) => trigger?.cronWorkflow === cronWorkflow),
+    gateless !== undefined &&
+      (({ kind, status }) =>
+        gateless === (!kind.isLaunched && !status.gates?.length)),
+    query.startedByMe &&
+      (({ resource, submitter }) =>
+        me !== undefined && includesRef([me], resource.requester ?? submitter)),
     target && (snapshot => snapshot.target?.() === target),
     kubernetesId &&
       (({ workflow }) =>

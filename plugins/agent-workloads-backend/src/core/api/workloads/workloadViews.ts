@@ -74,6 +74,7 @@ export function toWorkloadSummary(
     external: workflowRef && {
       workflowName: workflowRef.name,
       creator: workflowRef.creator,
+      ...snapshot.trigger,
     },
     objective: truncateObjective(spec.objective),
     pipeline: withoutUndefined({
@@ -88,7 +89,10 @@ export function toWorkloadSummary(
     ...computeStanding(status),
     argoPhase: status.argoPhase,
     message: redact(getStatusMessage(snapshot)),
-    progress: parseProgress(status.progress),
+    // The status of a running outside run has none until it reaches a gate.
+    progress: parseProgress(
+      status.progress ?? (workflowRef && snapshot.workflow?.status?.progress),
+    ),
     blocked: redact(findBlockedMessage(status)),
     attempt: snapshot.attempt,
     createdAt: snapshot.createdAt,
@@ -226,7 +230,7 @@ function buildGateHistory(
 function parseProgress(
   progress: string | undefined,
 ): WorkloadSummary['progress'] | undefined {
-  const [done, total] = (progress ?? '').split('/').map(Number);
+  const [done, total] = String(progress).split('/').map(Number);
   return Number.isInteger(done) &&
     Number.isInteger(total) &&
     done !== undefined &&

@@ -137,6 +137,9 @@ function buildNodeFields(
   observed: ObservedWorkload,
   run: Run,
 ): AgentWorkloadStatus {
+  // Otherwise, each step of each run that `showAllRuns` records would cost a write.
+  if (!observed.kind.isLaunched && !run.ended && run.gates.length === 0)
+    return {};
   const addresses = buildArtifactUris(observed, run);
   return {
     progress: `${run.progress.done}/${run.progress.total}`,

@@ -117,6 +117,18 @@ export function getRunCreationTime(
   return (isLate && status.startedAt) || metadata.creationTimestamp;
 }
 
+/** The user who submitted an outside run, unverified. Argo also labels a CronWorkflow's runs with its creator, who didn't submit them. */
+export function findSubmitter({
+  metadata,
+  spec,
+}: AgentWorkload): string | undefined {
+  if (!isExternalRun({ spec }) || Object.keys(readTrigger(metadata)).length > 0)
+    return undefined;
+  return metadata.annotations?.[ANNOTATIONS.authors]
+    ?.split(',')[0]
+    ?.toLowerCase();
+}
+
 /** A namespace can have thousands of Workflows, so the backend keeps only those that it may need. */
 export function isWorthCaching(
   workflow: Workflow,

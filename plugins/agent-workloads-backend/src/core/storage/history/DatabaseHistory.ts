@@ -55,6 +55,7 @@ export interface AttemptRow {
   search: string;
   search_title: string | null;
   cron_workflow: string | null;
+  submitter: string | null;
   /** When an ended outside run without a gate finished. */
   gateless_finished_at: string | null;
   record: string;
@@ -189,6 +190,15 @@ export class DatabaseHistory {
     if (query.search) applySearch(matches, query.search);
     if (query.kubernetesId)
       matches.where({ kubernetes_id: toStorable(query.kubernetesId) });
+    const { cronWorkflow, startedBy, isGateless } = query;
+    if (cronWorkflow)
+      matches.where({ cron_workflow: toStorable(cronWorkflow) });
+    if (startedBy)
+      matches.where(row =>
+        row.where({ requester: startedBy }).orWhere({ submitter: startedBy }),
+      );
+    if (isGateless === true) matches.whereNotNull('gateless_finished_at');
+    if (isGateless === false) matches.whereNull('gateless_finished_at');
     const count = await matches.clone().count({ total: '*' }).first();
     const from = decodeCursor(query.cursor, sort);
     const page = matches.clone();
@@ -424,6 +434,9 @@ function toAttemptRow(record: AttemptRecord): AttemptRow {
     ),
     search_title: record.searchTitle ?? null,
     cron_workflow: record.trigger?.cronWorkflow ?? null,
+    submitter: record.submitter
+      ? toStorable(record.submitter).slice(0, 255)
+      : null,
     gateless_finished_at:
       (record.isGateless && record.ended && record.finishedAt) || null,
     record: JSON.stringify(record),

@@ -74,6 +74,8 @@ export interface AttemptRecord extends AttemptKey {
   outputs?: RunOutputs;
   /** What started an outside run. */
   trigger?: Trigger;
+  /** The user who submitted an outside run, according to Argo's labels. */
+  submitter?: string;
   /** Set for an outside run that only `showAllRuns` recorded. Insights leaves it out, and it is pruned early. */
   isGateless?: true;
   /** The nodes that a retry runs again, which replaces their files. The first ones have the masked end of their log. */
@@ -138,8 +140,13 @@ export interface HistorySearch extends Search {
 
 export interface HistoryQuery {
   filter?: HistoryFilter;
-  /** Not a column of `filter`, because permission rules must not depend on a label. */
+  /** This and the next three aren't columns of `filter`, because permission rules must not depend on a label. */
   kubernetesId?: string;
+  cronWorkflow?: string;
+  /** The requester or the submitter, in lowercase. */
+  startedBy?: string;
+  /** Whether only `showAllRuns` recorded the run. */
+  isGateless?: boolean;
   search?: HistorySearch;
   sort?: HistorySort;
   /** Cursor from the previous page. An invalid one causes an InputError. */

@@ -1,0 +1,21 @@
+import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Link } from '@backstage/core-components';
+import { useLinks } from '../hooks/useLinks';
+import { useText } from '../hooks/useText';
+
+export const hasTrigger = ({ external }: WorkloadSummary): boolean =>
+  Boolean(external?.cronWorkflow ?? external?.sensor);
+
+/** The CronWorkflow or the Sensor that started an outside run. A CronWorkflow links to its runs. */
+export const RunTrigger = ({ run }: { run: WorkloadSummary }) => {
+  const t = useText();
+  const links = useLinks();
+  const { cronWorkflow, sensor = '' } = run.external ?? {};
+  if (!cronWorkflow) return <>{t('workload.meta.sensor', { name: sensor })}</>;
+  const name = (
+    <Link to={links.cronWorkflowRuns(run, cronWorkflow)} underline="always">
+      {cronWorkflow}
+    </Link>
+  );
+  return <>{t('workload.meta.cronWorkflow', { name })}</>;
+};
