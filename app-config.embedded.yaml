@@ -13,6 +13,7 @@ agentWorkloads:
       cluster: embedded
       owner: group:default/platform
       approvers: [group:default/approvers]
+      showAllRuns: true
       templates:
         - { name: plan-and-apply, parameters: [stack] }
         - { name: release, parameters: [version] }
