@@ -66,7 +66,11 @@ async function untilShown(
   names: string[],
   stage: number,
 ): Promise<void> {
-  const { progress, phase = 'Pending' } = aJobRun('', stage, '').status;
+  const { progress, phase } = {
+    phase: 'Pending',
+    progress: '',
+    ...aJobRun('', stage, '').status,
+  };
   const since = performance.now();
   for (; performance.now() - since < PATIENCE_MS; await sleep(500)) {
     const { items } = await api.listWorkloads({
