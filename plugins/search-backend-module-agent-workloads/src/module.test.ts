@@ -135,7 +135,7 @@ it('gives search every live workload and the newest of the archive, each with wh
   expect(asked).toEqual([
     'plugin:search /workloads?sort=name&limit=100',
     'plugin:search /workloads?sort=name&cursor=n%2B1&limit=100',
-    'plugin:search /workloads?sort=-created&archived=true&limit=100',
+    'plugin:search /workloads?sort=-created&archived=true&gateless=false&limit=100',
   ]);
   await backend.stop();
 });

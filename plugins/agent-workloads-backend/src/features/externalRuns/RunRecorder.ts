@@ -248,6 +248,8 @@ export class RunRecorder {
       ({ status }) => status?.phase === 'Completed',
     );
     const oldest = successes.length * 2 > ended.length ? successes : ended;
+    // Runs with a gate don't wait for room, so there can be more than the limit.
+    let count = records.length;
     // The cleanup keeps a few, such as those that somebody has applied a manifest to.
     for (const { metadata } of oldest.slice(0, MAX_REMOVAL_TRIES)) {
       const { isRemoved } = await cleanUpWorkload(
@@ -257,8 +259,9 @@ export class RunRecorder {
       );
       if (!isRemoved) continue;
       this.#removed.add(metadata.uid);
-      return true;
+      count -= 1;
+      if (count < this.#limits.records) break;
     }
-    return false;
+    return count < records.length;
   }
 }

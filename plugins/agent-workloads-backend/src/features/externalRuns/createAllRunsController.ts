@@ -7,11 +7,13 @@ import {
   type CoreServices,
   type Service,
 } from '../../core';
+import { GatePriority } from './GatePriority';
 import { GATELESS_RETENTION_MS, RUN_LIMITS } from './limits';
 import { RunRecorder } from './RunRecorder';
 
 const SYNC_INTERVAL_MS = 30_000;
 const WAIT_MS = 5_000;
+const PAUSE_MS = 500;
 const PRUNE_INTERVAL_MS = 60 * 60_000;
 /** The other keys have a slash. One without a name stands for its namespace. */
 const PRUNE_KEY = 'prune';
@@ -23,6 +25,7 @@ export function createAllRunsController(
 ): Service {
   const { clock, history, logger } = services;
   const recorders = new Map<string, RunRecorder>();
+  const gates = new GatePriority(store, clock);
   const requeueAfter = (ms: number) => ({
     requeueAt: new Date(clock.now().getTime() + ms),
   });
@@ -46,6 +49,7 @@ export function createAllRunsController(
           return requeueAfter(
             (await recorder.sync(signal)) ? SYNC_INTERVAL_MS : 1_000,
           );
+        if (gates.isPaused) return requeueAfter(PAUSE_MS);
         return (await recorder.record(name, signal))
           ? {}
           : requeueAfter(WAIT_MS);
@@ -79,10 +83,11 @@ export function createAllRunsController(
       enqueue(PRUNE_KEY);
       return [
         store.externalWorkflows.onChange((workflow, isDeleted) => {
-          if (!isDeleted)
-            recorders
-              .get(workflow.metadata.namespace)
-              ?.onWorkflowChange(workflow);
+          if (isDeleted || recorders.size === 0) return;
+          gates.onWorkflowChange(workflow);
+          recorders
+            .get(workflow.metadata.namespace)
+            ?.onWorkflowChange(workflow);
         }),
         // A running one is recorded again.
         store.workloads.onChange(
