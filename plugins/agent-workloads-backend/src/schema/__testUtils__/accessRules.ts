@@ -214,6 +214,14 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
     const { controls } = await call('getWorkload', { path });
     return { path, body: { attempt: 1, specDigest: controls.specDigest } };
   }),
+  previewRetry: users(['read', 'rerun'], { path: { name: 'ended' } }),
+  // An environment has no retries, so this asks for an attempt that has already been requested.
+  retryRun: users(['read', 'rerun'], async ({ call }) => {
+    const path = { name: 'ended' };
+    const { specDigest } = (await call('getWorkload', { path })).controls;
+    await call('runAgain', { path, body: { attempt: 1, specDigest } });
+    return { path, body: { attempt: 1 } };
+  }),
   stopRun: users(
     ['read', 'stop'],
     run('waiting', { body: { attempt: 1, strategy: 'Stop' } }),

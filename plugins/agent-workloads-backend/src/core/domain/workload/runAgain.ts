@@ -123,11 +123,11 @@ export function evaluateRetry(
   },
   seenAttempt: number,
 ): AttemptRequestOutcome {
-  if (!kind.usesConnection)
+  const answer = evaluateRunAgain(stored, requests, seenAttempt, retry);
+  if (answer.kind !== 'settled' && !kind.usesConnection)
     return refuseRequest(
       "A run in an environment can't be retried from its failed step. Run it again, which passes on its finished work",
     );
-  const answer = evaluateRunAgain(stored, requests, seenAttempt, retry);
   return answer.kind === 'record' && stored.status?.phase !== 'Failed'
     ? refuseRequest('Only a failed run can be retried')
     : answer;
