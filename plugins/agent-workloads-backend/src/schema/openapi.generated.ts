@@ -7777,7 +7777,7 @@ export const spec = {
               },
               "retry": {
                 "type": "string",
-                "description": "Why the caller can't retry the run from its failed steps. Absent if their permissions and the workload's state allow it. `previewRetry` also checks the Workflow."
+                "description": "Why the caller can't retry a run of a connected namespace from its failed steps. Absent if their permissions and the workload's state allow it, and in environments, which have no retries. `previewRetry` also checks the Workflow."
               },
               "stop": {
                 "type": "string",

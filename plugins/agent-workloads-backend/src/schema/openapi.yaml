@@ -2161,7 +2161,7 @@ components:
           description: "The operations that the caller can't perform at the moment, each with the reason. A rerun that isn't listed can still be refused, for example during an emergency stop."
           properties:
             runAgain: { type: string, description: "Why the caller can't run the workload again. Absent if their permissions and the workload's state allow it." }
-            retry: { type: string, description: "Why the caller can't retry the run from its failed steps. Absent if their permissions and the workload's state allow it. `previewRetry` also checks the Workflow." }
+            retry: { type: string, description: "Why the caller can't retry a run of a connected namespace from its failed steps. Absent if their permissions and the workload's state allow it, and in environments, which have no retries. `previewRetry` also checks the Workflow." }
             stop: { type: string, description: Why the caller can't stop the workload. Absent if they can. }
             delete: { type: string, description: Why the caller can't delete the workload. Absent if they can. }
     RetryRequest:

@@ -2644,7 +2644,7 @@ export interface components {
             refusals: {
                 /** @description Why the caller can't run the workload again. Absent if their permissions and the workload's state allow it. */
                 runAgain?: string;
-                /** @description Why the caller can't retry the run from its failed steps. Absent if their permissions and the workload's state allow it. `previewRetry` also checks the Workflow. */
+                /** @description Why the caller can't retry a run of a connected namespace from its failed steps. Absent if their permissions and the workload's state allow it, and in environments, which have no retries. `previewRetry` also checks the Workflow. */
                 retry?: string;
                 /** @description Why the caller can't stop the workload. Absent if they can. */
                 stop?: string;

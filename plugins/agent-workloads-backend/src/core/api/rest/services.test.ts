@@ -30,6 +30,7 @@ const BODIES: Record<string, object> = {
   previewRule: { workflowUid: 'u', nodeId: 'n', actionId: 'a' },
   takeOffer: { workflowUid: 'u', nodeId: 'n', id: '1' },
   changeRule: { rule: 'small', change: 'remove' },
+  retryRun: { attempt: 1 },
   planManifests: MANIFESTS,
   applyManifests: MANIFESTS,
   readManifestStatus: { objects: [] },

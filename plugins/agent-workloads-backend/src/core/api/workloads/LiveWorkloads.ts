@@ -257,8 +257,11 @@ export class LiveWorkloads {
     const request = requests.find(item => item.attempt === original);
     const retry = recorded && readRetry(recorded, seals);
     // Around a retry, the two caches can be at different attempts.
-    const isOtherAttempt =
-      !isExternalRun(stored) && (retry?.attempt ?? original) !== attempt;
+    const isOtherAttempt = retry
+      ? retry.attempt !== attempt
+      : original !== attempt &&
+        recorded?.status?.finishedAt &&
+        seals.readStart(recorded, original);
     const workflow = isOtherAttempt ? undefined : recorded;
     const start = workflow && seals.readStart(workflow, attempt);
     const spec = resolveStartedSpec(stored, start?.spec, request?.changes);

@@ -60,7 +60,8 @@ export function buildRunControls(
   const runAgain = findStartDenial(
     evaluateRunAgain(stored, requests, attempt, live.retry),
   );
-  const retry = findStartDenial(evaluateRetry(live, attempt));
+  const retry =
+    live.kind.usesConnection && findStartDenial(evaluateRetry(live, attempt));
   const stop = findDenial(
     'stop',
     evaluateStopRequest(stored, requests, {
