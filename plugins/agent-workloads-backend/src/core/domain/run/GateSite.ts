@@ -15,9 +15,9 @@ import { type Connection } from '../pipeline/connected/Connection';
 import {
   listReleasedSteps,
   type ReleasedSteps,
+  listRunSteps,
 } from './suspend/listReleasedSteps';
 import { isStartGate } from './start/startGateId';
-import { readStartSite } from './start/readStartSite';
 import { findReachable } from '../findReachable';
 import { toDictionary } from '../toDictionary';
 
@@ -157,5 +157,25 @@ export function listCallNames(
     steps: calls
       .flatMap(call => [call.name, call.template, call.templateRef?.template])
       .filter(isName),
+  };
+}
+
+/** The names by which a `beforeStart` rule can select a run. */
+export function readStartSite(
+  workflow: Workflow,
+  nodes: Readonly<Record<string, ArgoNode>>,
+  gate: ArgoNode,
+): GateSite {
+  const own = workflow.spec.workflowTemplateRef?.name;
+  return {
+    templates: own === undefined ? [] : [own],
+    steps: [],
+    questions: [],
+    hasTemplate: own !== undefined,
+    isComplete: true,
+    startsInside: false,
+    enteredInside: [],
+    listReleased: () => listRunSteps(workflow, nodes, gate),
+    earlierOutputs: [],
   };
 }

@@ -5,7 +5,7 @@ import {
   planStartedWorkflow,
   type PlannedLaunch,
 } from '../../run/start/planStartedWorkflow';
-import { readStartSite } from '../../run/start/readStartSite';
+import { readStartSite } from '../../run/GateSite';
 import { buildStartGateNode } from '../../run/start/startGateNode';
 import { findMatchingPattern } from './findMatchingPattern';
 import { matchApprovalRules, type GateRule } from './matchApprovalRules';
