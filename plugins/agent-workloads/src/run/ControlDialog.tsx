@@ -10,12 +10,8 @@ import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { Notice } from '../shared/components/Notice';
 import { asError } from '../shared/format/errors';
 import { useControl } from './useControl';
-import {
-  type ControlAction,
-  getEffectText,
-  getShownSpecChanges,
-  isSpecChanged,
-} from './controls';
+import { getEffectText, getShownSpecChanges, isSpecChanged } from './controls';
+import { type ControlAction } from './controlActions';
 import { CompletedActions } from './CompletedActions';
 import { type ChangedInputs, RunInputs } from './RunInputs';
 import { useIsGateless } from '../shared/hooks/useIsGateless';

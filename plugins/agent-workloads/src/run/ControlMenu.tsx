@@ -9,13 +9,8 @@ import { Link } from 'react-router-dom';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useIsGateless } from '../shared/hooks/useIsGateless';
 import { useText } from '../shared/hooks/useText';
-import {
-  CONTROL_ACTIONS,
-  type ControlAction,
-  getEffectText,
-  getDisabledReason,
-  hasRetry,
-} from './controls';
+import { getEffectText, getDisabledReason, hasRetry } from './controls';
+import { CONTROL_ACTIONS, type ControlAction } from './controlActions';
 import { StopDialog } from '../stop/StopDialog';
 import { useStops } from '../stop/useStops';
 

@@ -6,11 +6,8 @@ import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { getAttemptParam, useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-import {
-  type ControlAction,
-  getDisabledReason,
-  isRetrySuggested,
-} from './controls';
+import { getDisabledReason, isRetrySuggested } from './controls';
+import { type ControlAction } from './controlActions';
 import { ControlDialog } from './ControlDialog';
 import { ControlMenu } from './ControlMenu';
 import { RetryDialog } from './RetryDialog';

@@ -5,15 +5,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { maskByName } from '../form/secretValues';
 import { getShownState } from '../shared/theme/tone';
-
-/** What people can do with a run, in the order of the menu. */
-export const CONTROL_ACTIONS = [
-  'runAgain',
-  'stop',
-  'terminate',
-  'delete',
-] as const;
-export type ControlAction = (typeof CONTROL_ACTIONS)[number];
+import type { ControlAction } from './controlActions';
 
 type Controlled = Pick<WorkloadDetail, 'controls'>;
 

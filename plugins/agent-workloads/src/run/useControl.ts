@@ -7,7 +7,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { agentWorkloadsApiRef } from '../api';
 import { useInvalidateWorkloads } from '../list/useWorkloads';
-import type { ControlAction } from './controls';
+import type { ControlAction } from './controlActions';
 
 /**
  * Reruns, stops or deletes a workload. Each request names the attempt or UID

@@ -1,7 +1,7 @@
 import { lazy, Suspense, useState } from 'react';
 import Button from '@material-ui/core/Button';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { CONTROL_ACTIONS, type ControlAction } from '../run/controls';
+import { CONTROL_ACTIONS, type ControlAction } from '../run/controlActions';
 import { ControlBar } from '../shared/components/ControlBar';
 import { useText } from '../shared/hooks/useText';
 
