@@ -71,12 +71,10 @@ export class RunSeriesStore {
   }
 
   async markNotified(run: RunSeries, at: Date): Promise<void> {
-    await this.#db<Row>(TABLE)
-      .where(toKey(run))
-      .update({
-        notified_failing: run.isFailing,
-        notified_at: at.toISOString(),
-      });
+    await this.#db<Row>(TABLE).where(toKey(run)).update({
+      notified_failing: run.isFailing,
+      notified_at: at.toISOString(),
+    });
   }
 
   async prune(finishedBefore: Date): Promise<void> {
