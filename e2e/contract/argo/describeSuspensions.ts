@@ -19,22 +19,22 @@ export function describeSuspensions(argo: () => ArgoCluster): void {
   it('has no steps, and ends without a pod if one patch terminates and lifts it', async () => {
     const step = shell('true', { name: 'step' });
     await argo().submit(
-      'held',
+      'unstarted',
       dag([{ name: 'job', template: 'step' }], [step], {
         suspend: true,
         onExit: 'step',
       }),
     );
-    expect(nodesOf(await untilRunning('held'))).toEqual([]);
+    expect(nodesOf(await untilRunning('unstarted'))).toEqual([]);
 
-    await argo().jsonPatch('held', [
+    await argo().jsonPatch('unstarted', [
       { op: 'add', path: '/spec/shutdown', value: 'Terminate' },
       LIFT,
     ]);
-    const done = await argo().untilEnded('held');
+    const done = await argo().untilEnded('unstarted');
     expect(done.status?.phase).toBe('Failed');
     expect(nodeOf(done, 'job')?.message).toMatch(/^workflow shutdown with/);
-    expect(await argo().pods('held')).toEqual([]);
+    expect(await argo().pods('unstarted')).toEqual([]);
   });
 
   it('counts its deadline from the startedAt that is written with the lift', async () => {

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import {
   AS_JSON_PATCH,
   AS_MERGE,
+  AS_PORTAL,
   aWorkload,
   Custom,
   refusalOf,
@@ -68,12 +69,15 @@ export function describeDryRuns(cluster: () => TestCluster): void {
     await unchanged(before);
   });
 
-  it('answers with a replaced status, and stores nothing of it', async () => {
+  it('answers with a changed status, and stores nothing of it', async () => {
     const before = await cluster().create(aWorkload('dry-status'));
-    const answer = await cluster().custom.replaceNamespacedCustomObjectStatus({
-      ...at('dry-status'),
-      body: { ...before, status: { phase: 'Pending', unknown: true } },
-    });
+    const answer = await cluster().custom.patchNamespacedCustomObjectStatus(
+      {
+        ...at('dry-status'),
+        body: { status: { phase: 'Pending', unknown: true } },
+      },
+      AS_PORTAL,
+    );
     expect(answer.status).toEqual({ phase: 'Pending' });
     await unchanged(before);
   });
