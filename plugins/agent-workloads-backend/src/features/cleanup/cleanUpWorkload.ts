@@ -15,8 +15,8 @@ import { isCreatedByStatusWriter } from './origin';
 const RECHECK_MS = 60 * 60_000;
 
 /**
- * Deletes a workload if it is due, or with `isEarly` if it will be. Kubernetes then deletes the Workflows and ConfigMaps that it owns, and it doesn't own
- * the Workflow of an external run.
+ * Deletes a workload if it is due, or with `isEarly` if it will be. Kubernetes then deletes the Workflows and
+ * ConfigMaps that it owns, and it doesn't own the Workflow of an external run.
  */
 export async function cleanUpWorkload(
   context: CleanupContext,
