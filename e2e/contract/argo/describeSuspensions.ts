@@ -126,7 +126,11 @@ export function describeSuspensions(argo: () => ArgoCluster): void {
     await store().replaceWorkflow(retried, { dryRun: true });
     expect((await argo().read(name)).status?.phase).toBe('Failed');
     await store().replaceWorkflow(retried);
-    const waiting = await untilRunning(name);
+    // Argo frees an ended run's slot a second later. It postpones a run that is reset before that, and keeps it Pending
+    // until the suspension is lifted.
+    const waiting = await argo().until(name, 'is seen', ({ status }) =>
+      ['Running', 'Pending'].includes(status?.phase ?? ''),
+    );
     expect(waiting.status).toMatchObject({ startedAt: at });
     expect(nodeOf(waiting, 'build')?.phase).toBe('Succeeded');
     expect(nodeOf(waiting, 'deploy')).toBeUndefined();
