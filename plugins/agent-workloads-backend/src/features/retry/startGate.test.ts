@@ -167,6 +167,21 @@ it('refuses an approval if a stored template has changed', async () => {
   expect(job.workflow().spec.suspend).toBe(true);
 });
 
+it('stays closed while Argo postpones the run, and so has stored no templates', async () => {
+  const job = await startJob({ connection, isSeenByArgo: false });
+  const message =
+    'Workflow processing has been postponed because too many workflows are already running';
+  job.store.put({ ...job.workflow(), status: { phase: 'Pending', message } });
+  await job.settle();
+  expect(job.waiting()).toBeUndefined();
+  expect(job.status().message).toContain('postponed');
+
+  await job.argo(() => {});
+  expect(job.workflow().status?.phase).toBe('Pending');
+  expect(await job.decide('approve')).toBe(201);
+  expect(job.workflow().spec).not.toHaveProperty('suspend');
+});
+
 it('waits out an emergency stop', async () => {
   const job = await startJob({ connection });
   await job

@@ -31,6 +31,7 @@ export async function startJob({
   spec = {} as ArgoWorkflowSpec,
   tasks = ['build', 'deploy', 'verify'],
   env = 'production',
+  isSeenByArgo = true,
 } = {}) {
   const api = await startApi({
     policy: {
@@ -194,7 +195,7 @@ export async function startJob({
   };
   await call('post', '/workloads', launch).expect(201);
   await settle();
-  await argo(() => {});
+  if (isSeenByArgo) await argo(() => {});
   const waiting = () =>
     status().gates?.find(({ state }) => state === 'Waiting');
   return {

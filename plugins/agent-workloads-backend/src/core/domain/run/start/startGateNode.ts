@@ -39,9 +39,11 @@ function readState(
   since: string,
 ): Pick<ArgoNode, 'phase' | 'message' | 'finishedAt'> {
   const { spec, status } = workflow;
-  // The approval covers the templates that Argo stores when it first sees the run.
-  if (isAwaitingStart(workflow))
-    return { phase: status?.phase ? 'Running' : 'Pending' };
+  if (isAwaitingStart(workflow)) {
+    // The approval covers the templates that Argo stores. A run that Argo has postponed has a phase, but none of them yet.
+    const isStored = status?.phase && status.storedWorkflowTemplateSpec;
+    return { phase: isStored ? 'Running' : 'Pending' };
+  }
   const isTerminated = spec.shutdown === 'Terminate';
   const outcome = readStartOutcome(workflow);
   if (outcome) {
