@@ -22,26 +22,32 @@ export function listRetriedSteps(
     return isInExitHandler(step) ? 'exitHandlers' : 'failedSteps';
   });
   const list = (kind: keyof RetriedSteps) =>
-    [
-      ...groupBy(
-        byKind.get(kind) ?? [],
-        ({ name, displayName, templateName }) =>
-          // Argo names an entrypoint or a handler that is a single step after the Workflow.
-          (name === displayName && templateName
-            ? templateName
-            : displayName
-          ).replace(/\(.*/s, ''),
-      ),
-    ]
-      .slice(0, MAX_NAMES)
-      .map(([name, { length }]) =>
+    limitNames(
+      [
+        ...groupBy(
+          byKind.get(kind) ?? [],
+          ({ name, displayName, templateName }) =>
+            // Argo names an entrypoint or a handler that is a single step after the Workflow.
+            (name === displayName && templateName
+              ? templateName
+              : displayName
+            ).replace(/\(.*/s, ''),
+        ),
+      ].map(([name, { length }]) =>
         length > 1 && kind === 'failedSteps'
           ? `${name} (${length} items)`
           : name,
-      );
+      ),
+    );
   return {
     failedSteps: list('failedSteps'),
     laterSteps: list('laterSteps'),
     exitHandlers: list('exitHandlers'),
   };
+}
+
+function limitNames(names: string[]): string[] {
+  return names.length > MAX_NAMES
+    ? [...names.slice(0, MAX_NAMES), `and ${names.length - MAX_NAMES} more`]
+    : names;
 }

@@ -136,6 +136,40 @@ it('shows no step as run if a waiting retry is stopped, although Argo copies the
   expect(failures).toBeUndefined();
 });
 
+it("keeps an attempt's files if its retry couldn't be written", async () => {
+  const job = await startJob();
+  await job.run(FAILURE);
+  const replace = job.store.replaceWorkflow.bind(job.store);
+  jest
+    .spyOn(job.store, 'replaceWorkflow')
+    .mockImplementation((workflow, options) =>
+      options?.dryRun
+        ? replace(workflow, options)
+        : Promise.reject(new Error('Connection reset')),
+    );
+  await job.post('/retry', { attempt: 1 }).expect(500);
+  const file = '/attempts/1/nodes/job-1-deploy/artifacts/out';
+  job.store.vanish('Workflow', job.workflow().metadata);
+  await job.settle();
+  await job.get(file).expect(200);
+
+  const { specDigest } = (await job.get().expect(200)).body.controls;
+  await job.post('/run-again', { attempt: 1, specDigest }).expect(200);
+  await job.settle();
+  expect(job.status().argoWorkflow?.name).toBe('job-2');
+  await job.get(file).expect(200);
+});
+
+it('counts the steps that are too many to name', async () => {
+  const later = Array.from({ length: 103 }, (_, index) => `step${index}`);
+  const job = await startJob({ tasks: ['build', ...later] });
+  await job.run({ build: 'Failed' });
+  expect((await job.get('/retry').expect(200)).body.laterSteps).toEqual([
+    ...later.slice(0, 100),
+    'and 3 more',
+  ]);
+});
+
 it('stays suspended while a failed pod has not ended', async () => {
   const job = await startJob();
   await job.run(FAILURE);

@@ -136,28 +136,34 @@ export class AttemptReader {
       });
       return { ...snapshot, gates: () => listAllGates(live, record) };
     }
-    const archived = await this.getArchived(
-      { clusterUid, workloadUid },
-      attempt,
-    );
-    if (archived) return archived;
-    return isCurrent ? buildPlannedAttempt(live, attempt) : undefined;
+    const key = { clusterUid, workloadUid };
+    if (!isCurrent) return this.getEarlier(key, attempt);
+    const record = await this.#history.get({ ...key, attempt });
+    return record
+      ? this.fromRecord(record)
+      : buildPlannedAttempt(live, attempt);
   }
 
+  /** For an attempt that wasn't retried, such as a workload's last one. */
   fromRecord(record: AttemptRecord): AttemptSnapshot {
-    return buildArchivedAttempt(record, this.#sealer);
+    return buildArchivedAttempt(
+      { ...record, replacedSteps: undefined },
+      this.#sealer,
+    );
   }
 
-  async getArchived(
+  async getEarlier(
     { clusterUid, workloadUid }: Omit<AttemptKey, 'attempt'>,
     attempt: number,
   ): Promise<AttemptSnapshot | undefined> {
-    const record = await this.#history.get({
-      clusterUid,
-      workloadUid,
-      attempt,
-    });
-    return record && buildArchivedAttempt(record, this.#sealer);
+    const key = { clusterUid, workloadUid };
+    const record = await this.#history.get({ ...key, attempt });
+    if (!record?.replacedSteps) return record && this.fromRecord(record);
+    // A retry stores its steps before it resets the Workflow, which can fail. Run again may have followed instead.
+    const next = await this.#history.get({ ...key, attempt: attempt + 1 });
+    return next?.workflow && next.workflow.uid !== record.workflow?.uid
+      ? this.fromRecord(record)
+      : buildArchivedAttempt(record, this.#sealer);
   }
 }
 

@@ -300,7 +300,7 @@ async function readArchived(
 ): Promise<AttemptSnapshot | undefined> {
   return attempt === newest.attempt
     ? attempts.fromRecord(newest)
-    : attempts.getArchived(newest, attempt);
+    : attempts.getEarlier(newest, attempt);
 }
 
 /** An attempt with its graph. Its parameters are protected like artifacts, as are the steps' values in a connected namespace. */
