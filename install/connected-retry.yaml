@@ -10,7 +10,6 @@ roleRef:
   name: agent-workloads-portal-retry
 subjects:
   # If the backend uses a cloud identity, replace this with: { kind: User, name: ITS_NAME }
-  # The admission policy agent-workloads-retry must name the same account, or it can delete every pod here.
   - kind: ServiceAccount
     name: agent-workloads-portal
     namespace: agent-workloads-system

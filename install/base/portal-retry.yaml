@@ -7,9 +7,10 @@ metadata:
 rules:
   - apiGroups: ['']
     resources: [pods]
-    verbs: [delete]
+    # Kubernetes has no verb delete-finished. It tells the policy below whom to restrict.
+    verbs: [delete, delete-finished]
 ---
-# RBAC can't tell those pods from a team's services, so this policy does. Nobody else's requests reach it.
+# RBAC can't tell those pods from a team's services, so this policy does, for any account that has the role above.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -23,10 +24,14 @@ spec:
         operations: [DELETE]
         resources: [pods]
   matchConditions:
-    - name: portal
-      expression: request.userInfo.username in ['system:serviceaccount:agent-workloads-system:agent-workloads-portal']
+    # A wildcard grants both verbs, so administrators are left alone.
+    - name: retry-role
+      expression: >-
+        !request.userInfo.username.startsWith('system:node:') &&
+        authorizer.requestResource.check('delete-finished').allowed() &&
+        !authorizer.requestResource.check('delete-unfinished').allowed()
   variables:
-    # A match condition can't use this. It is here because overlays replace the first variable of every policy.
+    # Unused. It is here because overlays replace the first variable of every policy.
     - name: portal
       expression: request.userInfo.username in ['system:serviceaccount:agent-workloads-system:agent-workloads-portal']
   validations:

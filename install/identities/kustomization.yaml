@@ -51,12 +51,6 @@ replacements:
         fieldPaths:
           - spec.variables.[name=portalUser].expression
         options: { delimiter: "'", index: 1 }
-      - select:
-          kind: ValidatingAdmissionPolicy
-          name: agent-workloads-retry
-        fieldPaths:
-          - spec.matchConditions.[name=portal].expression
-        options: { delimiter: "'", index: 1 }
   - source:
       kind: ConfigMap
       name: agent-workloads-identities

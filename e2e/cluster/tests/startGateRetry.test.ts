@@ -400,8 +400,17 @@ describe('with the role for retries', () => {
       await team.argo('terminate', name);
     });
 
-    it("don't let it delete a finished pod that no Workflow owns", async () => {
+    it("don't let any account with the role delete a finished pod that no Workflow owns", async () => {
       const name = 'foreign';
+      await team.kubectl(['create', 'serviceaccount', name]);
+      await team.kubectl([
+        'create',
+        'rolebinding',
+        name,
+        '--clusterrole=agent-workloads-portal-retry',
+        `--serviceaccount=${team.name}:${name}`,
+      ]);
+      const token = await team.kubectl(['create', 'token', name]);
       const image = 'agent-workloads/busybox:1';
       await team.add({
         apiVersion: 'v1',
@@ -413,10 +422,11 @@ describe('with the role for retries', () => {
         },
       });
       await untilPhase(name, 'Succeeded');
-      expect(await tryDelete(backend, name)).toMatchObject({
-        status: 403,
-        body: { message: expect.stringContaining('pods of Argo Workflows') },
-      });
+      for (const account of [backend, admin.withToken(token.trim())])
+        expect(await tryDelete(account, name)).toMatchObject({
+          status: 403,
+          body: { message: expect.stringContaining('pods of Argo Workflows') },
+        });
     });
 
     it('let only the backend reset a run, only outside environments, and only if it suspends it', async () => {
