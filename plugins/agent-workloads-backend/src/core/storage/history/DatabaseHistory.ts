@@ -97,25 +97,16 @@ export class DatabaseHistory {
 
   /** Idempotent. A running attempt never replaces an ended one. */
   async upsert(record: AttemptRecord): Promise<void> {
+    if (record.attempt === 1) {
+      await writeAttempt(this.#db, record);
+      return;
+    }
     await this.#db.transaction(async tx => {
-      const insert = tx<AttemptRow>(TABLE).insert(toAttemptRow(record));
-      const merge = insert.onConflict(KEY).merge();
-      // A reconcile with stale data must not overwrite an ended attempt.
-      await (record.ended ? merge : merge.where(`${TABLE}.ended`, false));
-      const workload = {
-        cluster_uid: record.clusterUid,
-        workload_uid: record.workloadUid,
-      };
-      const newest = await tx<AttemptRow>(TABLE)
-        .where(workload)
-        .orderBy('attempt', 'desc')
-        .first('attempt');
-      const attempts = tx<AttemptRow>(TABLE).where(workload);
-      await attempts.clone().update({ newest: false });
-      await attempts
-        .clone()
-        .where({ attempt: newest?.attempt ?? record.attempt })
-        .update({ newest: true });
+      await writeAttempt(tx, record);
+      await selectAttempts(tx, record)
+        .where('attempt', '<', record.attempt)
+        .where({ newest: true })
+        .update({ newest: false });
     });
   }
 
@@ -365,6 +356,27 @@ export class DatabaseHistory {
   }
 }
 
+function selectAttempts(db: Knex, { clusterUid, workloadUid }: AttemptKey) {
+  return db<AttemptRow>(TABLE).where({
+    cluster_uid: clusterUid,
+    workload_uid: workloadUid,
+  });
+}
+
+/** An existing row keeps its `newest`, which a later attempt may be clearing at this moment. */
+async function writeAttempt(db: Knex, record: AttemptRecord): Promise<void> {
+  const row = toAttemptRow(record);
+  const later = selectAttempts(db, record)
+    .where('attempt', '>', record.attempt)
+    .select('attempt');
+  const merge = db(TABLE)
+    .insert({ ...row, newest: db.raw('not exists ?', [later]) })
+    .onConflict(KEY)
+    .merge(Object.keys(row));
+  // A reconcile with stale data must not overwrite an ended attempt.
+  await (record.ended ? merge : merge.where(`${TABLE}.ended`, false));
+}
+
 async function countBatches(
   matches: Knex.QueryBuilder,
   page: readonly AttemptRow[],
@@ -402,7 +414,7 @@ function buildCursorCondition(
   ];
 }
 
-function toAttemptRow(record: AttemptRecord): AttemptRow {
+function toAttemptRow(record: AttemptRecord): Omit<AttemptRow, 'newest'> {
   const { state, standing = null } = computeStanding({
     ...record.status,
     phase: record.phase,
@@ -425,7 +437,6 @@ function toAttemptRow(record: AttemptRecord): AttemptRow {
     phase: state,
     standing,
     ended: record.ended,
-    newest: true,
     summed: record.isGateless ?? false,
     created_at: record.createdAt,
     finished_at: record.finishedAt ?? null,

@@ -63,6 +63,16 @@ function describeHistory(open: () => Promise<History>) {
     expect((await history.list({ limit: 5 })).total).toBe(1);
   });
 
+  it.each(['1231', '3212', '1322', '2131'])(
+    'lists only the last attempt after writes in the order %s',
+    async order => {
+      for (const attempt of order)
+        await history.upsert(aRecord({ attempt: Number(attempt) }));
+      const { items } = await history.list({ limit: 5 });
+      expect(items.map(({ attempt }) => attempt)).toEqual([3]);
+    },
+  );
+
   it('lists the newest attempt of a workload, and all of them when asked', async () => {
     await history.upsert(aRecord({ attempt: 2, phase: 'Failed' }));
     await history.upsert(aRecord());
