@@ -16,6 +16,7 @@ import { parseQueueKey } from './queueKeys';
 import type { ReconcilerPorts } from './ports';
 import { EvidenceCache } from './EvidenceCache';
 import { reconcileWithCache } from './reconcileWithCache';
+import { ReplacedWorkloads } from './ReplacedWorkloads';
 import { onExternalRunChange } from '../kube/onExternalRunChange';
 import { WorkloadQueue } from './WorkloadQueue';
 
@@ -192,6 +193,7 @@ export class ClusterController {
   #createQueue(): WorkloadQueue {
     const { clock, concurrency, logger } = this.#options;
     const store = this.#store;
+    const replaced = new ReplacedWorkloads(store.workloads, clock);
     return new WorkloadQueue(store, {
       clock,
       concurrency,
@@ -208,8 +210,18 @@ export class ClusterController {
         const ref = parseQueueKey(key);
         const state = getNamespaceState(store, ref.namespace);
         if (state === 'unwatched') return this.#reconcileUnwatched(key);
+        // The watch's event queues the workload again, and the timer does if that never comes.
+        const waitEnd = replaced.getWaitEnd(ref);
+        if (waitEnd) return { requeueAt: waitEnd, keepsLane: true };
         const ports = this.#buildPorts(key);
-        return reconcileWithCache(ports, this.#evidence, ref, signal);
+        const { requeueAt, replacedVersion } = await reconcileWithCache(
+          ports,
+          this.#evidence,
+          ref,
+          signal,
+        );
+        if (replacedVersion) replaced.add(ref, replacedVersion);
+        return { requeueAt };
       },
     });
   }

@@ -60,6 +60,42 @@ it('reconciles what is there at its start and what changes later', async () => {
   await operator.stop();
 });
 
+describe("until the watch delivers the controller's own status", () => {
+  async function changeRunTwice() {
+    const { clock, store, operator } = anOperator();
+    store.put(aTemplate());
+    store.put(aWorkload());
+    operator.start();
+    await settle(clock);
+    const deliver = store.workloads.hold();
+    const writes = jest.spyOn(store, 'replaceStatus');
+    for (const stage of ['waiting', 'succeeded'] as const) {
+      const run = store.workflows.get(RUN) ?? aWorkflow(stage);
+      store.put({ ...run, status: aWorkflow(stage).status });
+      await settle(clock);
+    }
+    expect(writes).toHaveBeenCalledTimes(1);
+    return { clock, store, operator, deliver, writes };
+  }
+
+  it('a change of the run waits, and is reconciled right afterwards', async () => {
+    const { clock, store, operator, deliver, writes } = await changeRunTwice();
+    deliver();
+    await settle(clock);
+    expect(writes).toHaveBeenCalledTimes(2);
+    expect(store.workloads.get(KEY)?.status?.finishedAt).toBeDefined();
+    await operator.stop();
+  });
+
+  it('it waits for at most a second, because the watch may be broken', async () => {
+    const { clock, operator, writes } = await changeRunTwice();
+    await clock.advance(600);
+    await settle(clock);
+    expect(writes.mock.calls.length).toBeGreaterThan(1);
+    await operator.stop();
+  });
+});
+
 it('launches the workload of a schedule at its time, and looks after it', async () => {
   const { clock, store, operator } = anOperator();
   store.put(aTemplate());

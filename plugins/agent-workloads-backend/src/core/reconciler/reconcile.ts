@@ -41,6 +41,8 @@ export interface ReconcileResult {
   requeueAt?: Date;
   /** What the reconcile observed, if it had nothing to do. */
   unchanged?: ObservedWorkload;
+  /** The workload's resourceVersion, if the reconcile wrote a newer one. */
+  replacedVersion?: string;
 }
 
 /** Retry interval for problems that a person must fix. */
@@ -97,7 +99,11 @@ export async function reconcile(
   const status = problem
     ? buildWorkloadStatus({ ...observed, effectProblem: problem })
     : next;
-  if (!isUnchanged) await writeStatus(ports, observed.workload, trim(status));
+  const isWritten =
+    !isUnchanged && (await writeStatus(ports, observed.workload, trim(status)));
+  const replaced = (isWritten || effects.some(releasesWorkload)) && {
+    replacedVersion: observed.workload.metadata.resourceVersion,
+  };
   // Only a recorded outcome counts as an approval. After a crash here, policy trials and rule offers never see this
   // gate.
   await recordGateEvaluations(ports, observed, status);
@@ -106,12 +112,16 @@ export async function reconcile(
     actions: effects.map(effect => effect.type).join(' '),
   });
   if (!problem)
-    return { requeueAt, ...(isUnchanged && { unchanged: observed }) };
+    return {
+      requeueAt,
+      ...replaced,
+      ...(isUnchanged && { unchanged: observed }),
+    };
   const delay =
     problem.isHold && !problem.needsRetry ? HOLD_RECHECK_MS : RETRY_INTERVAL_MS;
   const retryAt = new Date(observed.now.getTime() + delay);
   const times = problem.isHold && requeueAt ? [requeueAt, retryAt] : [retryAt];
-  return { requeueAt: findEarliestTime(times) };
+  return { requeueAt: findEarliestTime(times), ...replaced };
 }
 
 /** Checks the outcomes that the new status makes final. Returns why an approval among them must not be recorded. */
@@ -151,6 +161,10 @@ function triggersNextReconcile({ type }: Effect): boolean {
   return type === 'addFinalizer' || type === 'createWorkflow';
 }
 
+function releasesWorkload(effect: Effect): boolean {
+  return effect.type === 'removeFinalizer' && effect.kind === 'AgentWorkload';
+}
+
 function hasStatus(
   workload: AgentWorkload,
   status: AgentWorkloadStatus,
@@ -158,14 +172,15 @@ function hasStatus(
   return canonicalJson(status) === canonicalJson(workload.status ?? {});
 }
 
+/** Returns whether the workload has changed. */
 async function writeStatus(
   { store, metrics, logger }: ReconcilerPorts,
   workload: AgentWorkload,
   status: AgentWorkloadStatus,
-): Promise<void> {
+): Promise<boolean> {
   // The workload may already be deleted, and nobody reads its status any more.
-  if (workload.metadata.deletionTimestamp) return;
-  if (hasStatus(workload, status)) return;
+  if (workload.metadata.deletionTimestamp) return false;
+  if (hasStatus(workload, status)) return false;
   // After `argo retry`, a new gate has the key of an old one, whose fields the CRD freezes. So the old ones go first.
   const replacesGates =
     workload.status?.gates?.length &&
@@ -183,6 +198,7 @@ async function writeStatus(
       message: transition.message,
     });
   }
+  return written.metadata.resourceVersion !== workload.metadata.resourceVersion;
 }
 
 /**

@@ -32,13 +32,14 @@ export async function reconcileWithCache(
     }
   }
   cache.delete(key);
-  const { requeueAt, unchanged } = await reconcile(ports, ref, signal);
+  const { unchanged, ...result } = await reconcile(ports, ref, signal);
+  const { requeueAt } = result;
   const isDueSoon =
     requeueAt &&
     requeueAt.getTime() - ports.clock.now().getTime() < EVIDENCE_TTL_MS;
   const evidence = isDueSoon && unchanged && selectEvidence(unchanged);
   if (evidence) cache.set(key, version, evidence);
-  return { requeueAt };
+  return result;
 }
 
 /** Changes with every object that says which files are the evidence. */
