@@ -60,6 +60,8 @@ export class EventRecorder {
         method: 'POST',
         path: buildResourcePath(KINDS.events, { namespace }),
         body,
+        // A cluster can limit the rate of Events for good, and the queue would grow.
+        noRetry: true,
       });
     } catch (error) {
       if (!hasStatus(error, 409)) throw error;

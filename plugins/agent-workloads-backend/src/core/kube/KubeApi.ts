@@ -1,7 +1,7 @@
 import type { ObjectRef } from './storedObjects';
 import type { NewObject, WriteOptions } from './ClusterObjects';
 import { hasStatus, KubeApiError, translateError } from './errors';
-import type { KubeHttp, KubeRequest } from './KubeHttp';
+import type { KubeHttp, KubeRequest, RetryOptions } from './KubeHttp';
 import { KINDS, buildResourcePath, type KindInfo } from './kinds';
 
 /** Objects can be large. */
@@ -46,10 +46,15 @@ export class KubeApi {
   }
 
   /** Undefined if there is no such object. */
-  async read<T>(kind: KindInfo, ref: PartialObjectRef): Promise<T | undefined> {
+  async read<T>(
+    kind: KindInfo,
+    ref: PartialObjectRef,
+    options?: RetryOptions,
+  ): Promise<T | undefined> {
     try {
       return await this.#http.request<T>({
         path: buildResourcePath(kind, ref),
+        ...options,
       });
     } catch (error) {
       if (await this.#isMissing(error, ref)) return undefined;
@@ -85,7 +90,7 @@ export class KubeApi {
   create<T>(
     kind: KindInfo,
     object: NewObject,
-    options?: Partial<WriteOptions>,
+    options?: Partial<WriteOptions> & RetryOptions,
   ): Promise<T> {
     const { apiVersion, kind: name } = kind;
     const { namespace } = object.metadata;
@@ -94,6 +99,7 @@ export class KubeApi {
       path: buildResourcePath(kind, { namespace }),
       query: toWriteQuery(options),
       body: { apiVersion, kind: name, ...object },
+      noRetry: options?.noRetry,
     });
   }
 
@@ -102,7 +108,7 @@ export class KubeApi {
     kind: KindInfo,
     object: NewObject,
     subresource?: 'status',
-    options?: Partial<WriteOptions>,
+    options?: Partial<WriteOptions> & RetryOptions,
   ): Promise<T> {
     const { namespace, name } = object.metadata;
     const part = subresource ? 'the status of ' : '';
@@ -113,6 +119,7 @@ export class KubeApi {
         path: buildResourcePath(kind, { namespace, name, subresource }),
         query: toWriteQuery(options),
         body: object,
+        noRetry: options?.noRetry,
       },
     );
   }

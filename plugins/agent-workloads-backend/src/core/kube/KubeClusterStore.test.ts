@@ -7,6 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { mockServices } from '@backstage/backend-test-utils';
 import { systemClock } from '../runtime/Clock';
+import { retryOnConflict } from '../runtime/retryOnConflict';
 import { aDecision, aGate, aWorkflow, aWorkload } from '../../testUtils';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { getClusterTemplates } from './templates';
@@ -107,6 +108,86 @@ it.each<[number, string]>([
     cause: { statusCode: code },
   });
   await api.close();
+});
+
+describe('after a 429', () => {
+  /** Refuses the first requests. */
+  function aBusyApi(refusals: number, retryAfter: string = '0') {
+    let count = 0;
+    return anApi(() =>
+      ++count > refusals
+        ? [200, aWorkload()]
+        : response =>
+            response
+              .writeHead(429, { 'retry-after': retryAfter })
+              .end('Too many requests'),
+    );
+  }
+  const BUSY = { name: 'ServiceUnavailableError', cause: { statusCode: 429 } };
+
+  it('repeats reads and writes', async () => {
+    const [reading, writing] = [await aBusyApi(3), await aBusyApi(1)];
+    expect(await reading.store.readWorkload(REF)).toEqual(aWorkload());
+    await writing.store.setFinalizers('AgentWorkload', aWorkload(), []);
+    expect(writing.seen).toEqual([writing.seen[0], writing.seen[0]]);
+    await Promise.all([reading.close(), writing.close()]);
+  });
+
+  it.each([
+    ['after three retries', '0', 4],
+    ['at once if the wait would be long', '11', 1],
+  ])('gives up %s', async (_, retryAfter, requests) => {
+    const api = await aBusyApi(Infinity, retryAfter);
+    const read = async () => () => api.store.readWorkload(REF);
+    await expect(retryOnConflict(5, read)).rejects.toMatchObject(BUSY);
+    expect(api.seen).toHaveLength(requests);
+    await api.close();
+  });
+
+  it('stops waiting when the caller aborts', async () => {
+    const api = await aBusyApi(1, '9');
+    const signal = AbortSignal.timeout(200);
+    await expect(
+      api.store.listEvents(
+        'demo',
+        [{ kind: 'Pod', name: 'a', uid: 'a' }],
+        signal,
+      ),
+    ).rejects.toThrow();
+    expect(api.seen.length).toBeLessThan(2);
+    await api.close();
+  });
+
+  it('repeats what approves or starts a run only together with its checks', async () => {
+    const { store, resolver, seen, close } = await aBusyApi(6);
+    const workflow = aWorkflow('waiting');
+    const gate = {
+      namespace: 'demo',
+      workflowName: 'a',
+      workflowUid: 'a',
+      nodeId: 'a',
+    };
+    const resolution = {
+      phase: 'Succeeded',
+      message: '',
+      finishedAt: '',
+    } as const;
+    const { signal } = new AbortController();
+    const writeStatus = () => store.replaceStatus(aWorkload(), {});
+    for (const write of [
+      writeStatus,
+      () => store.createWorkflow(workflow),
+      () => store.patchWorkflow(REF, []),
+      () => store.replaceWorkflow(workflow),
+      () => resolver.resolveGate(gate, resolution, { signal }),
+    ])
+      await expect(write()).rejects.toMatchObject(BUSY);
+    expect(seen).toHaveLength(5);
+    const check = jest.fn(async () => writeStatus);
+    expect(await retryOnConflict(1, check)).toEqual(aWorkload());
+    expect(check).toHaveBeenCalledTimes(2);
+    await close();
+  });
 });
 
 it('does not make our own lack of rights the fault of whoever asks', async () => {

@@ -29,7 +29,7 @@ import { ClusterWatches, type ClusterWatchesOptions } from './ClusterWatches';
 import { EventRecorder } from './EventRecorder';
 import { hasStatus, isFailedPatchTest, translateError } from './errors';
 import { KubeApi } from './KubeApi';
-import type { KubeHttp } from './KubeHttp';
+import type { KubeHttp, RetryOptions } from './KubeHttp';
 import { KubeNetworkReader, type NetworkReader } from './KubeNetworkReader';
 import { KubeScheduleStore, type ScheduleStore } from './KubeScheduleStore';
 import { KINDS, buildResourcePath } from './kinds';
@@ -232,8 +232,11 @@ export class KubeClusterStore {
   }
 
   /** The stored object. It lacks nodes that Argo keeps in its database. */
-  async readWorkflow(ref: ObjectRef): Promise<Workflow | undefined> {
-    return this.#api.read(KINDS.workflows, ref);
+  async readWorkflow(
+    ref: ObjectRef,
+    options?: RetryOptions,
+  ): Promise<Workflow | undefined> {
+    return this.#api.read(KINDS.workflows, ref, options);
   }
 
   /** NotFoundError if there is no such pod, or if its container has not started. */
@@ -333,7 +336,9 @@ export class KubeClusterStore {
 
   /** ConflictError if the name exists. */
   createWorkflow(manifest: object): Promise<Workflow> {
-    return this.#api.create(KINDS.workflows, manifest as Workflow);
+    return this.#api.create(KINDS.workflows, manifest as Workflow, {
+      noRetry: true,
+    });
   }
 
   /** Replaces the status if the resourceVersion is still that of `observed`. */
@@ -346,7 +351,7 @@ export class KubeClusterStore {
       KINDS.workloads,
       { ...observed, status },
       'status',
-      options,
+      { ...options, noRetry: !options?.dryRun },
     );
   }
 
@@ -370,6 +375,7 @@ export class KubeClusterStore {
         path: buildResourcePath(KINDS.workflows, ref),
         contentType: 'application/json-patch+json',
         body: patch,
+        noRetry: true,
       });
     } catch (error) {
       if (isFailedPatchTest(error))
@@ -383,7 +389,10 @@ export class KubeClusterStore {
     workflow: Workflow,
     options?: { dryRun: boolean },
   ): Promise<Workflow> {
-    return this.#api.replace(KINDS.workflows, workflow, undefined, options);
+    return this.#api.replace(KINDS.workflows, workflow, undefined, {
+      ...options,
+      noRetry: !options?.dryRun,
+    });
   }
 
   async setFinalizers(

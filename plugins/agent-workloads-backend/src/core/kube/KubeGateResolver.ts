@@ -35,7 +35,8 @@ export class KubeGateResolver implements GateResolver {
     { signal }: { signal: AbortSignal },
   ): Promise<ResolveResult> {
     const ref = { namespace: gate.namespace, name: gate.workflowName };
-    const workflow = await this.#store.readWorkflow(ref);
+    // The caller has just read the emergency stops.
+    const workflow = await this.#store.readWorkflow(ref, { noRetry: true });
     if (workflow?.metadata.uid !== gate.workflowUid) return 'gone';
     assertWorkflowUnchanged(gate, workflow);
     const reading = readNodes(workflow.status);

@@ -6,10 +6,19 @@ import {
   RequestContext,
   type KubeConfig,
 } from '@kubernetes/client-node';
+import { retryWhenThrottled } from '../runtime/retryWhenThrottled';
 import { createAuthenticator } from './createAuthenticator';
 import { hasStatus, KubeApiError, readStatus } from './errors';
 
-export interface KubeRequest {
+export interface RetryOptions {
+  /**
+   * Don't repeat the request after a 429. What approves or starts a run must directly follow its checks, so the work queue
+   * or `retryOnConflict` repeats both.
+   */
+  noRetry?: boolean;
+}
+
+export interface KubeRequest extends RetryOptions {
   method?: keyof typeof HttpMethod;
   path: string;
   query?: Record<string, string | undefined>;
@@ -111,7 +120,12 @@ export class KubeHttp {
     }
   }
 
-  async #send(request: KubeRequest & { signal: AbortSignal }) {
+  #send(request: KubeRequest & { signal: AbortSignal }) {
+    const send = () => this.#sendWithReload(request);
+    return request.noRetry ? send() : retryWhenThrottled(send, request.signal);
+  }
+
+  async #sendWithReload(request: KubeRequest & { signal: AbortSignal }) {
     try {
       return await this.#sendOnce(request);
     } catch (error) {

@@ -53,6 +53,25 @@ it('tries a key that failed again, and tells why', async () => {
   expect(passes).toBe(2);
 });
 
+it("waits for a 429's Retry-After before it tries a key again", async () => {
+  const cause = {
+    name: 'KubeApiError',
+    message: '',
+    statusCode: 429,
+    retryAfterMs: 2000,
+  };
+  const reconcile = jest
+    .fn()
+    .mockRejectedValueOnce(new Error('busy', { cause }));
+  const { controller, clock } = aController(reconcile);
+  controller.enqueue('a');
+  await clock.advance(1999);
+  expect(reconcile).toHaveBeenCalledTimes(1);
+  await clock.advance(1);
+  await controller.stop();
+  expect(reconcile).toHaveBeenCalledTimes(2);
+});
+
 it('looks again after a conflict without telling anybody', async () => {
   let passes = 0;
   const { controller, clock, errors } = aController(async () => {

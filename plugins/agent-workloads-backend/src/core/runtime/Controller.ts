@@ -1,8 +1,9 @@
 import { setImmediate as immediately } from 'node:timers/promises';
 import type { Clock } from './Clock';
+import { getRetryAfterMs } from './retryWhenThrottled';
 import { type Lane, WorkQueue } from './WorkQueue';
 
-/** Reconciles one key. If it rejects, the controller retries with exponential backoff, in the same lane. */
+/** Reconciles one key. If it rejects, the controller retries in the same lane, with exponential backoff or after `Retry-After`. */
 export type Reconcile = (
   key: string,
   signal: AbortSignal,
@@ -88,7 +89,7 @@ export class Controller {
       const lane = keepsLane ? this.#queue.getLane(key) : 'low';
       if (requeueAt) this.#queue.addAt(key, requeueAt, lane);
     } catch (error) {
-      const retryInMs = this.#queue.addRateLimited(key);
+      const retryInMs = this.#queue.addRateLimited(key, getRetryAfterMs(error));
       if (!isConflict?.(error) && !this.#isStopped)
         onError(key, error, retryInMs);
     } finally {

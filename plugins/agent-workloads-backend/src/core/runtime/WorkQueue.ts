@@ -71,12 +71,12 @@ export class WorkQueue {
   }
 
   /** Adds the key to its current lane after a delay. The delay doubles with every call since `forget`. */
-  addRateLimited(key: string): number {
+  addRateLimited(key: string, minDelayMs: number = 0): number {
     const failures = this.#failures.get(key) ?? 0;
     this.#failures.set(key, failures + 1);
     const delay = Math.min(
       MAX_DELAY_MS,
-      BASE_DELAY_MS * 2 ** Math.min(failures, 30),
+      Math.max(minDelayMs, BASE_DELAY_MS * 2 ** Math.min(failures, 30)),
     );
     const retryAt = new Date(this.#clock.now().getTime() + delay);
     this.addAt(key, retryAt, this.getLane(key));

@@ -1,10 +1,18 @@
 import { hasErrorName } from './hasErrorName';
+import { retryWhenThrottled } from './retryWhenThrottled';
 
 /**
- * Reads and checks with `prepare`, and then makes the write that it returns. If the write conflicts, starts over. A
- * conflict in `prepare` is an answer for the caller, and is not retried.
+ * Reads and checks with `prepare`, and then makes the write that it returns. If the write conflicts or gets a 429,
+ * starts over. A conflict in `prepare` is an answer for the caller, and is not retried.
  */
-export async function retryOnConflict<T>(
+export function retryOnConflict<T>(
+  maxTries: number,
+  prepare: () => Promise<() => Promise<T>>,
+): Promise<T> {
+  return retryWhenThrottled(() => writeUntilCurrent(maxTries, prepare));
+}
+
+async function writeUntilCurrent<T>(
   maxTries: number,
   prepare: () => Promise<() => Promise<T>>,
 ): Promise<T> {

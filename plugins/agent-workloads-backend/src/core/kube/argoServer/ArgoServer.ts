@@ -74,7 +74,8 @@ export class ArgoServer {
 
   async #call<T>(operation: string, request: KubeRequest): Promise<T> {
     try {
-      return await this.#http.request<T>(request);
+      // Its callers retry, and check again first whether a gate may end.
+      return await this.#http.request<T>({ ...request, noRetry: true });
     } catch (error) {
       throw translateError(error, operation, 'The Argo server');
     }
