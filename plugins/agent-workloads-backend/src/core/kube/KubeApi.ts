@@ -1,3 +1,4 @@
+import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ObjectRef } from './storedObjects';
 import type { NewObject, WriteOptions } from './ClusterObjects';
 import { hasStatus, KubeApiError, translateError } from './errors';
@@ -63,23 +64,23 @@ export class KubeApi {
   }
 
   /**
-   * Names of objects in a namespace. Empty if the service account may not list them: the Setup page
+   * The metadata of objects in a namespace. Empty if the service account may not list them: the Setup page
    * reports missing permissions.
    */
-  async listNames(
+  async listMetadata(
     kind: KindInfo,
     namespace: string,
     query: KubeRequest['query'],
-  ): Promise<string[]> {
+  ): Promise<ObjectMeta[]> {
     try {
       const { items } = await this.#http.request<{
-        items: Array<{ metadata: { name: string } }>;
+        items: Array<{ metadata: ObjectMeta }>;
       }>({
         path: buildResourcePath(kind, { namespace }),
         query,
         accept: METADATA_ONLY_ACCEPT,
       });
-      return items.map(({ metadata }) => metadata.name);
+      return items.map(({ metadata }) => metadata);
     } catch (error) {
       if (hasStatus(error, 403)) return [];
       throw this.#explain(error, `listing ${kind.plural} in ${namespace}`);

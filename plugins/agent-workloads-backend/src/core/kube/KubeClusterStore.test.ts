@@ -325,6 +325,39 @@ it('finds policies that Kustomize gave another name, without reading the files o
   await api.close();
 });
 
+it('reads unchanged policies with one request, and sees each change at once', async () => {
+  const aPolicy = (uid: string, resourceVersion: string, rego: string) => ({
+    metadata: { name: 'agent-workloads-policies', uid, resourceVersion },
+    data: { 'a.rego': rego },
+  });
+  let stored: ReturnType<typeof aPolicy> | undefined;
+  let mayList = true;
+  const { store, seen, close } = await anApi(({ path }) => {
+    if (!path.endsWith('/configmaps'))
+      return stored ? [200, stored] : status(404);
+    const items = stored ? [{ metadata: stored.metadata }] : [];
+    return mayList ? [200, { items }] : status(403);
+  });
+  const read = async (next: typeof stored) => {
+    stored = next;
+    seen.length = 0;
+    const [{ files }] = await Promise.all([
+      store.readPolicies('demo'),
+      store.findPolicyCopies('demo'),
+    ]);
+    return [files['a.rego'], seen.length];
+  };
+  expect(await read(aPolicy('a', '1', 'first'))).toEqual(['first', 2]);
+  expect(await read(stored)).toEqual(['first', 1]);
+  expect(await read(aPolicy('a', '2', 'changed'))).toEqual(['changed', 2]);
+  expect(await read(aPolicy('b', '2', 'recreated'))).toEqual(['recreated', 2]);
+  expect(await read(undefined)).toEqual([undefined, 2]);
+  expect(await read(aPolicy('c', '3', 'back'))).toEqual(['back', 2]);
+  mayList = false;
+  expect(await read(aPolicy('c', '4', 'unlisted'))).toEqual(['unlisted', 2]);
+  await close();
+});
+
 it('counts an Event that is said again', async () => {
   let first = true;
   const api = await anApi(({ method }) => {

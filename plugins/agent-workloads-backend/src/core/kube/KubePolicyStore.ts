@@ -1,6 +1,7 @@
 import {
   LABELS,
   POLICIES_CONFIGMAP,
+  type ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
 import { shareReads } from '../runtime/shareReads';
@@ -11,6 +12,8 @@ import { decodePolicyFiles } from './decodePolicyFiles';
 
 /** Kustomize makes a new one for each change, and does not delete the old ones. */
 const MAX_POLICY_COPIES = 10;
+/** Each can have 1 MiB. */
+const MAX_KEPT_CONFIGMAPS = 32;
 
 /** Reads and writes the ConfigMap with an environment's policies. Connected namespaces have none. */
 export class KubePolicyStore {
@@ -19,6 +22,9 @@ export class KubePolicyStore {
   // Every evaluation of a gate reads both.
   readonly #sharedPolicies = shareReads(key => this.#fetchPolicies(key));
   readonly #sharedCopies = shareReads(key => this.#fetchPolicyCopies(key));
+  readonly #sharedList = shareReads(key => this.#listConfigMaps(key));
+  /** By namespace, least recently read first. */
+  readonly #lastRead = new Map<string, ConfigMap>();
 
   constructor(api: KubeApi, isConnected: (namespace: string) => boolean) {
     this.#api = api;
@@ -62,22 +68,49 @@ export class KubePolicyStore {
   async #fetchPolicies(namespace: string): Promise<PolicyFiles> {
     if (this.#isConnected(namespace))
       return { files: {}, unreadable: {}, version: '' };
-    const configMap = await this.#api.read<ConfigMap>(KINDS.configMaps, {
-      namespace,
-      name: POLICIES_CONFIGMAP,
-    });
+    const configMap =
+      (await this.#findUnchanged(namespace)) ??
+      (await this.#api.read<ConfigMap>(KINDS.configMaps, {
+        namespace,
+        name: POLICIES_CONFIGMAP,
+      }));
+    this.#keep(namespace, configMap);
     return {
       ...decodePolicyFiles(configMap ?? {}),
       version: configMap?.metadata.resourceVersion ?? '',
     };
   }
 
-  async #fetchPolicyCopies(namespace: string): Promise<PolicyCopy[]> {
-    if (this.#isConnected(namespace)) return [];
-    const names = await this.#api.listNames(KINDS.configMaps, namespace, {
+  /** The search for copies lists the ConfigMaps anyway, and that live read has their versions. */
+  async #findUnchanged(namespace: string): Promise<ConfigMap | undefined> {
+    const last = this.#lastRead.get(namespace);
+    if (!last) return undefined;
+    const isUnchanged = (await this.#sharedList(namespace)).some(
+      ({ uid, resourceVersion }) =>
+        uid === last.metadata.uid &&
+        resourceVersion === last.metadata.resourceVersion,
+    );
+    return isUnchanged ? last : undefined;
+  }
+
+  #keep(namespace: string, configMap: ConfigMap | undefined): void {
+    this.#lastRead.delete(namespace);
+    if (configMap) this.#lastRead.set(namespace, configMap);
+    const [oldest] = this.#lastRead.keys();
+    if (oldest && this.#lastRead.size > MAX_KEPT_CONFIGMAPS)
+      this.#lastRead.delete(oldest);
+  }
+
+  #listConfigMaps(namespace: string): Promise<ObjectMeta[]> {
+    return this.#api.listMetadata(KINDS.configMaps, namespace, {
       // Excludes the ConfigMaps that hold run files.
       labelSelector: `!${LABELS.workload}`,
     });
+  }
+
+  async #fetchPolicyCopies(namespace: string): Promise<PolicyCopy[]> {
+    if (this.#isConnected(namespace)) return [];
+    const names = (await this.#sharedList(namespace)).map(({ name }) => name);
     const copies = names.filter(name =>
       name.startsWith(`${POLICIES_CONFIGMAP}-`),
     );
