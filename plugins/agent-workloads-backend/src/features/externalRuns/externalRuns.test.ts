@@ -1,5 +1,7 @@
 import { NO_DEADLINE } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ForwardedError } from '@backstage/errors';
 import type { Connection } from '../../core';
+import { AccessDeniedError } from '../../core/storage/artifacts/AccessDeniedError';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { until } from '../../testUtils/until';
 import {
@@ -421,7 +423,7 @@ it('refuses an approval while the store lists the plan, but does not serve it', 
   const run = await start({ hasPlan: true, connection: { artifacts } });
   const read = jest
     .spyOn(run.bucket, 'read')
-    .mockRejectedValue(new Error('Access denied'));
+    .mockRejectedValue(new Error('Connection reset'));
   expect(await run.decide()).toBe(503);
   expect(run.workflow()).toBe(run.submitted);
 
@@ -429,6 +431,26 @@ it('refuses an approval while the store lists the plan, but does not serve it', 
   await run.decide();
   expect(run.gate()?.state).toBe('Approved');
 });
+
+it("names a plan that S3 denies with S3's reason, and takes an approval", async () => {
+  const artifacts = { bucket: 'argo', prefix: '' };
+  const run = await start({ hasPlan: true, connection: { artifacts } });
+  jest
+    .spyOn(run.bucket, 'read')
+    .mockRejectedValue(
+      new ForwardedError('Refused', new AccessDeniedError('No kms:Decrypt')),
+    );
+  const { body } = await run.call(
+    'get',
+    `${run.path}/attempts/1/gates/${run.gate()?.nodeId}`,
+  );
+  expect(body.context.files).toMatchObject([
+    { problem: expect.stringMatching(/AccessDenied.*No kms:Decrypt/) },
+  ]);
+  await run.decide();
+  expect(run.gate()?.state).toBe('Approved');
+});
+
 describe('a gate that changes while it waits', () => {
   const [GRACE, LINUS] = ['user:default/grace', 'user:default/linus'];
 

@@ -7,6 +7,7 @@ import {
   type RunArtifact,
 } from '../../domain/run/RunArtifact';
 import { hasErrorName } from '../../runtime/hasErrorName';
+import { findAccessDenied } from '../../storage/artifacts/AccessDeniedError';
 import { readAll } from '../../storage/artifacts/readAll';
 import { FILE_LIST_ARTIFACT } from '../../storage/runFiles/fileList';
 import { MAX_FILES_PER_ARTIFACT } from '../../storage/runFiles/listNearestFiles';
@@ -78,6 +79,7 @@ async function read(
       run: { bucket },
     },
     prefix,
+    mask,
     signal,
   }: Source,
   budget: typeof BUDGET,
@@ -102,6 +104,14 @@ async function read(
     if (hasErrorName(error, 'NotFoundError'))
       return [{ problem: NOT_IN_BUCKET }];
     if (error instanceof ConflictError) return [{ problem: CHANGED }];
+    // Unlike an outage, this doesn't pass, so it would block the gate for good.
+    const denied = findAccessDenied(error);
+    if (denied)
+      return [
+        {
+          problem: `S3 doesn't let Backstage read it. ${mask(denied.message)}`,
+        },
+      ];
     throw error;
   }
 }

@@ -6,6 +6,7 @@ import type { ClusterStore } from '../../kube/ClusterStore';
 import { OBJECT_STORE_SECRET } from '../../kube/parseObjectStoreSecret';
 import { findEnvironment } from '../../kube/templates';
 import { hasErrorName } from '../../runtime/hasErrorName';
+import { findAwsRegion } from './awsEndpoint';
 import { S3ArtifactStore } from './S3ArtifactStore';
 import {
   selectConnectedStore,
@@ -80,7 +81,10 @@ export class ArtifactStores {
   #select(cluster: ClusterStore, namespace: string) {
     const connection = cluster.connections.get(namespace);
     if (connection)
-      return { selection: selectConnectedStore(this.#config, connection) };
+      return {
+        selection: selectConnectedStore(this.#config, connection),
+        region: findAwsRegion(connection.artifacts?.endpoint),
+      };
     const data = findEnvironment(cluster, namespace)?.data;
     const selection = selectStore(this.#config, {
       cluster: cluster.name,

@@ -1,5 +1,7 @@
 import type { RequestListener } from 'node:http';
+import { S3Client } from '@aws-sdk/client-s3';
 import { startS3 } from './__testUtils__/startS3';
+import { findAccessDenied } from './AccessDeniedError';
 import { readAll } from './readAll';
 import { S3ArtifactStore } from './S3ArtifactStore';
 
@@ -9,6 +11,7 @@ const { signal } = new AbortController();
 let server: Awaited<ReturnType<typeof startS3>> | undefined;
 let store: S3ArtifactStore | undefined;
 afterEach(() => {
+  jest.restoreAllMocks();
   store?.close();
   server?.close();
 });
@@ -82,6 +85,9 @@ describe('S3ArtifactStore', () => {
     const error = await s3.read(LOCATION, { signal }).catch(e => e);
     expect(error.name).toMatch(name);
     expect(error.message).toMatch(/runs\/a b\/facts\.json|127\.0\.0\.1/);
+    expect(findAccessDenied(error)?.message).toBe(
+      code === 'AccessDenied' ? 'AccessDenied (HTTP 403): no' : undefined,
+    );
   });
 
   it('says that the store does not answer when nobody listens', async () => {
@@ -100,6 +106,55 @@ describe('S3ArtifactStore', () => {
     const answer = s3.read(LOCATION, { signal: caller.signal });
     caller.abort(new Error('gone away'));
     await expect(answer).rejects.toThrow('gone away');
+  });
+
+  it('ends a listing at an empty continuation token', async () => {
+    let calls = 0;
+    const s3 = await storeThat((_req, res) => {
+      calls += 1;
+      res.end(
+        '<ListBucketResult><NextContinuationToken/><Contents><Key>evidence/a.md</Key></Contents></ListBucketResult>',
+      );
+    });
+    const location = { bucket: 'artifacts', key: 'evidence' };
+    expect(await s3.list(location, { signal, limit: 5 })).toHaveLength(1);
+    expect(calls).toBe(1);
+  });
+
+  it("signs again for the bucket's region", async () => {
+    const s3 = await storeThat((req, res) => {
+      if (req.headers.authorization?.includes('/eu-west-1/')) res.end('text');
+      else {
+        res.setHeader('x-amz-bucket-region', 'eu-west-1');
+        s3Error(301, 'PermanentRedirect')(req, res);
+      }
+    });
+    const { body } = await s3.read(LOCATION, { signal });
+    expect((await readAll(body, 100)).toString()).toBe('text');
+  });
+
+  it("changes a configured endpoint of AWS to that of the bucket's region", async () => {
+    const hosts: Array<string | undefined> = [];
+    const headers = { 'x-amz-bucket-region': 'eu-west-1' };
+    jest
+      .spyOn(S3Client.prototype, 'send')
+      .mockImplementation(async function send(this: S3Client) {
+        hosts.push((await this.config.endpoint?.())?.hostname);
+        if ((await this.config.region()) === 'eu-west-1') return {};
+        throw Object.assign(new Error(), {
+          $response: { statusCode: 301, headers },
+        });
+      });
+    store = new S3ArtifactStore({
+      endpoint: 'https://s3.us-east-1.amazonaws.com',
+      region: 'us-east-1',
+      forcePathStyle: false,
+    });
+    await store.read(LOCATION, { signal });
+    expect(hosts).toEqual([
+      's3.us-east-1.amazonaws.com',
+      's3.eu-west-1.amazonaws.com',
+    ]);
   });
 
   it('lists the files of an artifact, page by page', async () => {

@@ -19,7 +19,9 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { S3Config } from '../../config/artifactsConfig';
 import { describeCertificateError } from '../../domain/describeCertificateError';
-import { resolveRegionalEndpoint } from './awsEndpoint';
+import { getErrorMessage } from '../../domain/text';
+import { AccessDeniedError } from './AccessDeniedError';
+import { findAwsDomain, resolveRegionalEndpoint } from './awsEndpoint';
 
 const CONNECT_TIMEOUT_MS = 3_000;
 /** Without data for this time, the store counts as unavailable. */
@@ -48,6 +50,8 @@ export class S3ArtifactStore implements ArtifactStore {
     this.#client = new S3Client({
       ...options,
       maxAttempts: 2,
+      // The SDK keeps a configured host, but each region of AWS has its own. `#send` changes both.
+      followRegionRedirects: !findAwsDomain(options.endpoint ?? ''),
       // Stores other than AWS do not support newer checksums. The caller checks digests.
       requestChecksumCalculation: 'WHEN_REQUIRED',
       responseChecksumValidation: 'WHEN_REQUIRED',
@@ -68,9 +72,9 @@ export class S3ArtifactStore implements ArtifactStore {
       Range: range,
     });
     try {
-      const response = await this.#client.send(command, {
-        abortSignal: signal,
-      });
+      const response = await this.#send(client =>
+        client.send(command, { abortSignal: signal }),
+      );
       const contentLength = response.ContentLength ?? 0;
       const total = /\/([0-9]+)$/.exec(response.ContentRange ?? '')?.[1];
       return {
@@ -100,10 +104,13 @@ export class S3ArtifactStore implements ArtifactStore {
           MaxKeys: Math.min(maxKeys - found.length, PAGE_SIZE),
           ContinuationToken: token,
         });
-        const page = await this.#client.send(command, { abortSignal: signal });
+        const page = await this.#send(client =>
+          client.send(command, { abortSignal: signal }),
+        );
         found.push(...(page.Contents ?? []).flatMap(toListedArtifacts));
+        // Some stores send an empty token with the last page.
         token = page.NextContinuationToken;
-      } while (token !== undefined && found.length < maxKeys);
+      } while (token && found.length < maxKeys);
       return found;
     };
     try {
@@ -135,6 +142,16 @@ export class S3ArtifactStore implements ArtifactStore {
     this.#client.destroy();
   }
 
+  async #send<T>(send: (client: S3Client) => Promise<T>): Promise<T> {
+    try {
+      return await send(this.#client);
+    } catch (error) {
+      const regional = this.inRegion(findRedirectRegion(error));
+      if (regional === this) throw error;
+      return send(regional.#client);
+    }
+  }
+
   #translate(error: unknown, { bucket, key }: ArtifactLocation): Error {
     // This error already explains why there are no credentials.
     if (error instanceof ServiceUnavailableError) return error;
@@ -159,7 +176,9 @@ export class S3ArtifactStore implements ArtifactStore {
             ? 'There is no such bucket. The Job agent-workloads-prepare of the environment creates it. For a connected namespace, check artifacts.bucket in app-config'
             : `Check ${source}, and that its account may read and list objects`
         }`,
-        new Error(`${name} (HTTP ${status})`),
+        name === 'AccessDenied'
+          ? new AccessDeniedError(getErrorMessage(error))
+          : new Error(`${name} (HTTP ${status})`),
       );
     }
     return new ServiceUnavailableError(
@@ -169,6 +188,19 @@ export class S3ArtifactStore implements ArtifactStore {
       error,
     );
   }
+}
+
+/** The bucket's region, if AWS refused a request because it went to another one. */
+function findRedirectRegion(error: unknown): string | undefined {
+  const { statusCode, headers } =
+    (
+      error as {
+        $response?: { statusCode?: number; headers?: Record<string, string> };
+      }
+    ).$response ?? {};
+  return statusCode === 301 || statusCode === 400
+    ? headers?.['x-amz-bucket-region']
+    : undefined;
 }
 
 /** Some tools create an empty object for a folder. That is not a file. */

@@ -1,6 +1,6 @@
 const REGION = '[a-z]{2}(?:-[a-z]+)+-[0-9]+';
 const PUBLIC_AWS = new RegExp(
-  `^https://(s3(?:-fips)?(?:\\.dualstack)?)(?:[.-]${REGION})?(\\.amazonaws\\.com(?:\\.cn)?)/?$`,
+  `^https://(s3(?:-fips)?(?:\\.dualstack)?)(?:[.-](${REGION}))?(\\.amazonaws\\.com(?:\\.cn)?)/?$`,
 );
 
 /**
@@ -14,7 +14,7 @@ export function resolveRegionalEndpoint(
   // The authors of an environment choose the region, and it becomes part of a hostname.
   if (!new RegExp(`^${REGION}$`).test(region)) return undefined;
   if (endpoint === undefined) return { region };
-  const [, service, domain] = PUBLIC_AWS.exec(endpoint) ?? [];
+  const [, service, , domain] = PUBLIC_AWS.exec(endpoint) ?? [];
   return service
     ? { endpoint: `https://${service}.${region}${domain}`, region }
     : undefined;
@@ -28,5 +28,10 @@ export function resolveAwsEndpoint(region: string): string {
 
 /** The domain of a public S3 endpoint of AWS. Undefined for other endpoints. */
 export function findAwsDomain(endpoint: string): string | undefined {
+  return PUBLIC_AWS.exec(endpoint)?.[3];
+}
+
+/** The region in a public S3 endpoint of AWS. Undefined for the global one, and for other endpoints. */
+export function findAwsRegion(endpoint = ''): string | undefined {
   return PUBLIC_AWS.exec(endpoint)?.[2];
 }
