@@ -38,7 +38,7 @@ const termsWith = (...approvers: string[]) =>
 
 const FINE = { problems: [], canBeApproved: true };
 const ALONE =
-  'The only possible approver is user:default/ada, who launched the workload';
+  'The only possible approver is user:default/ada, who requested the run';
 
 it.each<[string[], string[], boolean]>([
   [['user:default/grace'], [], true],
