@@ -34,6 +34,15 @@ it('names unknown and empty groups, but no service', async () => {
   ]);
 });
 
+it('warns about a group without its kind, which would count as a service', async () => {
+  expect(await check(['dba', 'ci'], ['default/ops', 'ci'])).toEqual([
+    expect.stringContaining(
+      'dba of restore counts as a service: If you mean group:default/dba,',
+    ),
+    expect.stringContaining('If you mean group:default/ops,'),
+  ]);
+});
+
 it('names a template whose entries have no launcher in common', async () => {
   expect(await check(['group:default/dba'], ['group:default/web'])).toEqual([
     expect.stringMatching(/^Launchers of restore: .* nobody is in all/),

@@ -20,7 +20,10 @@ export async function checkLaunchers(context: {
   const { services, store, connection } = context;
   const all = connection.templates.flatMap(({ launchers = [] }) => launchers);
   if (all.length === 0) return [];
-  const users = await services.members.expandToUsers(all.filter(isUserOrGroup));
+  const users = await services.members.expandToUsers([
+    ...all.filter(isUserOrGroup),
+    ...all.flatMap(listFullRefs),
+  ]);
   const lines: SetupLine[] = [];
   const report = (name: string, problems: string[]) =>
     lines.push({
@@ -35,9 +38,20 @@ export async function checkLaunchers(context: {
       return found.size === 0 ? [`${ref} has no members`] : [];
     });
     if (problems.length > 0) report(name, problems);
+    for (const launcher of launchers) {
+      const meant = listFullRefs(launcher).find(ref => users.get(ref));
+      // Only a warning, because a service can have the name of a group.
+      if (meant)
+        lines.push({
+          what: `The launcher ${launcher} of ${name} counts as a service`,
+          healthy: true,
+          warning: true,
+          reason: `If you mean ${meant}, write that under launchers in agentWorkloads.connectedNamespaces`,
+        });
+    }
   }
   // Otherwise the lines above have named the cause.
-  if (lines.length > 0) return lines;
+  if (lines.some(({ healthy }) => !healthy)) return lines;
   const expand = (list: string[]) =>
     new Set(list.flatMap(entry => [...(users.get(entry) ?? [entry])]));
   for (const { kind, metadata } of listConnectedTemplates(store, connection)) {
@@ -51,4 +65,13 @@ export async function checkLaunchers(context: {
       ]);
   }
   return lines;
+}
+
+/** What a launcher would mean if it were a short ref, as in a catalog file's `owner`. */
+function listFullRefs(launcher: string): string[] {
+  const [, namespace = 'default', name] =
+    /^(?:([-\w]+)\/)?([-\w.]+)$/.exec(launcher) ?? [];
+  return name
+    ? ['group', 'user'].map(kind => `${kind}:${namespace}/${name}`)
+    : [];
 }
