@@ -107,6 +107,12 @@ describe('approval rules', () => {
     expect(() => read([{ approvalRules }])).toThrow(message);
   });
 
+  it("doesn't suggest a step for a beforeStart rule without a match", () => {
+    const approvalRules = [{ ...rule, beforeStart: true, match: undefined }];
+    expect(() => read([{ approvalRules }])).toThrow('set template: "*"');
+    expect(() => read([{ approvalRules }])).not.toThrow('set step');
+  });
+
   it("can't add approvers whom the floor excludes", () => {
     const floor = { approvers: ['group:default/risk'] };
     expect(() => read([{ approvalRules: [rule] }], undefined, floor)).toThrow(

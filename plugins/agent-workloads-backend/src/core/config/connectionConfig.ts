@@ -102,19 +102,22 @@ const approvalRuleSchema = strict({
     parameters: z
       .record(text, valueCondition, 'must map names to values')
       .default({}),
-  })
-    .refine(
-      ({ template, step, parameters }) =>
-        template || step || Object.keys(parameters).length > 0,
-      'must have a template, a step or parameters. For every gate, set step: "*"',
-    )
-    .prefault({}),
+  }).prefault({}),
   approvers: approverList(
     6,
     entityRef.max(133, 'is too long for an entity ref'),
   ),
   requiredApprovals,
 })
+  .refine(
+    ({ beforeStart, match: { template, step, parameters } }) =>
+      beforeStart || template || step || Object.keys(parameters).length > 0,
+    {
+      path: ['match'],
+      message:
+        'must have a template, a step or parameters. For every gate, set step: "*"',
+    },
+  )
   .refine(({ beforeStart, match }) => !beforeStart || match.template, {
     path: ['match'],
     message:
