@@ -191,3 +191,32 @@ it('waits out an emergency stop', async () => {
   expect(job.workflow().spec).toMatchObject({ suspend: true });
   expect(job.waiting()).toBeDefined();
 });
+
+it('reports a failed step only once when the run ends later', async () => {
+  const job = await startJob({ connection });
+  const listTypes = () => job.status().conditions?.map(({ type }) => type);
+  await job.decide('approve');
+  await job.run({ build: 'Failed', deploy: 'Running' });
+  expect(listTypes()).toContain('ResultDiffers');
+  await job.run({ deploy: 'Failed', verify: 'Omitted' });
+  expect(job.status().message).toContain('build');
+  expect(listTypes()).not.toContain('ResultDiffers');
+});
+
+it("shows the outputs of an earlier gate once at a retry's start gate", async () => {
+  const job = await startJob({ tasks: ['approve', 'deploy'] });
+  const parameters = [{ name: 'size', value: 'large' }];
+  await job.run({ approve: 'Running' });
+  await job.argo(({ status: { nodes = {} } }) =>
+    Object.assign(nodes['job-1-approve'] ?? {}, { outputs: { parameters } }),
+  );
+  await job.decide('approve');
+  await job.run({ deploy: 'Failed' });
+  await job.post('/retry', { attempt: 1 }).expect(200);
+  await job.settle();
+  await job.argo(() => {});
+  expect(
+    (await job.get('/attempts/2/gates/start_2').expect(200)).body.context
+      .outputs,
+  ).toMatchObject([{ step: 'approve', parameters }]);
+});

@@ -106,7 +106,12 @@ export function readWorkflow(
       readScopes,
       // Otherwise a gate in an exit handler would take over the run's proposal.
       linksExitHandlers: !kind.hasProposals,
-      steps: [...new Set([...stepNodes, ...gates, ...graphNodes])],
+      // By ID, because a start gate copies the nodes before it.
+      steps: [
+        ...new Map(
+          [...stepNodes, ...gates, ...graphNodes].map(node => [node.id, node]),
+        ).values(),
+      ],
       parameters: request
         ? []
         : listDeclaredParameters(workflow, nodes[metadata.name]),

@@ -15,7 +15,7 @@ import type { Run } from '../run/Run';
 import { getRunScope } from '../run/scope';
 import { truncate } from '../text';
 import { requestNextRound } from './sentBack';
-import { computeStanding } from './standing';
+import { computeStanding, STEP_FAILED } from './standing';
 import { withoutUndefined } from '../withoutUndefined';
 
 const MAX_STEPS = 32;
@@ -65,7 +65,7 @@ export function buildWorkloadStatus(
   const outcome = buildStatusSummary(observed, { phase, gates, status: base });
   const conditions = outcome.conditions.reduce<WorkloadCondition[]>(
     (all, condition) => withCondition(all, condition, at),
-    base.conditions ?? [],
+    listKeptConditions(observed, base, outcome.conditions),
   );
   const runRequests = requestNextRound(observed, { ...base, phase });
   const { state, standing = state } = computeStanding({ phase, conditions });
@@ -86,6 +86,21 @@ export function buildWorkloadStatus(
     conditions,
     gates,
   });
+}
+
+/** A step that failed while the run went on, as during an exit handler, needs no condition once it is why the run failed. */
+function listKeptConditions(
+  { run }: ObservedWorkload,
+  { conditions = [] }: AgentWorkloadStatus,
+  current: readonly NewCondition[],
+): WorkloadCondition[] {
+  const isNamedByFailure =
+    run?.ended &&
+    run.endedBy.length > 0 &&
+    !current.some(({ reason }) => reason === STEP_FAILED);
+  return isNamedByFailure
+    ? conditions.filter(({ reason }) => reason !== STEP_FAILED)
+    : conditions;
 }
 
 /** A new attempt keeps only the run and stop requests. */

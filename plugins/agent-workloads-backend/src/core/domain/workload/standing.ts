@@ -19,6 +19,9 @@ export const GATE_REJECTION_REASONS: readonly string[] = [
 /** Reason of the condition `ResultDiffers` if the run went against a decision. */
 export const DECISION_UNDONE = 'DecisionUndone';
 
+/** Reason of the condition `ResultDiffers` if a step failed after a decision, and the run's own failure doesn't name it. */
+export const STEP_FAILED = 'StepFailed';
+
 /** The label that the UI shows instead of the state if a condition has this reason in this phase. The first match wins. */
 const STANDINGS: ReadonlyArray<[Phase, reason: string, Standing]> = [
   ['Pending', 'Stopped', 'Stopped'],

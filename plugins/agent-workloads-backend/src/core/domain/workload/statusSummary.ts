@@ -43,7 +43,7 @@ import {
 } from './gates/invalidProposal';
 import { findQuorumWarning } from '../gate/quorumWarnings';
 import { findApproverWarning } from './gates/terms';
-import { DECISION_UNDONE } from './standing';
+import { DECISION_UNDONE, STEP_FAILED } from './standing';
 import { describePendingStop } from './describePendingStop';
 import { isStartGate } from '../run/start/startGateId';
 
@@ -89,7 +89,7 @@ export function buildStatusSummary(
       ? [
           conditionBuilder('ResultDiffers')(
             'True',
-            undone ? DECISION_UNDONE : 'StepFailed',
+            undone ? DECISION_UNDONE : STEP_FAILED,
             difference,
           ),
         ]
