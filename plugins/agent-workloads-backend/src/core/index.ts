@@ -602,6 +602,7 @@ export {
   isOnlyWatched,
   isImportedRun,
 } from './domain/workload/externalRun';
+export { withoutMalformedFields } from './domain/argo/withoutMalformedFields';
 export { readArgoTitle } from './domain/argo/argoTitle';
 export { CREATOR_LABELS, listCreatorValues } from './domain/run/creatorLabels';
 export { listRunParameters } from './domain/run/runParameters';

@@ -3,6 +3,7 @@ import {
   isFinalPhase,
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { withoutMalformedFields } from '../domain/argo/withoutMalformedFields';
 import {
   getExternalWorkloadName,
   isFromEarlierAttempt,
@@ -54,7 +55,10 @@ export async function findExternalRun(
 
   const found = {
     ...current,
-    workflow,
+    // The reconciler writes only to a Workflow that hasn't ended.
+    workflow: workflow.status?.finishedAt
+      ? withoutMalformedFields(workflow)
+      : workflow,
     ...(workflow.metadata.deletionTimestamp && { lostReason: DELETED }),
   };
   if (!wasRetried(workflow, status)) return found;

@@ -9,6 +9,7 @@ import {
   type Watermark,
   WatermarkStore,
   type Workflow,
+  withoutMalformedFields,
 } from '../../core';
 import { cleanUpWorkload } from '../cleanup';
 import { createExternalWorkload } from './createExternalWorkload';
@@ -216,7 +217,7 @@ export class RunRecorder {
       toFinishedRun(workflow).finishedAt <=
       (this.#watermark?.connectedAt.getTime() ?? 0);
     await createExternalWorkload(this.#services, this.#store, {
-      workflow,
+      workflow: withoutMalformedFields(workflow),
       connection: this.#connection,
       isImported,
     });

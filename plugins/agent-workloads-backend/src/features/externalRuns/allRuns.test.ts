@@ -92,6 +92,7 @@ async function setUp(settings: Partial<Connection> = {}) {
       name: string,
       phase: 'Running' | 'Succeeded' | 'Failed' = 'Succeeded',
       cronWorkflow = 'backup',
+      spec: object = {},
     ) {
       await clock.advance(MINUTE);
       const at = clock.now().toISOString().replace('.000', '');
@@ -110,6 +111,7 @@ async function setUp(settings: Partial<Connection> = {}) {
         spec: {
           entrypoint: 'main',
           templates: [{ name: 'main', container: {} }],
+          ...spec,
         },
         status: {
           phase,
@@ -263,4 +265,23 @@ it('tells the owner once that a series fails or has recovered, and at most once 
   await api.clock.advance(60 * MINUTE);
   await settle();
   expect(listTitles().slice(2)).toEqual(['Recovered: backup in demo']);
+});
+
+it('shows the failure of a Workflow whose spec is malformed', async () => {
+  const { run, start, settle } = await setUp({ excludedRuns: ['ping-*'] });
+  await start();
+  const specs = [
+    { arguments: { parameters: { stack: 'network' } } },
+    { templates: { main: {} } },
+    { templates: [{ name: 'main', steps: [{ name: 'a', template: 'b' }] }] },
+    { workflowTemplateRef: { name: 2024 } },
+  ];
+  for (const [index, spec] of specs.entries()) {
+    await run(`typo-${index}`, 'Failed', '', spec);
+    await run(`ping-${index}`, 'Failed', 'ping-db', spec);
+    await settle();
+  }
+  expect(await listShown('shown=Failed&sort=name')).toEqual(
+    specs.map((_, index) => `typo-${index}`),
+  );
 });

@@ -3,6 +3,7 @@ import {
   type ClusterStore,
   type Connection,
   type Workflow,
+  withoutMalformedFields,
 } from '../../core';
 import type { RunLimits } from './limits';
 
@@ -67,11 +68,11 @@ export async function listMissedRuns(
   return { runs, isCut };
 }
 
-/** Argo's minimal CRDs accept fields of any type. One malformed Workflow must not hide the others. */
+/** One unreadable Workflow must not hide the others. It counts as shown, so it gets a record, or the log says why not. */
 export function isShown(workflow: Workflow, connection: Connection): boolean {
   try {
-    return isShownRun(workflow, connection);
+    return isShownRun(withoutMalformedFields(workflow), connection);
   } catch {
-    return false;
+    return true;
   }
 }

@@ -9,6 +9,7 @@ import { sha256Hex } from '../digest';
 import type { ArgoNode, Workflow } from '../argo/types';
 import { getEffectiveSpec } from '../argo/effectiveSpec';
 import { readNodes } from '../argo/nodes/nodes';
+import { withoutMalformedFields } from '../argo/withoutMalformedFields';
 import { describeSuspendNodes } from '../run/suspend/describeSuspendNodes';
 import { RUN_KINDS } from '../run/runKind';
 import { listTemplateTasks } from '../argo/templates/calls';
@@ -233,7 +234,7 @@ function listGateNodes(
 
 function hasSuspendTemplate(workflow: Workflow): boolean {
   return [
-    ...(getEffectiveSpec(workflow).templates ?? []),
+    ...(getEffectiveSpec(withoutMalformedFields(workflow)).templates ?? []),
     ...Object.values(workflow.status?.storedTemplates ?? {}),
   ]
     .flatMap(template => [
