@@ -1,7 +1,9 @@
-import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  type AgentWorkload,
+  isFinalPhase,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   getExternalWorkloadName,
-  isExternalRun,
   MAX_END_DELAY_MS,
   type ClusterStore,
   type Connection,
@@ -20,6 +22,7 @@ import {
   toFinishedRun,
   type FinishedRun,
 } from './listMissedRuns';
+import { RecordIndex } from './RecordIndex';
 
 const MAX_REMOVAL_TRIES = 3;
 
@@ -36,8 +39,8 @@ export class RunRecorder {
   readonly #enqueue: (name: string) => void;
   /** The finished runs that wait for a record, by name. The watermark stays before them. */
   readonly #waiting = new Map<string, FinishedRun>();
-  /** The UIDs of the workloads that were removed, and that the cache still has. */
-  readonly #removed = new Set<string>();
+  /** Undefined until the namespace's workloads are listed. */
+  #records: RecordIndex | undefined;
   #watermark: Watermark | undefined;
   #lists = 0;
   #hasSkipped = false;
@@ -81,6 +84,18 @@ export class RunRecorder {
     }
   }
 
+  onWorkloadChange(workload: AgentWorkload, isDeleted: boolean): void {
+    this.#records?.onChange(workload, isDeleted);
+    const { namespace } = workload.metadata;
+    const name = workload.spec.orchestration.workflowRef?.name ?? '';
+    const workflow =
+      isDeleted && this.#store.externalWorkflows.get({ namespace, name });
+    if (!workflow) return;
+    // A running one is recorded again.
+    if (!isFinalPhase(workload.status?.phase) || !workflow.status?.finishedAt)
+      this.onWorkflowChange(workflow);
+  }
+
   /** Catches up if the watch was interrupted, and moves the watermark. Returns false while the namespace can't be read. */
   async sync(signal: AbortSignal): Promise<boolean> {
     const { workloads, externalWorkflows, clusterUid } = this.#store;
@@ -92,6 +107,7 @@ export class RunRecorder {
       )
     )
       return false;
+    this.#records ??= new RecordIndex(workloads.list(namespace));
     const place = { clusterUid, namespace };
     const now = this.#services.clock.now();
     const watermark = await this.#watermarks.get(place, now);
@@ -226,43 +242,24 @@ export class RunRecorder {
 
   /** At the limit, it moves an old, ended record to the archive. Returns false if none has ended. */
   async #makeRoom(signal: AbortSignal): Promise<boolean> {
-    const store = this.#store;
-    const all = store.workloads
-      .list(this.#connection.namespace)
-      .filter(isExternalRun);
-    const cached = new Set(all.map(({ metadata }) => metadata.uid));
-    for (const uid of this.#removed)
-      if (!cached.has(uid)) this.#removed.delete(uid);
-    const records = all.filter(
-      ({ metadata }) => !this.#removed.has(metadata.uid),
-    );
-    if (records.length < this.#limits.records) return true;
-    const ended = records
-      .filter(({ status }) => isFinalPhase(status?.phase))
-      .sort(
-        (a, b) =>
-          Date.parse(a.status?.finishedAt ?? '') -
-          Date.parse(b.status?.finishedAt ?? ''),
-      );
-    // A job that runs every minute must not push last night's failure out of the list.
-    const successes = ended.filter(
-      ({ status }) => status?.phase === 'Completed',
-    );
-    const oldest = successes.length * 2 > ended.length ? successes : ended;
+    const records = this.#records;
+    if (!records) return false;
     // Runs with a gate don't wait for room, so there can be more than the limit.
-    let count = records.length;
+    const isFull = () => records.size >= this.#limits.records;
+    let hasRemoved = false;
     // The cleanup keeps a few, such as those that somebody has applied a manifest to.
-    for (const { metadata } of oldest.slice(0, MAX_REMOVAL_TRIES)) {
+    for (let tries = 0; tries < MAX_REMOVAL_TRIES && isFull(); tries += 1) {
+      const next = records.takeNext();
+      if (!next) break;
       const { isRemoved } = await cleanUpWorkload(
-        { ...this.#services, store, signal },
-        metadata,
+        { ...this.#services, store: this.#store, signal },
+        next,
         { isEarly: true },
       );
       if (!isRemoved) continue;
-      this.#removed.add(metadata.uid);
-      count -= 1;
-      if (count < this.#limits.records) break;
+      records.markRemoved(next);
+      hasRemoved = true;
     }
-    return count < records.length;
+    return hasRemoved || !isFull();
   }
 }

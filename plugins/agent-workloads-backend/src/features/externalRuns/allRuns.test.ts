@@ -55,6 +55,9 @@ async function setUp(settings: Partial<Connection> = {}) {
   store.externalWorkflows.onChange(
     (workflow, isDeleted) => isDeleted || recorder?.onWorkflowChange(workflow),
   );
+  store.workloads.onChange((workload, isDeleted) =>
+    recorder?.onWorkloadChange(workload, isDeleted),
+  );
 
   async function settle() {
     await recorder?.sync(signal);
@@ -284,4 +287,25 @@ it('shows the failure of a Workflow whose spec is malformed', async () => {
   expect(await listShown('shown=Failed&sort=name')).toEqual(
     specs.map((_, index) => `typo-${index}`),
   );
+});
+
+it('makes room without listing the records, also if the oldest ones have to stay', async () => {
+  const { run, start, settle, listRecorded } = await setUp();
+  const { store } = api;
+  await start();
+  for (const name of ['a', 'b', 'c', 'd']) {
+    await run(name);
+    await settle();
+  }
+  const annotations = {
+    'kubectl.kubernetes.io/last-applied-configuration': '{}',
+  };
+  for (const kept of store.workloads.list().slice(0, 3))
+    store.put({ ...kept, metadata: { ...kept.metadata, annotations } });
+  const list = jest.spyOn(store.workloads, 'list');
+  await run('e');
+  await settle();
+  await settle();
+  expect(list).not.toHaveBeenCalledWith('demo');
+  expect(listRecorded()).toEqual(['a', 'b', 'c', 'e']);
 });

@@ -89,14 +89,10 @@ export function createAllRunsController(
             .get(workflow.metadata.namespace)
             ?.onWorkflowChange(workflow);
         }),
-        // A running one is recorded again.
-        store.workloads.onChange(
-          ({ metadata: { namespace }, spec }, isDeleted) => {
-            const name = spec.orchestration.workflowRef?.name ?? '';
-            const workflow =
-              isDeleted && store.externalWorkflows.get({ namespace, name });
-            if (workflow) recorders.get(namespace)?.onWorkflowChange(workflow);
-          },
+        store.workloads.onChange((workload, isDeleted) =>
+          recorders
+            .get(workload.metadata.namespace)
+            ?.onWorkloadChange(workload, isDeleted),
         ),
       ];
     },
