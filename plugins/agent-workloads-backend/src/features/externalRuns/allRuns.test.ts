@@ -309,3 +309,51 @@ it('makes room without listing the records, also if the oldest ones have to stay
   expect(list).not.toHaveBeenCalledWith('demo');
   expect(listRecorded()).toEqual(['a', 'b', 'c', 'e']);
 });
+
+it('tells the owner of a failure that ended during a long outage', async () => {
+  const { run, start, stop, listTitles } = await setUp();
+  await start();
+  stop();
+  await run('weekly', 'Failed');
+  await api.clock.advance(48 * 60 * MINUTE);
+  await start();
+  expect(listTitles()).toEqual(['Failing: backup in demo']);
+});
+
+it("counts a requester's success as a recovery, and leaves their failure to them", async () => {
+  const { run, start, settle, listTitles } = await setUp();
+  const { history } = api.services;
+  const read = history.get.bind(history);
+  jest.spyOn(history, 'get').mockImplementation(async key => {
+    const record = await read(key);
+    return record?.name.startsWith('launched')
+      ? { ...record, requester: 'user:default/ada' }
+      : record;
+  });
+  await start();
+  await run('a', 'Failed');
+  await settle();
+  await api.clock.advance(60 * MINUTE);
+  await run('launched-fix');
+  await run('launched-report', 'Failed', 'report');
+  await settle();
+  expect(listTitles().filter(title => title.endsWith(' in demo'))).toEqual([
+    'Failing: backup in demo',
+    'Recovered: backup in demo',
+  ]);
+});
+
+it('reports a failure although another run succeeded in the same second', async () => {
+  const { run, start, settle, listTitles } = await setUp();
+  await start();
+  await run('a', 'Failed');
+  const [failed] = api.store.externalWorkflows.list();
+  api.store.put({
+    ...failed,
+    metadata: { ...failed?.metadata, name: 'b', uid: 'b' },
+    status: { ...failed?.status, phase: 'Succeeded' },
+  } as Workflow);
+  await settle();
+  expect(await listShown('shown=Completed')).toEqual(['b']);
+  expect(listTitles()).toEqual(['Failing: backup in demo']);
+});

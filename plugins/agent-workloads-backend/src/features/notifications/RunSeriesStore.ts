@@ -32,7 +32,7 @@ export class RunSeriesStore {
     this.#db = db;
   }
 
-  /** A run doesn't replace one that finished later. */
+  /** A run doesn't replace one that finished later. Within the same second, a failure wins. */
   async put(run: RunSeries): Promise<void> {
     await this.#db<Row>(TABLE)
       .insert({
@@ -46,7 +46,11 @@ export class RunSeriesStore {
       })
       .onConflict(['cluster_uid', 'namespace', 'series'])
       .merge(['workload_uid', 'attempt', 'finished_at', 'is_failing'])
-      .where(`${TABLE}.finished_at`, '<=', run.finishedAt);
+      .where(
+        `${TABLE}.finished_at`,
+        run.isFailing ? '<=' : '<',
+        run.finishedAt,
+      );
   }
 
   /** Some of the series that have changed since their last notification, if that was before this time. */

@@ -1,3 +1,4 @@
+import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   getProposalError,
   type AttemptRecord,
@@ -36,6 +37,7 @@ export async function notifyForWorkload(
   const { clusterUid, workloads } = context.store;
   const workload = workloads.get(ref);
   if (workload && isImportedRun(workload)) return [];
+  if (workload) await trackLateEnd(context, workload);
   const member = workload && (await batches.findMembership(workload));
   const sent = await log.listForWorkload(clusterUid, ref);
   const times: number[] = [];
@@ -56,6 +58,26 @@ export async function notifyForWorkload(
       await log.close(key, ref);
   }
   return times;
+}
+
+/** After a long outage, an end is too old for other notifications. The owner must still hear that a weekly job fails. */
+async function trackLateEnd(
+  context: NotifierContext,
+  workload: AgentWorkload,
+): Promise<void> {
+  const { store, options } = context;
+  const { namespace, uid: workloadUid } = workload.metadata;
+  if (
+    !store.connections.get(namespace)?.showAllRuns ||
+    !isLongFinished(workload, options.clock.now())
+  )
+    return;
+  const run = await options.history.get({
+    clusterUid: store.clusterUid,
+    workloadUid,
+    attempt: workload.status?.attempt ?? 1,
+  });
+  if (run && (await trackRunSeries(context, run))) context.onSeriesChange();
 }
 
 /** Returns the times at which to reconcile again. */

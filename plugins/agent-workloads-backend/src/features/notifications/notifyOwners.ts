@@ -13,7 +13,7 @@ import { toPublicText } from './toPublicText';
 
 const MIN_INTERVAL_MS = 60 * 60_000;
 
-/** Notes how a run without a requester has ended. Returns true if its namespace's owner may have to hear of it. */
+/** Notes how a run has ended. Returns true if its namespace's owner may have to hear of it. */
 export async function trackRunSeries(
   { store, options }: NotifierContext,
   run: AttemptRecord,
@@ -30,7 +30,6 @@ export async function trackRunSeries(
   if (
     !run.ended ||
     !finishedAt ||
-    run.requester ||
     !store.connections.get(namespace)?.showAllRuns
   )
     return false;
@@ -43,6 +42,8 @@ export async function trackRunSeries(
       true && !standing;
   // A run that was stopped, rejected or deleted says nothing about its series.
   if (!isFailing && state !== 'Completed') return false;
+  // A requester hears of their own failure, but their success is a recovery too.
+  if (isFailing && run.requester) return false;
   const series = trigger?.cronWorkflow
     ? `CronWorkflow/${trigger.cronWorkflow}`
     : `${pipeline.kind}/${pipeline.name}`;
