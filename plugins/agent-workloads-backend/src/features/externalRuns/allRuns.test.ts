@@ -357,3 +357,11 @@ it('reports a failure although another run succeeded in the same second', async 
   expect(await listShown('shown=Completed')).toEqual(['b']);
   expect(listTitles()).toEqual(['Failing: backup in demo']);
 });
+
+it('leaves out a Workflow without a template by its own name', async () => {
+  const { run, start, listRecorded } = await setUp({ excludedRuns: ['ci-*'] });
+  await run('ci-4711', 'Failed', '');
+  await run('ci-backup', 'Failed');
+  await start();
+  expect(listRecorded()).toEqual(['ci-backup']);
+});

@@ -86,13 +86,14 @@ export function isShownRun(
 
 /** What a run has in common with others of its kind, the most telling first. */
 export function listSeriesNames({ metadata, spec }: Workflow): string[] {
-  return [
+  const names = [
     spec.workflowTemplateRef?.name,
     readTrigger(metadata).cronWorkflow,
     'generateName' in metadata
       ? String(metadata.generateName).replace(/[-.]+$/, '')
       : undefined,
   ].flatMap(name => name ?? []);
+  return names.length > 0 ? names : [metadata.name];
 }
 
 /** True for a run that was over before its namespace showed all runs. Anybody may set the annotation, so it can't hide a later one. */
