@@ -17,7 +17,8 @@ export async function* listFinishedWorkflows(
   signal: AbortSignal,
 ): AsyncIterable<Workflow[]> {
   const kind = KINDS.externalWorkflows;
-  const labelSelector = `${kind.labelSelector},workflows.argoproj.io/completed=true`;
+  // Argo can leave `completed: false` on a Workflow that has ended, so that label can't select them.
+  const { labelSelector } = kind;
   let next: string | undefined;
   do {
     const page: Page = await http
@@ -29,7 +30,7 @@ export async function* listFinishedWorkflows(
       .catch(error => {
         throw translateError(error, `listing the Workflows in ${namespace}`);
       });
-    yield page.items;
+    yield page.items.filter(({ status }) => status?.finishedAt);
     next = page.metadata.continue || undefined;
   } while (next);
 }
