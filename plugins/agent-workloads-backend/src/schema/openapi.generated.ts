@@ -7257,6 +7257,10 @@ export const spec = {
               "workflowName"
             ],
             "properties": {
+              "workflowDeleted": {
+                "type": "boolean",
+                "description": "True if the run has ended, and its Workflow is no longer in the cluster. Only set for a single workload, in a namespace with `showAllRuns`."
+              },
               "workflowName": {
                 "type": "string",
                 "description": "The name of the Argo Workflow that this workload tracks."

@@ -2008,6 +2008,7 @@ components:
           description: Present if the run was started outside Backstage.
           required: [workflowName]
           properties:
+            workflowDeleted: { type: boolean, description: "True if the run has ended, and its Workflow is no longer in the cluster. Only set for a single workload, in a namespace with `showAllRuns`." }
             workflowName: { type: string, description: The name of the Argo Workflow that this workload tracks. }
             creator: { type: string, description: "Who started the Workflow, according to Argo's labels. It isn't verified." }
             cronWorkflow: { type: string, description: "The name of the CronWorkflow that started the Workflow, according to Argo's labels." }

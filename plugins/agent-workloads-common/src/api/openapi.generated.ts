@@ -2423,6 +2423,8 @@ export interface components {
             };
             /** @description Present if the run was started outside Backstage. */
             external?: {
+                /** @description True if the run has ended, and its Workflow is no longer in the cluster. Only set for a single workload, in a namespace with `showAllRuns`. */
+                workflowDeleted?: boolean;
                 /** @description The name of the Argo Workflow that this workload tracks. */
                 workflowName: string;
                 /** @description Who started the Workflow, according to Argo's labels. It isn't verified. */

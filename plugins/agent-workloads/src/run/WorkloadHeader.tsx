@@ -111,6 +111,7 @@ function RunFacts({ workload, record, attempt }: Props) {
   const started = person
     ? t('workload.meta.startedBy', { ago, person })
     : t('workload.meta.started', { ago });
+  const isDeleted = workload.external?.workflowDeleted;
   const facts = [
     workload.target && <EntityLink entityRef={workload.target} />,
     !isRequest(workload) && <PipelineLink workload={workload} />,
@@ -141,8 +142,9 @@ function RunFacts({ workload, record, attempt }: Props) {
         duration: <Elapsed from={startedAt} to={finishedAt} />,
       }),
     workload.archived && t('workload.meta.archived'),
+    isDeleted && t('workload.meta.workflowDeleted'),
     workload.connection?.argoUrl && (
-      <ArgoLink url={workload.connection.argoUrl} />
+      <ArgoLink url={workload.connection.argoUrl} isDeleted={isDeleted} />
     ),
   ];
   return (

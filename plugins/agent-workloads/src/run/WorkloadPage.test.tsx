@@ -25,6 +25,20 @@ describe('WorkloadPage', () => {
     expect(await screen.findByText(/Revoked by/)).toHaveTextContent(/grace/i);
   });
 
+  it('says that the Workflow was deleted, and where Argo may still have it', async () => {
+    const workload = {
+      ...aWorkload(Date.now()),
+      connection: { argoUrl: 'https://argo.example.com/workflows/demo/a' },
+      external: { workflowName: 'a', workflowDeleted: true },
+    };
+    await renderPages(`${RUN}/competitor-analysis/details`, {
+      workloads: [workload],
+    });
+    expect(await screen.findByText('Workflow deleted')).toBeVisible();
+    expect(screen.getByText('Look in Argo’s archive')).toBeVisible();
+    expect(screen.queryByText('Open in Argo')).toBeNull();
+  });
+
   it('hides the tabs that have nothing to show', async () => {
     const noSteps = jest
       .spyOn(RecordedPortal.prototype, 'getAttempt')

@@ -46,6 +46,7 @@ export const workloadMessages = {
     creator: 'by {{creator}}, as reported by Argo',
     reportedCreator: 'Creator, as reported by Argo',
     workflow: 'Workflow',
+    workflowDeleted: 'Workflow deleted',
   },
   banner: {
     budgetRequest: 'View the request',

@@ -56,6 +56,7 @@ export const commonMessages = {
     opened: 'opened {{ago}}',
   },
   openInArgo: 'Open in Argo',
+  findInArgoArchive: 'Look in Argo’s archive',
   waitingForYou: 'Waiting for you',
   progress: '{{done}} of {{total}} steps',
 } as const;

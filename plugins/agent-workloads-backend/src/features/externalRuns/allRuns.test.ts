@@ -365,3 +365,15 @@ it('leaves out a Workflow without a template by its own name', async () => {
   await start();
   expect(listRecorded()).toEqual(['ci-backup']);
 });
+
+it('says that the Workflow of an ended run was deleted', async () => {
+  const { run, start } = await setUp();
+  await run('a');
+  await start();
+  const [{ name }] = (await get('/workloads')).items;
+  const isDeleted = async () =>
+    (await get(`/workloads/embedded/demo/${name}`)).external.workflowDeleted;
+  expect(await isDeleted()).toBeUndefined();
+  api.store.remove('Workflow', { namespace: 'demo', name: 'a' });
+  expect(await isDeleted()).toBe(true);
+});

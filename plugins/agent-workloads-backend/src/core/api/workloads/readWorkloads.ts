@@ -31,6 +31,7 @@ import {
   type CallerWith,
 } from './CallerResolver';
 import { collectFilterValues } from './collectFilterValues';
+import { isWorkflowDeleted } from './isWorkflowDeleted';
 import type { LaunchedWorkload } from './launchWorkload';
 import { listRowValues } from './listRowValues';
 import { oneDayBefore, queryLiveWorkloads } from './queryLiveWorkloads';
@@ -190,6 +191,8 @@ export async function getWorkload(
     records: archived,
     caller,
   });
+  if (shown.external && (await isWorkflowDeleted(context.clusters, newest)))
+    shown.external = { ...shown.external, workflowDeleted: true };
   const labels = newest.batch ? { [LABELS.batch]: newest.batch } : undefined;
   const metadata = { name: ref.name, uid, labels };
   return withReplacement(context, { metadata }, shown);
