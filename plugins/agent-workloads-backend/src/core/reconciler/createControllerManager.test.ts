@@ -87,7 +87,7 @@ describe("until the watch delivers the controller's own status", () => {
     await operator.stop();
   });
 
-  it('it waits for at most a second, because the watch may be broken', async () => {
+  it('the wait ends after a second, because the watch may be broken', async () => {
     const { clock, operator, writes } = await changeRunTwice();
     await clock.advance(600);
     await settle(clock);
