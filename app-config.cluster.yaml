@@ -48,6 +48,8 @@ agentWorkloads:
   defaults:
     # The approvers if neither the pipeline nor the workload names any.
     approvers: [group:default/approvers]
+    # Approvers have three days, unless the pipeline or the launch names a time.
+    gateSeconds: 259200
   # The backend doesn't know who applied a workload with kubectl, so it can't prevent self-approval there.
   unknownRequester: twoApprovers
   # To remove finished workloads that Backstage created from the cluster. The archive keeps them:

@@ -214,6 +214,8 @@ agentWorkloads:
   defaults:
     # The approvers if neither the pipeline nor the workload names any.
     approvers: [group:default/approvers]
+    # Approvers have three days, unless the pipeline or the launch names a time.
+    gateSeconds: 259200
   # One approval is enough for workloads applied with kubectl, although the approver may have applied them. Remove this in
   # production, so that they need two.
   unknownRequester: allow

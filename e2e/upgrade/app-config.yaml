@@ -37,6 +37,8 @@ integrations:
       token: only-for-tests
 
 agentWorkloads:
+  # The recordings were made without this setting, which gives their older schedules more time.
+  defaults: { gateSeconds: null }
   # Recorded gates were opened with these terms, so keep them. A run from outside needs two approvers, and each group has one.
   connectedNamespaces:
     - namespace: team-platform

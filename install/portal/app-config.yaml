@@ -110,6 +110,8 @@ agentWorkloads:
     allowSelfApproval: false
   defaults:
     approvers: [group:default/approvers]
+    # Approvers have three days, unless the pipeline or the launch names a time.
+    gateSeconds: 259200
   # The default cluster and namespace for approval requests: docs/how-to/ask-for-approval.md.
   approvals:
     cluster: cluster

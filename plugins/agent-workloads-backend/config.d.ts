@@ -367,7 +367,8 @@ export interface Config {
        * approval requests that the backend creates. A timeout set at launch, or the pipeline's
        * annotation `agent-workloads.io/gate-seconds`, takes precedence. A value above
        * `reconciler.longestHoldSeconds` is a config error. Without this setting, the launch form,
-       * templates, batches and approval requests get 3 days, and other clients get 30 minutes.
+       * templates, MCP, batches and approval requests get 3 days. Other clients get 30 minutes, and
+       * a warning.
        */
       gateSeconds?: number;
       /**

@@ -1,4 +1,5 @@
 import { Readable } from 'node:stream';
+import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { findBlockedMessage } from '../domain/workload/blockedStep';
 import type { Workflow } from '../domain/argo/types';
@@ -100,6 +101,27 @@ describe('the reconciler', () => {
     });
     expect(cluster.condition('Succeeded')?.reason).toBe('GateRejected');
   });
+
+  it.each([
+    ['kubectl', aWorkload, /only 1800 seconds .* pipeline names 172800/],
+    ['Backstage', launched, /^The workload is valid$/],
+  ])(
+    'reports less time than the pipeline names only if nobody chose it: %s',
+    async (_from, build, message) => {
+      const cluster = aCluster();
+      const annotations = {
+        ...aTemplate().metadata.annotations,
+        [ANNOTATIONS.gateSeconds]: '172800',
+      };
+      cluster.store.put(aTemplate({ metadata: { annotations } }));
+      cluster.store.put(build());
+      await cluster.settle();
+      expect(cluster.condition('Accepted')).toMatchObject({
+        status: 'True',
+        message: expect.stringMatching(message),
+      });
+    },
+  );
 
   it('creates nothing and says why while the template is not there, and starts when it comes', async () => {
     const cluster = aCluster();

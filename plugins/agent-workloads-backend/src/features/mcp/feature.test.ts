@@ -132,6 +132,8 @@ it('launches for a person, leaves an event, and tells how far it is', async () =
     }),
   );
   const { cluster, namespace } = where();
+  const created = await api.store.readWorkload({ namespace, name });
+  expect(created?.spec.timeouts?.suspendGate).toBe(259_200);
   await expect(
     invoke('get-workload', { cluster, namespace, name }),
   ).resolves.toEqual({

@@ -1,6 +1,7 @@
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   findLauncherDenial,
+  FALLBACK_GATE_SECONDS,
   findPipelineTemplate,
   getWorkload,
   launchWorkload,
@@ -274,7 +275,13 @@ function registerLaunchWorkload(services: CoreServices): void {
       const launch = async () => {
         const { workload, warnings = [] } = await launchWorkload(
           { ...services, credentials },
-          { cluster, namespace, pipeline: ref, ...rest },
+          {
+            cluster,
+            namespace,
+            pipeline: ref,
+            ...rest,
+            fallbackGateSeconds: FALLBACK_GATE_SECONDS,
+          },
           idempotencyKey,
         );
         const { name, uid } = workload.metadata;

@@ -431,6 +431,7 @@ it('answers as the pages expect', async () => {
     name: 'prices',
     objective: 'Compare the prices.',
     pipeline: { name: 'visual-analysis-template' },
+    fallbackGateSeconds: 259_200,
   });
   await api.stop();
   const prettier = jest.requireActual<Formatter>('prettier');

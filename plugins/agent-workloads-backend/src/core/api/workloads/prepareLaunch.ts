@@ -18,6 +18,7 @@ import {
   applyLaunchDefaults,
   type GateTimeSettings,
 } from '../../domain/workload/launch/launchDefaults';
+import { listFallbackTimeWarnings } from '../../domain/workload/launch/gateTimeWarnings';
 import {
   assertCacheSynced,
   getClusterOrThrow,
@@ -104,6 +105,9 @@ export async function prepareLaunch(
     warnings: [
       ...(connection ? describeIgnoredFields(request, owner) : []),
       ...check.warnings,
+      ...(!connection && check.hasGate
+        ? listFallbackTimeWarnings(spec, check.terms)
+        : []),
     ],
   };
 }

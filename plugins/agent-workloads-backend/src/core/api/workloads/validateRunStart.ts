@@ -53,6 +53,7 @@ const PLACEHOLDER_METADATA = {
 
 export interface RunStartValidation {
   terms: GateTerms;
+  hasGate: boolean;
   /** Set if the run would wait at a start gate. */
   startGate?: GateTerms;
   /** Who wrote what it runs, and so can't approve it. */
@@ -169,6 +170,7 @@ export async function validateRunStart(
   ].flatMap(warning => warning ?? []);
   return {
     terms,
+    hasGate,
     ...(startRules.length > 0 && { startGate: withRules(terms, startRules) }),
     authors,
     problems: [...problems, ...masks.problems, ...approvers.problems],

@@ -6,7 +6,7 @@ export const MIN_GATE_SECONDS = 30;
 export const MAX_GATE_SECONDS = 604_800;
 export const MAX_RUN_SECONDS = 86_400;
 
-/** The last default of the launch form, batches and approval requests. The CRD's 30 minutes are too short for them. */
+/** The last default of the launch form, MCP, batches and approval requests. The CRD's 30 minutes are too short for them. */
 export const FALLBACK_GATE_SECONDS = 259_200;
 
 type Pipeline = Pick<WorkflowTemplate, 'metadata'>;

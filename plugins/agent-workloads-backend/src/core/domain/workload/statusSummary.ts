@@ -44,6 +44,7 @@ import {
 import { findQuorumWarning } from '../gate/quorumWarnings';
 import { findApproverWarning } from './gates/terms';
 import { DECISION_UNDONE, STEP_FAILED } from './standing';
+import { findShortTimeWarning } from './launch/gateTimeWarnings';
 import { describePendingStop } from './describePendingStop';
 import { isStartGate } from '../run/start/startGateId';
 
@@ -133,8 +134,11 @@ function conditionBuilder(type: NewCondition['type']) {
 }
 
 function buildAcceptedCondition({
+  kind,
   problems,
+  requester,
   spec,
+  template,
   terms,
   tightened,
 }: ObservedWorkload): NewCondition {
@@ -150,6 +154,10 @@ function buildAcceptedCondition({
       : 'The workload is valid',
     replaced,
     findQuorumWarning(terms),
+    // A launch from Backstage gets the pipeline's time, unless its requester chose less.
+    kind.enforcesLimits &&
+      requester.kind !== 'known' &&
+      findShortTimeWarning(spec, terms, template),
   ]
     .filter(Boolean)
     .join('. ');
