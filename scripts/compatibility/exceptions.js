@@ -91,6 +91,26 @@ const EXCEPTIONS = [
         'It refuses nothing that was valid: the limit is the sum of the earlier ones, 16 values of 768 characters and 50 URLs of 1,024.',
     })),
   ),
+  ...[
+    ...['0a21568', 'c36184e4', '15110028', '4aff8503'],
+    ...['47d01907', '0723820a', '24e77f59'],
+  ].flatMap((release, index) =>
+    [
+      'POST /workloads > application/json',
+      'POST /schedules > application/json > launch',
+      index >= 1 &&
+        'PATCH /schedules/{cluster}/{namespace}/{name} > application/json > launch',
+      index >= 3 && 'POST /batches > application/json > launch',
+    ]
+      .filter(Boolean)
+      .flatMap(place =>
+        ['approvers', 'mustInclude'].map(field => ({
+          change: `${release}: ${place} > approval > ${field} now has a stricter maxItems`,
+          reason:
+            'These are the limits of the CRD, so no longer list ever ran.',
+        })),
+      ),
+  ),
 ];
 
 module.exports = { EXCEPTIONS };

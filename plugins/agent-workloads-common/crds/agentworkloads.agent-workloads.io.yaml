@@ -500,7 +500,7 @@ spec:
                         description: >-
                           A comment that tells the agent what to do differently in the new attempt. The pipeline
                           receives it as a JSON-encoded string in the parameter `revision_feedback`.
-                        maxLength: 1024
+                        maxLength: 8192
                       round:
                         type: integer
                         description: >-
@@ -1112,7 +1112,7 @@ spec:
                             description: >-
                               The explanation of the outcome, such as an approver's comment or the policy's reason for a
                               denial.
-                            maxLength: 1024
+                            maxLength: 8192
                           actionVerdicts:
                             type: string
                             description: >-
@@ -1204,7 +1204,7 @@ spec:
                               type: string
                               description: >-
                                 The user's explanation of the decision. Rejecting and sending back require one.
-                              maxLength: 1024
+                              maxLength: 8192
                             selection: *selection
                             actionVerdicts:
                               type: string

@@ -104,12 +104,21 @@ describe('the custom resource', () => {
     // No release writes the outputs of a decision. The field stays, because it is in the released types.
     const unused =
       DECISIONS_IN_ALL * worst(decisions.items?.properties?.outputs ?? {}, 1);
+    // Only Send back takes a comment above 1 KiB, once in an attempt. The backend then accepts three decisions fewer,
+    // which makes room for it, its gate's outcome and two run requests.
+    const extra = (decisions.items?.properties?.comment?.maxLength ?? 0) - 1024;
+    const selection = decisions.items?.properties?.selection?.maxLength ?? 0;
+    const verdicts =
+      decisions.items?.properties?.actionVerdicts?.maxLength ?? 0;
+    expect(4 * extra).toBeLessThan(3 * (selection + verdicts + 1024));
+    const shortComments = (DECISIONS_IN_ALL + gates.maxItems + 2) * extra;
     const bytes =
       worst(spec, 4) +
       worst(status, 1) -
       impossible * oneDecision -
       extensions -
       unused -
+      shortComments -
       overlap;
     const sum = (list: Schema, count: number, paths: string) =>
       paths.split(' ').reduce((total, path) => {

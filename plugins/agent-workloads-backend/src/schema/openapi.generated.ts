@@ -7051,7 +7051,7 @@ export const spec = {
           "approvers": {
             "type": "array",
             "maxItems": 40,
-            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. A launch or request can name up to 16.",
+            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. A launch can name up to 16.",
             "items": {
               "type": "string",
               "maxLength": 253
@@ -7065,7 +7065,7 @@ export const spec = {
           },
           "mustInclude": {
             "type": "array",
-            "description": "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. A launch or request can name up to 4.",
+            "description": "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. A launch can name up to 4.",
             "maxItems": 12,
             "items": {
               "type": "string",
@@ -9260,7 +9260,7 @@ export const spec = {
           },
           "comment": {
             "type": "string",
-            "description": "The comment that the approver gave with the objection."
+            "description": "The comment that the approver gave with the objection, cut at 1,024 characters."
           },
           "parameters": {
             "type": "object",
@@ -9389,7 +9389,7 @@ export const spec = {
             "type": "array",
             "nullable": true,
             "maxItems": 40,
-            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. A launch or request can name up to 16.",
+            "description": "The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. At most 16 can be different. Repeated entries count once.",
             "items": {
               "type": "string",
               "maxLength": 253
@@ -9406,7 +9406,7 @@ export const spec = {
             "type": "array",
             "nullable": true,
             "maxItems": 12,
-            "description": "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. A launch or request can name up to 4.",
+            "description": "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. At most 4 can be different. Repeated entries count once.",
             "items": {
               "type": "string",
               "maxLength": 253
@@ -10027,8 +10027,8 @@ export const spec = {
           },
           "comment": {
             "type": "string",
-            "maxLength": 1024,
-            "description": "An explanation of the decision, at most 1 KiB of UTF-8. Required to reject or send back. With `sendBack`, the agent receives it as feedback."
+            "maxLength": 8192,
+            "description": "An explanation of the decision: at most 8 KiB of UTF-8 with `sendBack`, and otherwise 1 KiB. Required to reject or send back. With `sendBack`, the agent receives it as feedback."
           },
           "evidenceDigest": {
             "type": "string",
@@ -11903,7 +11903,33 @@ export const spec = {
             "description": "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%. A floor can enforce `strict`."
           },
           "approval": {
-            "$ref": "#/components/schemas/ApprovalRules"
+            "description": "The approval settings for this launch. Its lists are shorter than those of a gate, to which the approval floors add entries.",
+            "allOf": [
+              {
+                "$ref": "#/components/schemas/ApprovalRules"
+              },
+              {
+                "type": "object",
+                "properties": {
+                  "approvers": {
+                    "type": "array",
+                    "maxItems": 16,
+                    "items": {
+                      "type": "string"
+                    },
+                    "description": "The entity refs of up to 16 users and groups who may decide."
+                  },
+                  "mustInclude": {
+                    "type": "array",
+                    "maxItems": 4,
+                    "items": {
+                      "type": "string"
+                    },
+                    "description": "The entity refs of up to 4 groups from each of which at least one member must approve."
+                  }
+                }
+              }
+            ]
           },
           "timeouts": {
             "type": "object",
@@ -11928,7 +11954,7 @@ export const spec = {
             "type": "integer",
             "minimum": 30,
             "maximum": 604800,
-            "description": "How many seconds each gate waits if neither `timeouts`, the pipeline nor app-config names a time. It is limited to `agentWorkloads.reconciler.longestHoldSeconds`. Default: 1800, or 259200 (3 days) in a batch."
+            "description": "How many seconds each gate waits if neither `timeouts`, the pipeline nor app-config names a time. It is limited to `agentWorkloads.reconciler.longestHoldSeconds`. Default: 1800, with a warning, or 259200 (3 days) in a batch."
           }
         }
       },

@@ -1955,9 +1955,9 @@ components:
       description: Who approves at a workload's gates, and what happens at the deadline. The approval floors (minimum requirements) in app-config and on the pipeline override less strict values.
       properties:
         mode: { type: string, enum: [Policy, PolicyThenManual, Manual], description: "Who decides at a gate. `Policy`: only the policy. `PolicyThenManual`: the policy, or approvers if it asks for a review. `Manual`: always approvers, although they can't approve what the policy denies. A pipeline that works on a catalog component (`targetParameter`) always uses `Manual`, but a proposal without actions can still be auto-approved." }
-        approvers: { type: array, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. A launch or request can name up to 16.', items: { type: string, maxLength: 253 } }
+        approvers: { type: array, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. A launch can name up to 16.', items: { type: string, maxLength: 253 } }
         requiredApprovals: { type: integer, minimum: 1, maximum: 10, description: "How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)." }
-        mustInclude: { type: array, description: "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. A launch or request can name up to 4.", maxItems: 12, items: { type: string, maxLength: 253 } }
+        mustInclude: { type: array, description: "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. A launch can name up to 4.", maxItems: 12, items: { type: string, maxLength: 253 } }
         allowSelfApproval: { type: boolean, description: "Whether the requester may approve their own run. It takes effect only if app-config allows it, and the pipeline neither forbids it nor has a `targetParameter`." }
         onTimeout: { type: string, description: "What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting until the time limit of the run, which allows 7 days at gates by default (`agentWorkloads.reconciler.longestHoldSeconds`). `Escalate`: those in `escalateTo` can decide too, until a second deadline. A launch with `Escalate` needs `escalateTo`.", enum: [Reject, Hold, Escalate] }
         escalateTo: { type: array, maxItems: 16, description: 'The entity refs of the users and groups who can also decide after the first deadline, if `onTimeout` is `Escalate`.', items: { type: string, maxLength: 253 } }
@@ -2585,7 +2585,7 @@ components:
         kind: { type: string, enum: [rejected, sentBack, excluded, edited], description: How the approver objected to the action. }
         at: { type: string, format: date-time, description: When the approver objected to the action. }
         by: { type: string, description: The entity ref of the approver who objected. }
-        comment: { type: string, description: The comment that the approver gave with the objection. }
+        comment: { type: string, description: 'The comment that the approver gave with the objection, cut at 1,024 characters.' }
         parameters: { type: object, additionalProperties: true, description: 'The parameters that the approver entered instead, if `kind` is `edited`.' }
         gate: { $ref: '#/components/schemas/GateLink' }
     PortalResult:
@@ -2622,9 +2622,9 @@ components:
               name: { type: string, minLength: 1, maxLength: 128, description: 'The file name that approvers see, such as `plan.md`.' }
               text: { type: string, nullable: true, description: The content of a text file. Set either this or `base64`. }
               base64: { type: string, nullable: true, description: The Base64-encoded content of a binary file. Set either this or `text`. }
-        approvers: { type: array, nullable: true, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. A launch or request can name up to 16.', items: { type: string, maxLength: 253 } }
+        approvers: { type: array, nullable: true, maxItems: 40, description: 'The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. At most 16 can be different. Repeated entries count once.', items: { type: string, maxLength: 253 } }
         requiredApprovals: { type: integer, nullable: true, minimum: 1, maximum: 10, description: "How many different people must approve, unless an approval floor requires more. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`)." }
-        mustInclude: { type: array, nullable: true, maxItems: 12, description: "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. A launch or request can name up to 4.", items: { type: string, maxLength: 253 } }
+        mustInclude: { type: array, nullable: true, maxItems: 12, description: "The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. At most 4 can be different. Repeated entries count once.", items: { type: string, maxLength: 253 } }
         mode: { type: string, nullable: true, enum: [Manual, PolicyThenManual, null], description: 'Who decides. With `Manual`, approvers always do. With `PolicyThenManual`, the policy can auto-approve, unless an approval floor requires `Manual`. Default: `Manual`.' }
         timeout: { type: integer, nullable: true, minimum: 30, maximum: 604800, description: "How many seconds approvers have to decide. Default: the pipeline's setting, or else `agentWorkloads.defaults.gateSeconds` (three days)." }
         webhook: { type: string, nullable: true, maxLength: 2048, description: A URL to which the backend posts the decision. Its origin must be allowed in app-config. }
@@ -2810,7 +2810,7 @@ components:
         decision: *decision
         selection: { $ref: '#/components/schemas/Selection' }
         assignee: { type: string, maxLength: 191, pattern: '^user:[^/]+/[^/]+$', description: 'With `claim`, the entity ref of the user to assign the gate to, who must be able to decide it. Default: the caller.' }
-        comment: { type: string, maxLength: 1024, description: 'An explanation of the decision, at most 1 KiB of UTF-8. Required to reject or send back. With `sendBack`, the agent receives it as feedback.' }
+        comment: { type: string, maxLength: 8192, description: 'An explanation of the decision: at most 8 KiB of UTF-8 with `sendBack`, and otherwise 1 KiB. Required to reject or send back. With `sendBack`, the agent receives it as feedback.' }
         evidenceDigest: { type: string, pattern: '^sha256:[0-9a-f]{64}$', description: The gate's `evidenceDigest` at the time that you reviewed it. The call returns 409 if it no longer matches. }
         onPage: { type: boolean, description: "Set it to true if the user reviewed the gate on its own page, and didn't approve it from a list of gates. It doesn't affect the decision. `previewRule` uses it to report how many past actions were approved only from a list (`fromList`)." }
     Selection:
@@ -3329,7 +3329,14 @@ components:
         parameters: { type: object, maxProperties: 64, additionalProperties: { type: string, maxLength: 32768 }, description: "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted." }
         autoApproveThreshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
         opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%. A floor can enforce `strict`." }
-        approval: { $ref: '#/components/schemas/ApprovalRules' }
+        approval:
+          description: The approval settings for this launch. Its lists are shorter than those of a gate, to which the approval floors add entries.
+          allOf:
+            - $ref: '#/components/schemas/ApprovalRules'
+            - type: object
+              properties:
+                approvers: { type: array, maxItems: 16, items: { type: string }, description: The entity refs of up to 16 users and groups who may decide. }
+                mustInclude: { type: array, maxItems: 4, items: { type: string }, description: The entity refs of up to 4 groups from each of which at least one member must approve. }
         timeouts:
           type: object
           additionalProperties: false
@@ -3337,7 +3344,7 @@ components:
           properties:
             execution: { type: integer, minimum: 30, maximum: 86400, description: "How many seconds the run may take, not counting time at gates. Default: the pipeline's `runSeconds`, or else 1800." }
             suspendGate: { type: integer, minimum: 30, maximum: 604800, description: "How many seconds each gate waits for a decision. Default: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`, or else `fallbackGateSeconds`." }
-        fallbackGateSeconds: { type: integer, minimum: 30, maximum: 604800, description: "How many seconds each gate waits if neither `timeouts`, the pipeline nor app-config names a time. It is limited to `agentWorkloads.reconciler.longestHoldSeconds`. Default: 1800, or 259200 (3 days) in a batch." }
+        fallbackGateSeconds: { type: integer, minimum: 30, maximum: 604800, description: "How many seconds each gate waits if neither `timeouts`, the pipeline nor app-config names a time. It is limited to `agentWorkloads.reconciler.longestHoldSeconds`. Default: 1800, with a warning, or 259200 (3 days) in a batch." }
     BatchRequest:
       type: object
       additionalProperties: false

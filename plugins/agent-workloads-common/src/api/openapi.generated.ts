@@ -2349,11 +2349,11 @@ export interface components {
              * @enum {string}
              */
             mode?: "Policy" | "PolicyThenManual" | "Manual";
-            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. A launch or request can name up to 16. */
+            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. A launch can name up to 16. */
             approvers?: string[];
             /** @description How many different people must approve. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`). */
             requiredApprovals?: number;
-            /** @description The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. A launch or request can name up to 4. */
+            /** @description The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. A launch can name up to 4. */
             mustInclude?: string[];
             /** @description Whether the requester may approve their own run. It takes effect only if app-config allows it, and the pipeline neither forbids it nor has a `targetParameter`. */
             allowSelfApproval?: boolean;
@@ -3238,7 +3238,7 @@ export interface components {
             at: string;
             /** @description The entity ref of the approver who objected. */
             by?: string;
-            /** @description The comment that the approver gave with the objection. */
+            /** @description The comment that the approver gave with the objection, cut at 1,024 characters. */
             comment?: string;
             /** @description The parameters that the approver entered instead, if `kind` is `edited`. */
             parameters?: {
@@ -3287,11 +3287,11 @@ export interface components {
                 /** @description The Base64-encoded content of a binary file. Set either this or `text`. */
                 base64?: string | null;
             }[] | null;
-            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. A launch or request can name up to 16. */
+            /** @description The entity refs of the users and groups who may decide, such as `group:default/approvers`. If the approval floors (minimum requirements) in app-config or on the pipeline name approvers, this list can only narrow theirs. At most 16 can be different. Repeated entries count once. */
             approvers?: string[] | null;
             /** @description How many different people must approve, unless an approval floor requires more. A single rejection is enough to reject. By default, at least two must approve if the requester isn't a known user (`agentWorkloads.unknownRequester`). */
             requiredApprovals?: number | null;
-            /** @description The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. A launch or request can name up to 4. */
+            /** @description The entity refs of groups from each of which at least one member must approve. They are added to `approvers`, unless an approval floor names approvers. At most 4 can be different. Repeated entries count once. */
             mustInclude?: string[] | null;
             /**
              * @description Who decides. With `Manual`, approvers always do. With `PolicyThenManual`, the policy can auto-approve, unless an approval floor requires `Manual`. Default: `Manual`.
@@ -3518,7 +3518,7 @@ export interface components {
             selection?: components["schemas"]["Selection"];
             /** @description With `claim`, the entity ref of the user to assign the gate to, who must be able to decide it. Default: the caller. */
             assignee?: string;
-            /** @description An explanation of the decision, at most 1 KiB of UTF-8. Required to reject or send back. With `sendBack`, the agent receives it as feedback. */
+            /** @description An explanation of the decision: at most 8 KiB of UTF-8 with `sendBack`, and otherwise 1 KiB. Required to reject or send back. With `sendBack`, the agent receives it as feedback. */
             comment?: string;
             /** @description The gate's `evidenceDigest` at the time that you reviewed it. The call returns 409 if it no longer matches. */
             evidenceDigest: string;
@@ -4215,7 +4215,13 @@ export interface components {
              * @enum {string}
              */
             opaPolicy?: "strict" | "permissive";
-            approval?: components["schemas"]["ApprovalRules"];
+            /** @description The approval settings for this launch. Its lists are shorter than those of a gate, to which the approval floors add entries. */
+            approval?: components["schemas"]["ApprovalRules"] & {
+                /** @description The entity refs of up to 16 users and groups who may decide. */
+                approvers?: string[];
+                /** @description The entity refs of up to 4 groups from each of which at least one member must approve. */
+                mustInclude?: string[];
+            };
             /** @description Time limits for the run and for its gates. Ignored in namespaces listed in `agentWorkloads.connectedNamespaces`. */
             timeouts?: {
                 /** @description How many seconds the run may take, not counting time at gates. Default: the pipeline's `runSeconds`, or else 1800. */
@@ -4223,7 +4229,7 @@ export interface components {
                 /** @description How many seconds each gate waits for a decision. Default: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`, or else `fallbackGateSeconds`. */
                 suspendGate?: number;
             };
-            /** @description How many seconds each gate waits if neither `timeouts`, the pipeline nor app-config names a time. It is limited to `agentWorkloads.reconciler.longestHoldSeconds`. Default: 1800, or 259200 (3 days) in a batch. */
+            /** @description How many seconds each gate waits if neither `timeouts`, the pipeline nor app-config names a time. It is limited to `agentWorkloads.reconciler.longestHoldSeconds`. Default: 1800, with a warning, or 259200 (3 days) in a batch. */
             fallbackGateSeconds?: number;
         };
         /** @description A request to run one pipeline for each of several catalog entities. */

@@ -22,6 +22,10 @@ const useStyles = makeStyles(theme => ({
   },
   feedback: {
     margin: 0,
+    // A long review would push the new proposal off the screen.
+    maxHeight: '15em',
+    overflowY: 'auto',
+    overflowWrap: 'anywhere',
     paddingLeft: theme.spacing(1.5),
     borderLeft: `3px solid ${theme.palette.divider}`,
   },

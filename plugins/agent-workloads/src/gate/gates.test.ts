@@ -46,7 +46,9 @@ describe('getCommentProblem', () => {
     { decision: 'reject', comment: 'no', want: undefined },
     { decision: 'approve', comment: 'é'.repeat(512), want: undefined },
     { decision: 'approve', comment: 'é'.repeat(513), want: 'tooLong' },
-  ] as const)('$decision with "$comment" is $want', row => {
+    { decision: 'sendBack', comment: 'é'.repeat(4096), want: undefined },
+    { decision: 'sendBack', comment: 'é'.repeat(4097), want: 'tooLong' },
+  ] as const)('$decision with $comment.length characters is $want', row => {
     expect(getCommentProblem(row.decision, row.comment)).toBe(row.want);
   });
 

@@ -122,13 +122,16 @@ export function getByteLength(text: string): number {
 }
 
 const MAX_COMMENT_BYTES = 1024;
+const MAX_FEEDBACK_BYTES = 8 * 1024;
 
 /** Why the comment is not valid for this decision. */
 export function getCommentProblem(
   decision: Vote,
   comment: string,
 ): 'required' | 'tooLong' | undefined {
-  if (getByteLength(comment) > MAX_COMMENT_BYTES) {
+  const limit =
+    decision === 'sendBack' ? MAX_FEEDBACK_BYTES : MAX_COMMENT_BYTES;
+  if (getByteLength(comment) > limit) {
     return 'tooLong';
   }
   return decision !== 'approve' && comment.trim() === ''

@@ -478,6 +478,8 @@ export const gateMessages = {
     comment: 'Comment',
     commentRequired: 'Add a comment to explain why.',
     commentTooLong: 'Your comment is {{bytes}} bytes long. The limit is 1,024.',
+    feedbackTooLong:
+      'Your comment is {{bytes}} bytes long. The limit is 8,192 to send back, and 1,024 to approve or reject.',
     invalid: 'This proposal can’t be approved',
     blocked: 'This gate can’t be approved',
     unseen: 'Some evidence couldn’t be shown',

@@ -49,6 +49,13 @@ it('starts another attempt with the comment, for the same requester', async () =
   expect(JSON.stringify(run?.spec.arguments)).toContain(sentBack.comment);
 });
 
+it('passes on a comment of 8 KiB whole', async () => {
+  const comment = 'Fix this'.repeat(1024);
+  const cluster = await endedBy({ ...sentBack, comment });
+  const run = cluster.store.workflows.get({ ...KEY, name: 'competitors-2' });
+  expect(JSON.stringify(run?.spec.arguments)).toContain(comment);
+});
+
 it('keeps the requester unknown if the portal did not launch the workload', async () => {
   const cluster = await endedBy(sentBack, aWorkload());
   expect(cluster.status()).toMatchObject({ attempt: 2, phase: 'Running' });

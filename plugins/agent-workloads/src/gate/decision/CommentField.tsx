@@ -10,16 +10,20 @@ export const CommentField = forwardRef<
     value: string;
     /** What the user tried to do. Some decisions need a comment. */
     attemptedVote?: Vote;
+    /** Send back takes a longer comment. */
+    canSendBack?: boolean;
     help?: string;
     onChange(comment: string): void;
   }
 >((props, ref) => {
-  const { value, attemptedVote = 'approve', help, onChange, ...rest } = props;
+  const { value, attemptedVote, canSendBack, help, onChange, ...rest } = props;
   const t = useText();
-  const problem = getCommentProblem(attemptedVote, value);
+  // Until the user chooses, only a comment that fits no decision is a problem.
+  const mostLenient = canSendBack && value.trim() ? 'sendBack' : 'approve';
+  const problem = getCommentProblem(attemptedVote ?? mostLenient, value);
   const problems = {
     required: t('gate.decide.commentRequired'),
-    tooLong: t('gate.decide.commentTooLong', {
+    tooLong: t(`gate.decide.${canSendBack ? 'feedback' : 'comment'}TooLong`, {
       bytes: String(getByteLength(value)),
     }),
   };

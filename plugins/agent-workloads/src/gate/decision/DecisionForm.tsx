@@ -181,6 +181,7 @@ export const DecisionForm = (props: {
         minRows={2}
         value={comment}
         attemptedVote={attemptedVote}
+        canSendBack={canSendBack}
         disabled={sending}
         onChange={onComment}
       />

@@ -60,6 +60,7 @@ import {
   checkRecordLimit,
   checkSelection,
   computeDecisionId,
+  explainRefusedComment,
   toDecisionFields,
 } from './decisionRecord';
 import {
@@ -172,7 +173,11 @@ export async function decideGate(
     if (operation) await assertAdmitted(context.admit, { operation, target });
     const decision = buildSealedDecision(pending, id, request);
     return async () => {
-      await workload.store.appendDecision(workload.stored, gate, decision);
+      await workload.store
+        .appendDecision(workload.stored, gate, decision)
+        .catch(error => {
+          throw explainRefusedComment(error, decision);
+        });
       const { credentials } = context;
       if (needsCredentials)
         approverCredentials.set(toGateKey(gate), {

@@ -6,12 +6,15 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, InputError } from '@backstage/errors';
 import { canonicalJson, computeDigest } from '../../domain/digest';
+import {
+  MAX_COMMENT_BYTES,
+  MAX_FEEDBACK_BYTES,
+} from '../../domain/gate/commentLimits';
 import { serializeSelection } from '../../domain/gate/selection';
 import { getShownDigest, isSameEvidence } from '../../domain/gate/seenVerdicts';
 import type { RunKind } from '../../domain/run/runKind';
+import { hasErrorName } from '../../runtime/hasErrorName';
 
-/** Limit for a comment in the custom resource and in the gate's output. */
-const MAX_COMMENT_BYTES = 1024;
 const ID_LENGTH = 32;
 
 /** Limits for one selection and for all at a gate, in bytes. The cluster stores at most 1.5 MiB for a workload. */
@@ -30,6 +33,9 @@ const RECORD_LIMITS: Record<DecisionRequest['decision'], number> = {
   sendBack: 32,
   reject: 32,
 };
+
+/** A long comment is also in the gate's outcome and in a run request. Up to four such texts take the room of these records. */
+const RECORDS_FOR_LONG_COMMENTS = 3;
 
 /** Returns the same id for the same user, gate and key, so that a repeated request is the same decision. */
 export function computeDecisionId(
@@ -80,11 +86,33 @@ export function checkComment(request: DecisionRequest): void {
     return;
   }
   const bytes = Buffer.byteLength(comment, 'utf8');
-  if (bytes > MAX_COMMENT_BYTES) {
+  const limit =
+    request.decision === 'sendBack' ? MAX_FEEDBACK_BYTES : MAX_COMMENT_BYTES;
+  if (bytes > limit) {
     throw new InputError(
-      `The comment has ${bytes} bytes. At most ${MAX_COMMENT_BYTES} are allowed`,
+      `The comment has ${bytes} bytes. At most ${MAX_FEEDBACK_BYTES} are allowed to send back, and ${MAX_COMMENT_BYTES} for other decisions`,
     );
   }
+}
+
+function hasLongComment({
+  comment = '',
+}: Pick<GateDecision, 'comment'>): boolean {
+  return Buffer.byteLength(comment.trim(), 'utf8') > MAX_COMMENT_BYTES;
+}
+
+/** An older CRD refuses a long comment with a message that doesn't say what to do. */
+export function explainRefusedComment(
+  error: unknown,
+  decision: GateDecision,
+): unknown {
+  return hasLongComment(decision) &&
+    hasErrorName(error, 'InputError') &&
+    /\.comment\b/.test(error.message)
+    ? new InputError(
+        `The AgentWorkload CRD in this cluster is outdated, and allows only ${MAX_COMMENT_BYTES} characters in a comment. Shorten yours, or ask an administrator to update the CRD`,
+      )
+    : error;
 }
 
 /** Returns the recorded decision if the repeated request says the same. Throws a conflict if not. */
@@ -142,12 +170,23 @@ export function checkSelection(
  */
 export function checkRecordLimit(
   { status }: Pick<AgentWorkload, 'status'>,
-  { decision }: DecisionRequest,
+  request: DecisionRequest,
 ): void {
   const records = (status?.gates ?? []).flatMap(gate => gate.decisions ?? []);
-  if (records.length >= RECORD_LIMITS[decision]) {
+  const feedbacks = (status?.runRequests ?? []).map(({ feedback }) => ({
+    comment: feedback,
+  }));
+  const reserved = [request, ...records, ...feedbacks].some(hasLongComment)
+    ? RECORDS_FOR_LONG_COMMENTS
+    : 0;
+  if (records.length + reserved >= RECORD_LIMITS[request.decision]) {
     throw new ConflictError(
       `This workload has ${records.length} records of decisions, so it has no room for this one. Reject, or stop the run`,
+    );
+  }
+  if (hasLongComment(request) && records.some(hasLongComment)) {
+    throw new ConflictError(
+      `This attempt was already sent back with a long comment, so yours can have at most ${MAX_COMMENT_BYTES} bytes. Shorten it, or keep it for the next attempt`,
     );
   }
 }

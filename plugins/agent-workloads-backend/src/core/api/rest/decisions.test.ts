@@ -1,6 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
-import { ConflictError } from '@backstage/errors';
+import { ConflictError, InputError } from '@backstage/errors';
 import request from 'supertest';
 import { computeDigest } from '../../domain/digest';
 import {
@@ -298,6 +298,11 @@ describe('POST …/gates/{nodeId}/decisions', () => {
       status: 400,
     },
     {
+      why: 'a comment over 8 KiB for Send back',
+      body: { ...APPROVE, decision: 'sendBack', comment: 'é'.repeat(4097) },
+      status: 400,
+    },
+    {
       why: 'a decision that there is none of',
       body: { ...APPROVE, decision: 'send-back' },
       status: 400,
@@ -311,6 +316,45 @@ describe('POST …/gates/{nodeId}/decisions', () => {
   ])('refuses $why with $status', async ({ body, status }) => {
     expect((await decide({ body })).status).toBe(status);
     expect(await recorded()).toEqual([]);
+  });
+
+  describe('Send back with a comment of 8 KiB', () => {
+    const body = {
+      ...APPROVE,
+      decision: 'sendBack',
+      comment: 'é'.repeat(4096),
+    };
+
+    it('is recorded once in an attempt, which still takes short comments', async () => {
+      const other = aGate({ nodeId: 'other' });
+      put(GATE, other);
+      await decide({ body }).expect(201);
+      expect(await recorded()).toMatchObject([{ comment: body.comment }]);
+      const path = PATH.replace(GATE.nodeId, other.nodeId);
+      const { text } = await decide({ body, path }).expect(409);
+      expect(text).toContain('already sent back with a long comment');
+      await decide({ body: { ...body, comment: 'Less' }, path }).expect(201);
+    });
+
+    it('takes the room of three decisions', async () => {
+      const decisions = Array.from({ length: 29 }, (_, n) =>
+        aDecision(GATE, { id: `release-${n}`, decision: 'release' }),
+      );
+      put(aGate({ decisions }));
+      const { text } = await decide({ body }).expect(409);
+      expect(text).toContain('no room');
+      await decide({ body: { ...body, comment: 'Less' } }).expect(201);
+    });
+
+    it('says what to do if the CRD is too old for it', async () => {
+      jest
+        .spyOn(api.store, 'appendDecision')
+        .mockRejectedValue(
+          new InputError('status.gates[0].decisions[0].comment: Too long'),
+        );
+      const { text } = await decide({ body }).expect(400);
+      expect(text).toContain('Shorten yours, or ask an administrator');
+    });
   });
 
   it('needs an Idempotency-Key', async () => {

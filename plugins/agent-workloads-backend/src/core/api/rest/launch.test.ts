@@ -218,6 +218,33 @@ describe('POST /workloads', () => {
     );
   });
 
+  it.each([
+    [{}, [expect.stringContaining('only 30 minutes')]],
+    [{ timeouts: { suspendGate: 1800 } }, undefined],
+    [{ fallbackGateSeconds: 1800 }, undefined],
+    [{ approval: { ...REQUEST.approval, onTimeout: 'Hold' } }, undefined],
+  ])(
+    'warns only if gates expire after the default time: %j',
+    async (more, warnings) => {
+      const { body } = await launch(more).expect(201);
+      expect(body.warnings).toEqual(warnings);
+    },
+  );
+
+  it.each([
+    ['approvers', 16],
+    ['mustInclude', 4],
+  ])('states the limit of the CRD for %s', async (field, limit) => {
+    const refs = Array.from(
+      { length: limit + 1 },
+      (_, n) => `group:default/g${n}`,
+    );
+    const { text } = await launch({ approval: { [field]: refs } }).expect(400);
+    expect(text).toContain(
+      `request/body/approval/${field} must NOT have more than ${limit} items`,
+    );
+  });
+
   describe('approvers', () => {
     const withApprovers = (...approvers: string[]) => ({
       approval: { approvers },
@@ -225,7 +252,10 @@ describe('POST /workloads', () => {
 
     it('are named where the catalog does not know them, and others do', async () => {
       const { body } = await launch(
-        withApprovers('user:default/nobody', 'user:default/grace'),
+        {
+          ...withApprovers('user:default/nobody', 'user:default/grace'),
+          timeouts: { suspendGate: 3600 },
+        },
         as('ada'),
         '?dryRun=true',
       );

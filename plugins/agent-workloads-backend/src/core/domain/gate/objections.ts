@@ -9,6 +9,8 @@ import type {
 import type { ProposedAction } from '../contract/proposal';
 import { computeDigest } from '../digest';
 import { normalizeTemplateRef } from '../actions/templateRef';
+import { truncate } from '../text';
+import { MAX_COMMENT_BYTES } from './commentLimits';
 import type { Dossier } from './dossier';
 import { readSelection } from './selection';
 
@@ -82,7 +84,9 @@ export function findObjections(
 ): Map<string, Objection> {
   const objections = new Map<string, Objection>();
   for (const decision of decisions) {
-    const { by, at, comment } = decision;
+    const { by, at } = decision;
+    // Each of up to 1,000 actions gets a copy.
+    const comment = truncate(decision.comment ?? '', MAX_COMMENT_BYTES);
     const { excluded = [], edited = {} } = readSelection(decision);
     const excludedIds = new Set(excluded);
     for (const action of actions) {

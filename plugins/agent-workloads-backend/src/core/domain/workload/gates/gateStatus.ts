@@ -16,6 +16,10 @@ import {
   stripTimedOutPrefix,
   type RecordedResolution,
 } from '../../gate/resolution';
+import {
+  MAX_COMMENT_BYTES,
+  MAX_FEEDBACK_BYTES,
+} from '../../gate/commentLimits';
 import { truncate } from '../../text';
 import {
   getResolution,
@@ -137,10 +141,11 @@ function sealOutcome(
   { record, decisions, check, outcome }: WaitingGate,
 ): RecordedResolution | undefined {
   if (!check || !outcome || outcome.kind === 'waiting') return undefined;
+  const limit = 'sentBack' in outcome ? MAX_FEEDBACK_BYTES : MAX_COMMENT_BYTES;
   return observed.seals.sealResolution(record, {
     state: STATE_BY_OUTCOME[outcome.kind],
     by: 'by' in outcome ? outcome.by.slice(0, MAX_RECORDED_APPROVERS) : [],
-    ...(outcome.comment && { comment: truncate(outcome.comment, 1024) }),
+    ...(outcome.comment && { comment: truncate(outcome.comment, limit) }),
     ...('sentBack' in outcome && { sentBack: true }),
     ...('selection' in outcome &&
       outcome.selection && { selection: outcome.selection }),
