@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -304,6 +305,31 @@ describe('what templates/new-pipeline makes', () => {
     expect(
       propose.container.env.map(({ name }: { name: string }) => name),
     ).toEqual(['OPENAI_BASE_URL', 'OPENAI_API_KEY']);
+  });
+
+  it("completes the model's URL like the included steps", async () => {
+    const { step } = await render({
+      propose: { ...PROPOSE, command: 'printenv OPENAI_BASE_URL', model: true },
+    });
+    const { command, args, env } = step('propose').container;
+    expect(env[0].value).toBe('{{workflow.parameters.litellm_url}}');
+    const run = (path: string) =>
+      execFileSync(command[0], [...command.slice(1), ...args], {
+        env: {
+          PATH: process.env.PATH,
+          OPENAI_BASE_URL: `https://v1.example${path}`,
+        },
+        encoding: 'utf8',
+      }).trim();
+    for (const [path, expected] of Object.entries({
+      '': '/v1',
+      '/openai': '/openai/v1',
+      '/v1/': '/v1',
+      '/api/paas/v4': '/api/paas/v4',
+      '/v1beta/openai': '/v1beta/openai',
+      '/llm/chat/completions': '/llm',
+    }))
+      expect(run(path)).toBe(`https://v1.example${expected}`);
   });
 
   it('keeps the gate to the terms that were asked for', async () => {

@@ -18,7 +18,22 @@
         containers: [{ name: wait, securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } } }]
       container:
         image: ${{ (step.image or values.propose.image) | dump }}
+{% if step.model %}
+        command: # Appends /v1 to the model's URL unless it ends with a version, and then runs `args`.
+          - sh
+          - -c
+          - |
+            OPENAI_BASE_URL=${OPENAI_BASE_URL%/}
+            case ${OPENAI_BASE_URL%/openai} in
+              */chat/completions) OPENAI_BASE_URL=${OPENAI_BASE_URL%/chat/completions} ;;
+              */v[0-9] | */v[0-9][0-9] | */v[0-9]alpha | */v[0-9]alpha[0-9] | */v[0-9]beta | */v[0-9]beta[0-9]) ;;
+              *) OPENAI_BASE_URL=$OPENAI_BASE_URL/v1 ;;
+            esac
+            exec "$0" "$@"
+        args: [sh, -c, ${{ step.command | dump }}]
+{% else %}
         command: [sh, -c, ${{ step.command | dump }}]
+{% endif %}
 {% if step.secret %}
         envFrom:
           - configMapRef: { name: agent-workloads-proxy, optional: true }
@@ -133,7 +148,7 @@ spec:
 ${{ program(values.propose) }}
 {%- if values.propose.model %}
         env:
-          - { name: OPENAI_BASE_URL, value: '{{workflow.parameters.litellm_url}}/v1' }
+          - { name: OPENAI_BASE_URL, value: '{{workflow.parameters.litellm_url}}' }
           - { name: OPENAI_API_KEY, valueFrom: { secretKeyRef: { name: agent-workloads-litellm, key: api_key } } }
 {% endif %}
     - name: act

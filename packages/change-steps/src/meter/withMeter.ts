@@ -20,7 +20,7 @@ export async function withMeter<T>(
       "Set OPENAI_BASE_URL in the step's template to the model's URL, such as http://litellm:4000/v1.",
     );
   }
-  // Pipelines append /v1 to whichever address their environment has.
+  // Change a component, and older generated pipelines, append /v1 to whichever address their environment has.
   const base = url.pathname.replace(/\/+v1$/, '');
   if (endsWithApiVersion(base)) url.pathname = base;
   // A Secret that was made from a file ends with a newline.

@@ -55,6 +55,7 @@ const SKELETON_DIGESTS: readonly string[] = [
   '61ab533e',
   'a48d2acc',
   '157e3da2',
+  '58f84e4b',
 ];
 
 /** The form shows them, or kubectl or the backend writes them. */
@@ -72,11 +73,17 @@ const KNOWN_METADATA: readonly string[] = [
   'kubectl.kubernetes.io/last-applied-configuration',
 ];
 
+const shellSchema = z.tuple([z.literal('sh'), z.literal('-c'), z.string()]);
 const shellStepSchema = z.looseObject({
-  container: z.looseObject({
-    image: z.string(),
-    command: z.tuple([z.literal('sh'), z.literal('-c'), z.string()]),
-  }),
+  container: z.union([
+    // In a step that calls the model, the command completes the model's URL, and then runs the arguments.
+    z
+      .looseObject({ image: z.string(), args: shellSchema })
+      .transform(({ args, ...rest }) => ({ script: args[2], rest })),
+    z
+      .looseObject({ image: z.string(), command: shellSchema })
+      .transform(({ command, ...rest }) => ({ script: command[2], rest })),
+  ]),
   metadata: z
     .looseObject({ labels: z.record(z.string(), z.string()).optional() })
     .optional(),
@@ -197,7 +204,7 @@ function readStep(step: ArgoTemplate): {
 } {
   const program = shellStepSchema.safeParse(step).data;
   if (!program) return { answers: {}, rest: step };
-  const { image, command, envFrom, ...container } = program.container;
+  const { image, envFrom, ...container } = program.container.rest;
   const { [LABELS.reachesInternet]: internet, ...labels } =
     program.metadata?.labels ?? {};
   const own = z.array(z.unknown()).safeParse(envFrom).data ?? [];
@@ -209,7 +216,7 @@ function readStep(step: ArgoTemplate): {
   return {
     answers: {
       image,
-      command: command[2],
+      command: program.container.script,
       secret,
       model: labels[LABELS.reachesModel] === 'true',
       internet: internet === 'true',
