@@ -1,6 +1,6 @@
 /**
  * Measures two replicas of the portal on the real cluster of `npm run cluster:up`, with a pipeline that has only a gate: how
- * fast workloads reach it, beside the same runs without the portal; the calls of a launch; how long the event loop waits
+ * fast their gates get a verdict, beside the same runs without the portal; the calls of a launch; how long the event loop waits
  * meanwhile; and when the second replica takes over. `BENCH_CHECKOUT` names an installed checkout to compare with.
  */
 import { mkdtemp, readFile, rm, stat } from 'node:fs/promises';
@@ -32,8 +32,10 @@ const COUNT = Number(process.env.BENCH_COUNT || 2_000);
 const NAMESPACE = 'team-a';
 const PORTS = [25_021, 25_022] as const;
 const IDLE_MS = 10_000;
-/** A gate's verdict and events can follow its phase. */
+/** Events and further evaluations follow a verdict. The leader is done when it makes no extra calls for this long. */
 const TAIL_MS = 3_000;
+/** Later, the timers of waiting gates would keep it busy. */
+const MAX_TAILS = 20;
 const MAX_CALLS = 9;
 const LEASES =
   '/apis/coordination.k8s.io/v1/namespaces/agent-workloads-system/leases';
@@ -84,7 +86,9 @@ const workload = (name: string) => {
   };
 };
 
-const isWaiting = ({ status }: AgentWorkload) => status?.phase === 'Suspended';
+/** Up to 0.4.0, the phase came before the verdict. */
+const isWaiting = ({ status }: AgentWorkload) =>
+  status?.phase === 'Suspended' && status.gates?.[0]?.policy !== undefined;
 
 /** A request that deletes thousands can take too long, so it asks again. */
 async function deleteAll(admin: KubeApi, path: string): Promise<void> {
@@ -116,10 +120,16 @@ async function measureLaunches(
     isWaiting,
   });
   const busy = await readSample(portal, file);
-  await sleep(TAIL_MS);
-  const tail = await readSample(portal, file);
-  const routine = (idle.calls / idle.seconds) * (busy.seconds + tail.seconds);
-  const calls = (busy.calls + tail.calls - routine) / COUNT;
+  const countExtra = (sample: Sample) =>
+    sample.calls - (idle.calls / idle.seconds) * sample.seconds;
+  let total = countExtra(busy);
+  for (let tails = 0; tails < MAX_TAILS; tails += 1) {
+    await sleep(TAIL_MS);
+    const extra = countExtra(await readSample(portal, file));
+    total += extra;
+    if (extra < 1) break;
+  }
+  const calls = total / COUNT;
   if (calls < 1)
     throw new Error("The benchmark doesn't see the backend's calls");
   return { seconds, calls, idle, busy };
