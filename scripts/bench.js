@@ -20,6 +20,7 @@ const ALL = [
   'allRuns',
   'steps',
   'launch',
+  'refund',
   'replay',
   'insights',
   'lifetime',
