@@ -18,7 +18,7 @@ async function applyPipeline(cluster = new EmbeddedApi()): Promise<void> {
     await cluster.create(PIPELINES, parse(readFileSync(PIPELINE, 'utf8')));
 }
 
-/** Our link, which every supported Backstage shows. Since 1.57, its own button stays visible too. */
+/** The link of our frontend module, on the task's page. */
 const selectRetry = (page: Page) =>
   page.getByTestId('output-box').getByRole('button', { name: 'Retry' }).click();
 
@@ -45,6 +45,7 @@ test('a template waits for a decision, and goes on with the answer of the approv
   await expect(
     petra.getByText('Approved. Select Retry to finish'),
   ).toBeVisible();
+  await expect(petra.getByRole('button', { name: 'Retry' })).toBeHidden();
 
   await selectRetry(rita);
   await expect(

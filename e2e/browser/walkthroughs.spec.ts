@@ -204,7 +204,6 @@ test('Add an approval step to a software template: Try it', async ({
   await docs.select('Review');
   await docs.select('Create');
   await expect(page.getByRole('link', { name: 'Open the gate' })).toBeVisible();
-  const task = new URL(page.url()).pathname;
 
   await docs.switchUser('Petra Lind');
   await docs.select('Notifications', 'link');
@@ -216,8 +215,6 @@ test('Add an approval step to a software template: Try it', async ({
   await expect(page.getByText('You approved.')).toBeVisible();
 
   await docs.switchUser('Rita Reyes');
-  await docs.select('Notifications', 'link');
-  await page.locator(`a[href$="${task}"]`, { hasText: name }).click();
   await docs.select('Retry');
   await expect(
     page.getByText(`The database ${name} is created.`),

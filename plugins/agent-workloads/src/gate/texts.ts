@@ -437,7 +437,15 @@ export const gateMessages = {
   retry: {
     title: 'Approved. Select Retry to finish',
     failed: 'Couldn’t resume the task',
-    text: 'The template resumes when {{person}} selects Retry in its task.',
+    text: 'The template resumes when {{person}} selects Retry.',
+    own: 'Retry checks the approval, and then runs the rest of your task with your permissions.',
+    repeats:
+      'Unless this Backstage has task recovery, it also repeats the steps before the approval.',
+    button: 'Retry',
+    question: 'Continue “{{template}}”?',
+    cleanupTitle: 'The template has cleanup steps',
+    cleanup:
+      'Its steps with always() or failure() waited for the decision. If they haven’t run yet, select Retry.',
   },
   actions: {
     title: 'Proposed actions',

@@ -37,3 +37,42 @@ it('leaves other failures as they are', () => {
   const events = endingWith('NotAllowedError');
   expect(events.map(createWaitingEventMapper('/retry'))).toEqual(events);
 });
+
+it('hides the cancellation with which the approval step holds later steps, but not one by a user', () => {
+  const [log, cancelled] = [
+    {
+      type: 'log',
+      body: {
+        message:
+          "info: Cancelling this task, so that steps with always() or failure() don't run now",
+      },
+    },
+    { type: 'cancelled', body: { message: '', status: 'cancelled' } },
+  ] as [LogEvent, LogEvent];
+  const map = createWaitingEventMapper('/retry');
+  expect(map(cancelled)).toEqual(cancelled);
+  map(log);
+  expect(map(cancelled)).toEqual({ type: 'log', body: { message: '' } });
+});
+
+it.each([
+  ['completed', { links: [expect.objectContaining({ url: '/retry' })] }],
+  ['failed', undefined],
+])(
+  'offers Retry after a failure only if the approval step has passed: %s',
+  (status, output) => {
+    const error = { name: 'Error', message: 'It failed' };
+    const events = [
+      {
+        type: 'log',
+        body: { message: 'UndecidedError: It waits', stepId: 'a' },
+      },
+      { type: 'recovered', body: {} },
+      { type: 'log', body: { message: '', stepId: 'a', status } },
+      { type: 'completion', body: { error } },
+    ] as LogEvent[];
+    expect(events.map(createWaitingEventMapper('/retry')).at(-1)?.body).toEqual(
+      { error, output },
+    );
+  },
+);

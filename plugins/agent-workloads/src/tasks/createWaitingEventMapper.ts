@@ -2,33 +2,56 @@ import type { LogEvent } from '@backstage/plugin-scaffolder-common';
 
 /** The error with which the step `agent-workload:approval` ends its task while people decide. */
 const UNDECIDED = 'UndecidedError';
+/** What that step logs before it cancels its own task. */
+const HOLDING = 'Cancelling this task, so that steps with always()';
+/** Its message links to a page that asks first. The output's link needs only one click. */
+const RETRY_LINK = /\[select Retry]\([^)]*\)/;
 
 /**
  * Returns a stateful mapper for one task's events, which rewrites the failure
- * events of a task that is only waiting for approval. Before 1.57, Backstage
- * hides its Retry button if a task has no error, so the output gets a Retry link.
+ * events of a task that is only waiting for approval. Backstage has a Retry
+ * button only with `EXPERIMENTAL_recovery`, so the output gets a Retry link.
  */
 export function createWaitingEventMapper(
   retryUrl: string,
 ): (event: LogEvent) => LogEvent {
-  let isWaiting = false;
+  const links = [{ title: 'Retry', icon: 'scaffolder', url: retryUrl }];
+  let approvalStep: string | undefined;
+  let state: 'running' | 'holding' | 'waiting' | 'approved' = 'running';
   return event => {
     const { type, body } = event;
-    if (type === 'recovered') isWaiting = false;
+    if (type === 'recovered') state = 'running';
+    if (type === 'log' && body.message.includes(HOLDING)) state = 'holding';
+    // Without that flag, the page would stop reading here, and miss why the task ends.
+    if (type === 'cancelled' && state === 'holding')
+      return { ...event, type: 'log', body: { message: body.message } };
     if (type === 'log' && body.message.startsWith(`${UNDECIDED}: `)) {
-      isWaiting = true;
+      state = 'waiting';
+      approvalStep = body.stepId;
       const message = 'People decide';
       return { ...event, body: { ...body, message, status: 'open' } };
     }
-    if (type === 'log' && isWaiting && didNotRun(body)) {
+    if (type === 'log' && state === 'waiting' && didNotRun(body)) {
       const message = `Step ${body.stepId} waits for the decision`;
       return { ...event, body: { ...body, message, status: 'open' } };
     }
+    if (
+      type === 'log' &&
+      body.status === 'completed' &&
+      body.stepId === approvalStep
+    )
+      state = 'approved';
     const { error, ...rest }: typeof body & { error?: Error } = body;
-    if (type !== 'completion' || error?.name !== UNDECIDED) return event;
+    if (type !== 'completion' || !error) return event;
+    if (error.name !== UNDECIDED) {
+      // A later step has failed, and the approval still counts.
+      const failed = { ...body, output: { links } };
+      return state === 'approved' ? { ...event, body: failed } : event;
+    }
+    const text = error.message.replace(RETRY_LINK, 'select Retry here');
     const output = {
-      text: [{ title: 'People decide', content: `${error.message}.` }],
-      links: [{ title: 'Retry', icon: 'scaffolder', url: retryUrl }],
+      text: [{ title: 'People decide', content: `${text}.` }],
+      links,
     };
     const waiting = { ...rest, output };
     return { ...event, body: waiting };

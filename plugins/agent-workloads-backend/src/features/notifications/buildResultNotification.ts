@@ -1,6 +1,5 @@
 import {
   gateEndText,
-  taskPath,
   waitingTaskOf,
   type ShownState,
   type WorkloadGate,
@@ -138,7 +137,7 @@ export function buildResultNotification(
     scope,
     content: computeDigest([gate.nodeId, gate.state]).slice(-16),
     payload: getName => ({
-      link: task ? taskPath(task) : buildGateLink(run, gate),
+      link: buildGateLink(run, gate),
       topic: TOPICS.gateResult,
       severity:
         gate.state === 'Approved' || gate.state === 'Answered'

@@ -197,6 +197,19 @@ describe('the notification to the requester', () => {
     expect(resultOf(run, gate)?.title.split(':')[0]).toBe(title);
   });
 
+  it('leads the requester of a template to the gate, which offers Retry', () => {
+    const { spec } = running;
+    const parameters = { portal_task: 't1' };
+    const orchestration = { ...spec.orchestration, parameters };
+    const run = { ...running, spec: { ...spec, orchestration } };
+    expect(
+      resultOf(run, closed('Approved', 'user:default/grace')),
+    ).toMatchObject({
+      link: expect.stringContaining('/gate?'),
+      description: expect.stringMatching(/^Select Retry/),
+    });
+  });
+
   it('says that the time ran out, without a timestamp', () => {
     expect(resultOf(running, closed('TimedOut'))?.description).toBe(
       'Nobody decided before the deadline',

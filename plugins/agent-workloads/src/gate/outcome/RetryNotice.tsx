@@ -1,37 +1,42 @@
-import { Link } from '@backstage/core-components';
 import {
-  taskPath,
+  isFinalPhase,
   waitingTaskOf,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { Notice } from '../../shared/components/Notice';
-import { RefText } from '../../shared/components/RefText';
 import { useText } from '../../shared/hooks/useText';
 import { getSpecParameters } from '../request';
-import { useTaskStatus } from './useTaskStatus';
+import { canResume, hasCleanupSteps } from './taskFacts';
+import { TaskNotice } from './TaskNotice';
+import { useTask } from './useTask';
 
-/** Shown if a request was approved, but the scaffolder task that made it hasn't resumed. */
+/** Shown if a request has ended, but the scaffolder task that made it has steps left. */
 export const RetryNotice = ({ workload }: { workload: WorkloadDetail }) => {
-  const task = waitingTaskOf(getSpecParameters(workload));
-  const isApproved = workload.gateHistory.some(
-    ({ state }) => state === 'Approved',
-  );
-  return task && isApproved ? (
-    <TaskNotice task={task} person={workload.requester ?? ''} />
+  const { gateHistory, revocation, phase, requester = '' } = workload;
+  const id = waitingTaskOf(getSpecParameters(workload));
+  const isApproved =
+    !revocation && gateHistory.some(({ state }) => state === 'Approved');
+  return id && (isApproved || isFinalPhase(phase)) ? (
+    <PausedTask id={id} person={requester} isApproved={isApproved} />
   ) : null;
 };
 
-function TaskNotice({ task, person }: { task: string; person: string }) {
+function PausedTask(props: {
+  id: string;
+  person: string;
+  isApproved: boolean;
+}) {
+  const { id, person, isApproved } = props;
   const t = useText();
-  const status = useTaskStatus(task);
-  // The scaffolder reports a task that is waiting for approval as failed.
-  if (status !== 'failed' && status !== null) return null;
-  return (
-    <Notice severity="info" title={t('gate.retry.title')} gutterBottom>
-      <RefText text={t('gate.retry.text', { person })} />{' '}
-      <Link to={taskPath(task)} underline="always" color="inherit">
-        {t('gate.portal.task')}
-      </Link>
-    </Notice>
-  );
+  const task = useTask(id);
+  if (task === undefined || (task && !canResume(task))) return null;
+  const shared = { id, task, person };
+  if (isApproved)
+    return <TaskNotice {...shared} title={t('gate.retry.title')} />;
+  return task && hasCleanupSteps(task) ? (
+    <TaskNotice
+      {...shared}
+      title={t('gate.retry.cleanupTitle')}
+      effect={t('gate.retry.cleanup')}
+    />
+  ) : null;
 }
