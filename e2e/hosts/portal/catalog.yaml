@@ -34,7 +34,6 @@ kind: Template
 metadata: { name: ask }
 spec:
   type: service
-  EXPERIMENTAL_recovery: { EXPERIMENTAL_strategy: startOver }
   steps:
     - id: prepare
       action: debug:log

@@ -9,8 +9,6 @@ metadata:
 spec:
   type: service
   owner: group:default/platform
-  # Adds the Retry button, which continues the task after the decision.
-  EXPERIMENTAL_recovery: { EXPERIMENTAL_strategy: startOver }
   parameters:
     - title: Describe the database
       required: [name, size]

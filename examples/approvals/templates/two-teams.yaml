@@ -9,7 +9,6 @@ metadata:
 spec:
   type: service
   owner: group:default/platform
-  EXPERIMENTAL_recovery: { EXPERIMENTAL_strategy: startOver }
   parameters:
     - title: Describe the database
       required: [name, amount]

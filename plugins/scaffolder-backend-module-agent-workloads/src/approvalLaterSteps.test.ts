@@ -10,6 +10,7 @@ import {
 } from '@backstage/plugin-scaffolder-node';
 import { aScaffolder } from './__testUtils__/aScaffolder';
 import { eventually } from './__testUtils__/eventually';
+import { withRecoveryFlag } from './__testUtils__/withRecoveryFlag';
 
 const ACTIONS = [{ id: 'go', title: 'Go on' }];
 const APPROVED = 'steps.approval.output.decision';
@@ -19,7 +20,6 @@ const TEMPLATE = {
   metadata: { namespace: 'default', name: 'asks' },
   spec: {
     type: 'test',
-    EXPERIMENTAL_recovery: { EXPERIMENTAL_strategy: 'startOver' },
     steps: [
       {
         id: 'approval',
@@ -112,17 +112,17 @@ const permissions = mockServices.permissions.mock({
 let scaffolder: Awaited<ReturnType<typeof aScaffolder>>;
 beforeAll(async () => {
   scaffolder = await aScaffolder(
-    [TEMPLATE],
+    [TEMPLATE, withRecoveryFlag(TEMPLATE)],
     [portal, recorder, permissions.factory],
   );
 }, 60_000);
 afterAll(() => scaffolder.stop());
 
 /** Starts or retries a task, and waits for its end. */
-async function runTask(taskId?: string) {
+async function runTask(taskId?: string, template = 'asks') {
   const { id } = await scaffolder.call(
     taskId ? `/tasks/${taskId}/retry` : '/tasks',
-    { templateRef: 'template:default/asks', values: {} },
+    { templateRef: `template:default/${template}`, values: {} },
   );
   return eventually(async () => {
     const events = await scaffolder.call(`/tasks/${id}/events`);
@@ -140,8 +140,12 @@ describe('steps with always() or failure()', () => {
   ])(
     'wait until the request is %s (failing step: "%s")',
     async (state, failingStep, ran) => {
-      const { id, error } = await runTask();
+      const { id, error, log } = await runTask();
       expect([error, world.ran]).toEqual(['UndecidedError', []]);
+      // The task's page stops reading at the cancellation.
+      expect(log).toMatch(
+        /Cancelling this task.*Open the gate.*"type":"cancelled"/,
+      );
 
       Object.assign(world, { state, failingStep });
       await runTask(id);
@@ -174,25 +178,33 @@ describe('without task recovery', () => {
   beforeAll(async () => {
     await scaffolder.stop();
     scaffolder = await aScaffolder(
-      [TEMPLATE],
+      [TEMPLATE, withRecoveryFlag(TEMPLATE)],
       [portal, recorder, permissions.factory],
       { enabled: false },
     );
   }, 60_000);
 
-  it('Retry repeats the steps after a failure, and runs none once the task has completed', async () => {
-    Object.assign(world, { state: 'Approved', failingStep: 'create' });
-    const { id } = await runTask();
-    Object.assign(world, { failingStep: '', ran: [] });
-    expect((await runTask(id)).error).toBeUndefined();
-    expect(world.ran.splice(0)).toEqual(['create', 'always', 'guarded-always']);
+  it.each(['asks', 'asks-flagged'])(
+    'Retry of %s repeats the steps after a failure, and runs none once the task has completed',
+    async template => {
+      Object.assign(world, { state: 'Approved', failingStep: 'create' });
+      const { id } = await runTask(undefined, template);
+      Object.assign(world, { failingStep: '', ran: [] });
+      expect((await runTask(id)).error).toBeUndefined();
+      expect(world.ran.splice(0)).toEqual([
+        'create',
+        'always',
+        'guarded-always',
+      ]);
 
-    // The second Retry follows a failure again, and the approval is revoked by then.
-    for (const state of ['Approved', 'Failed']) {
-      world.state = state;
-      const { log } = await runTask(id);
-      expect(log).toMatch(/has already completed.*select Start Over/);
-      expect(world.ran).toEqual([]);
-    }
-  }, 60_000);
+      // The second Retry follows a failure again, and the approval is revoked by then.
+      for (const state of ['Approved', 'Failed']) {
+        world.state = state;
+        const { log } = await runTask(id);
+        expect(log).toMatch(/has already completed.*select Start Over/);
+        expect(world.ran).toEqual([]);
+      }
+    },
+    60_000,
+  );
 });

@@ -11,6 +11,7 @@ import {
 } from '@backstage/plugin-scaffolder-node';
 import { aScaffolder } from './__testUtils__/aScaffolder';
 import { eventually } from './__testUtils__/eventually';
+import { withRecoveryFlag } from './__testUtils__/withRecoveryFlag';
 
 /** Backstage runs this many tasks at once. */
 const SLOTS = 10;
@@ -20,23 +21,21 @@ const aTemplate = (name: string, steps: object[]) => ({
   apiVersion: 'scaffolder.backstage.io/v1beta3',
   kind: 'Template',
   metadata: { namespace: 'default', name },
-  spec: {
-    type: 'test',
-    EXPERIMENTAL_recovery: { EXPERIMENTAL_strategy: 'startOver' },
-    steps,
-  },
+  spec: { type: 'test', steps },
 });
 const own = { action: 'test:act', input: { name: '${{ parameters.name }}' } };
 const asking = {
   action: 'agent-workload:approval',
   input: { title: 'May it go on?', actions: ACTIONS },
 };
+const ASKS = aTemplate('asks', [
+  { id: 'before', ...own },
+  { id: 'approval', ...asking },
+  { id: 'after', ...own },
+]);
 const TEMPLATES = [
-  aTemplate('asks', [
-    { id: 'before', ...own },
-    { id: 'approval', ...asking },
-    { id: 'after', ...own },
-  ]),
+  ASKS,
+  withRecoveryFlag(ASKS),
   aTemplate('other', [{ id: 'meet', action: 'test:meet' }]),
 ];
 
@@ -198,31 +197,35 @@ it('keeps 100 requests through three restarts, while other templates have all sl
   );
 });
 
-it('continues after a kill at any point, and repeats only a step that the kill interrupted', async () => {
-  const database = await databases.init('SQLITE_3');
-  world.approved = true;
-  const first = await aProcess(database);
-  await first.start('asks', POINTS);
-  await eventually(() => world.reached.size === POINTS.length);
-  await first.kill();
-  await database('tasks').update({
-    last_heartbeat_at: database.raw("datetime('now', '-1 hour')"),
-  });
-  // Backstage looks for lost tasks every ten seconds.
-  const { setTimeout: wait } = globalThis;
-  jest
-    .spyOn(globalThis, 'setTimeout')
-    .mockImplementation((then, ms) => wait(then, ms === 10_000 ? 100 : ms));
-  const second = await aProcess(database);
-  const completed = POINTS.length;
-  expect(await second.ends()).toEqual({ failed: 0, completed });
-  await second.kill();
-  expect([...world.requests.values()].sort()).toEqual([...POINTS].sort());
-  // They had run, but Backstage did not know it yet.
-  const repeated = ['before-end before', 'after-end after'];
-  expect(world.ran.sort()).toEqual(
-    POINTS.flatMap(name => [`${name} after`, `${name} before`])
-      .concat(repeated)
-      .sort(),
-  );
-});
+it.each(['asks', 'asks-flagged'])(
+  'continues %s after a kill at any point, and repeats only a step that the kill interrupted',
+  async template => {
+    const database = await databases.init('SQLITE_3');
+    world.approved = true;
+    const first = await aProcess(database);
+    await first.start(template, POINTS);
+    await eventually(() => world.reached.size === POINTS.length);
+    await first.kill();
+    await database('tasks').update({
+      last_heartbeat_at: database.raw("datetime('now', '-1 hour')"),
+    });
+    // Backstage looks for lost tasks every ten seconds.
+    const { setTimeout: wait } = globalThis;
+    const timers = jest
+      .spyOn(globalThis, 'setTimeout')
+      .mockImplementation((then, ms) => wait(then, ms === 10_000 ? 100 : ms));
+    const second = await aProcess(database);
+    const completed = POINTS.length;
+    expect(await second.ends()).toEqual({ failed: 0, completed });
+    await second.kill();
+    timers.mockRestore();
+    expect([...world.requests.values()].sort()).toEqual([...POINTS].sort());
+    // They had run, but Backstage did not know it yet.
+    const repeated = ['before-end before', 'after-end after'];
+    expect(world.ran.sort()).toEqual(
+      POINTS.flatMap(name => [`${name} after`, `${name} before`])
+        .concat(repeated)
+        .sort(),
+    );
+  },
+);

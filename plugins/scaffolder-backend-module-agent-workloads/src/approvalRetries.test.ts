@@ -13,6 +13,7 @@ import {
 } from '@backstage/plugin-scaffolder-node';
 import { aScaffolder } from './__testUtils__/aScaffolder';
 import { eventually } from './__testUtils__/eventually';
+import { withRecoveryFlag } from './__testUtils__/withRecoveryFlag';
 import { TaskTable } from './resume/TaskTable';
 
 jest.setTimeout(60_000);
@@ -33,7 +34,6 @@ const TEMPLATE = {
   metadata: { namespace: 'default', name: 'asks' },
   spec: {
     type: 'test',
-    EXPERIMENTAL_recovery: { EXPERIMENTAL_strategy: 'startOver' },
     steps: [
       anApproval('budget'),
       { id: 'order', action: 'test:record' },
@@ -122,6 +122,7 @@ beforeAll(async () => {
   scaffolder = await aScaffolder(
     [
       TEMPLATE,
+      withRecoveryFlag(TEMPLATE),
       {
         ...TEMPLATE,
         metadata: { namespace: 'default', name: 'empty' },
@@ -153,8 +154,8 @@ async function retry(id: string, path = `/tasks/${id}/retry`) {
   return finish(id);
 }
 
-async function aFailedTask(skips = {}): Promise<string> {
-  const id = await start(skips);
+async function aFailedTask(skips = {}, template = 'asks'): Promise<string> {
+  const id = await start(skips, template);
   expect(await finish(id)).toEqual({
     error: 'It failed',
     ran: ['order', 'create'],
@@ -178,10 +179,14 @@ const refusedWith = (text: string) => ({
 });
 
 describe('Retry of a task that has passed its approval steps', () => {
-  it.each(['budget', 'security'])(
-    'runs nothing while %s is held, and only the remaining steps afterwards',
-    async step => {
-      const id = await aFailedTask();
+  it.each([
+    ['budget', 'asks'],
+    ['security', 'asks'],
+    ['budget', 'asks-flagged'],
+  ])(
+    'runs nothing while %s of %s is held, and only the remaining steps afterwards',
+    async (step, template) => {
+      const id = await aFailedTask({}, template);
       world.answers = { [step]: HELD };
       expect(await retry(id)).toEqual(refusedWith('held. Emergency stop'));
 
@@ -284,23 +289,27 @@ it('continues a task with an unknown state that has passed no approval step', as
 });
 
 describe('a task that another replica left behind', () => {
-  async function anAbandonedTask(): Promise<string> {
-    const id = await aFailedTask();
+  async function anAbandonedTask(template = 'asks'): Promise<string> {
+    const id = await aFailedTask({}, template);
     const secrets = {
       __initiatorCredentials: JSON.stringify(mockCredentials.user()),
     };
     await knex('tasks')
       .where({ id })
       .update({ status: 'processing', secrets: JSON.stringify(secrets) });
+    // A crashed run leaves no completion. With one, the next worker would stop watching for a cancellation.
+    await knex('task_events')
+      .where({ task_id: id, event_type: 'completion' })
+      .delete();
     return id;
   }
 
   /** Writes what Backstage's recovery does, without waiting for its timer. */
-  async function recover(id: string) {
+  async function recover(id: string, recoverStrategy = 'none') {
     await knex('task_events').insert({
       task_id: id,
       event_type: 'recovered',
-      body: '{"recoverStrategy":"startOver"}',
+      body: JSON.stringify({ recoverStrategy }),
     });
     await knex('tasks').where({ id }).update({ status: 'open' });
     // Any new task wakes the worker.
@@ -308,12 +317,18 @@ describe('a task that another replica left behind', () => {
     return finish(id);
   }
 
-  it('checks its approvals before it continues', async () => {
-    const id = await anAbandonedTask();
-    world.answers = { security: HELD };
-    await scheduler.triggerTask('agent-workloads-reset-approval-steps');
-    expect(await recover(id)).toEqual(refusedWith('held'));
-  });
+  it.each([
+    ['asks', 'none'],
+    ['asks-flagged', 'startOver'],
+  ])(
+    'checks the approvals of %s before it continues',
+    async (template, strategy) => {
+      const id = await anAbandonedTask(template);
+      world.answers = { security: HELD };
+      await scheduler.triggerTask('agent-workloads-reset-approval-steps');
+      expect(await recover(id, strategy)).toEqual(refusedWith('held'));
+    },
+  );
 
   it('is cancelled if its state is unknown', async () => {
     const id = await anAbandonedTask();

@@ -29,6 +29,8 @@ export async function aScaffolder(
       }),
     ],
   });
+  // On a busy machine, the server could close an idle connection just as a client reuses it.
+  backend.server.keepAliveTimeout = 0;
   return {
     stop: () => backend.stop(),
     /** Asks the scaffolder as Rita. */

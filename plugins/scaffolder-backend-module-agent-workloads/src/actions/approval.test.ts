@@ -31,7 +31,7 @@ const catalog = catalogServiceMock({
 });
 
 const PETRA = { ref: 'user:default/petra' };
-const RETRYABLE = { EXPERIMENTAL_strategy: 'startOver' };
+const RETRY = '[select Retry](/agent-workloads/retry/task-1)';
 const LINK =
   '[Open the gate](/agent-workloads/embedded/demo/approvals-1/gate?attempt=1)';
 const INPUT = {
@@ -60,7 +60,7 @@ function anAction(options: object = {}) {
     ...portal,
     catalog,
     discovery: mockServices.discovery(),
-    scaffolder: taskWith({ EXPERIMENTAL_recovery: RETRYABLE }),
+    scaffolder: taskWith({}),
     defaults: { cluster: 'embedded', namespace: 'demo' },
     keepsFiles: false,
     readEarlierRuns: async () => [],
@@ -181,7 +181,7 @@ it('ends while the task waits for approval, and gives what they approved after R
   const found = aPortal();
   const first = await run();
   expect(first.error?.message).toBe(
-    `This task waits for 1 approval of Platform Team, left. ${LINK}. After the decision, select Retry here`,
+    `This task waits for 1 approval of Platform Team, left. ${LINK}. After the decision, ${RETRY}`,
   );
   const early = await run({ checkpoints: first.checkpoints });
   expect(early.error?.message).toBe(first.error?.message);
@@ -209,7 +209,7 @@ it('holds an approved task during an emergency stop, and continues it after Retr
   const { checkpoints } = await run();
   found.approval = { ...APPROVED, isHeld: true, message: 'Emergency stop' };
   expect((await run({ checkpoints })).error?.message).toBe(
-    `This task is held. Emergency stop. ${LINK}. Once that is resolved, select Retry here`,
+    `This task is held. Emergency stop. ${LINK}. Once that is resolved, ${RETRY}`,
   );
   found.approval = APPROVED;
   expect((await run({ checkpoints })).error).toBeUndefined();
@@ -321,7 +321,7 @@ describe('a partial approval', () => {
       ...STEPS,
       ...later.map((step, index) => ({ id: `s${index}`, ...step })),
     ];
-    const scaffolder = taskWith({ EXPERIMENTAL_recovery: RETRYABLE, steps });
+    const scaffolder = taskWith({ steps });
     const options = { action: anAction({ scaffolder }), input: { actions } };
     const { checkpoints } = await run(options);
     found.approval = {
@@ -550,7 +550,7 @@ it('names the steps that Retry repeats without task recovery', async () => {
     { id: 'order', name: 'Order it' },
     ...STEPS,
   ];
-  const scaffolder = taskWith({ EXPERIMENTAL_recovery: RETRYABLE, steps });
+  const scaffolder = taskWith({ steps });
   const { error, log } = await run({
     action: anAction({ scaffolder, repeatsSteps: true }),
   });
@@ -560,7 +560,26 @@ it('names the steps that Retry repeats without task recovery', async () => {
   expect(log.join()).toMatch(warning);
   for (const options of [{ scaffolder }, { repeatsSteps: true }]) {
     const quiet = await run({ action: anAction(options) });
-    expect(quiet.error?.message).toMatch(/select Retry here$/);
+    expect(quiet.error?.message).toMatch(/\[select Retry]\(\S+\)$/);
+  }
+});
+
+it('pauses a task that Backstage recovered without its credentials, and continues it after Retry', async () => {
+  aPortal(APPROVED);
+  const context = {
+    getInitiatorCredentials: async () => mockCredentials.none(),
+  };
+  const checkpoints = new Map<string, JsonValue>();
+  // The first crash comes before the request, and the second after the approval.
+  for (const _crash of [1, 2]) {
+    const { error, outputs } = await run({ context, checkpoints });
+    expect(error?.name).toBe('UndecidedError');
+    expect(error?.message).toContain(`after a crash. To continue, ${RETRY}`);
+    expect(outputs).toEqual({});
+    const action = anAction({
+      readEarlierRuns: async () => [new Map([['approval', 'failed']])],
+    });
+    expect((await run({ action, checkpoints })).error).toBeUndefined();
   }
 });
 
@@ -590,11 +609,6 @@ describe('a used approval', () => {
 describe('says at once that the task could not go on', () => {
   it.each<[string, Parameters<typeof run>[0], string]>([
     [
-      'without Retry',
-      { action: anAction({ scaffolder: taskWith({}) }) },
-      'EXPERIMENTAL_strategy: startOver',
-    ],
-    [
       'with secrets of the form',
       { context: { secrets: { backstageToken: 'x', apiKey: 'y' } } },
       'has secrets (apiKey)',
@@ -608,7 +622,7 @@ describe('says at once that the task could not go on', () => {
       'for a service',
       {
         context: {
-          getInitiatorCredentials: async () => mockCredentials.none(),
+          getInitiatorCredentials: async () => mockCredentials.service(),
         },
       },
       'Only the person who started this task',

@@ -194,7 +194,7 @@ export const createApprovalAction = (
           error instanceof UndecidedError ||
           error instanceof ApprovalUsedError
         )
-          await holdLaterSteps(options, ctx);
+          await holdLaterSteps(options, ctx, reported);
         throw reported;
       }),
   });

@@ -2,13 +2,10 @@ import { readdir } from 'node:fs/promises';
 import type { AuthService } from '@backstage/backend-plugin-api';
 import type { Config } from '@backstage/config';
 import { InputError, NotAllowedError } from '@backstage/errors';
-import type {
-  ActionContext,
-  ScaffolderService,
-} from '@backstage/plugin-scaffolder-node';
+import type { ActionContext } from '@backstage/plugin-scaffolder-node';
+import { UndecidedError } from '../support';
+import { formatRetryLink } from './formatRetryLink';
 import { supportsTaskRecovery } from './supportsTaskRecovery';
-
-type Task = Awaited<ReturnType<ScaffolderService['getTask']>>;
 
 /** Secrets that Backstage adds to every task, also after Retry. */
 const BUILT_IN_SECRETS = ['backstageToken', '__initiatorCredentials'];
@@ -34,7 +31,6 @@ export async function assertResumable(
     ActionContext<{}>,
     'secrets' | 'user' | 'workspacePath' | 'getInitiatorCredentials'
   >,
-  { EXPERIMENTAL_recovery: recovery }: Task['spec'],
   options: { auth: AuthService; keepsFiles: boolean },
 ): Promise<void> {
   const credentials = await ctx.getInitiatorCredentials();
@@ -44,10 +40,6 @@ export async function assertResumable(
   )
     throw new NotAllowedError(
       'Only the person who started this task can ask for the decision, because nobody approves what they asked for themselves. Start the template yourself',
-    );
-  if (recovery?.EXPERIMENTAL_strategy !== 'startOver')
-    throw new InputError(
-      "Nobody could continue this task after the decision. Add EXPERIMENTAL_recovery: { EXPERIMENTAL_strategy: startOver } to the template's spec. The task then has the button Retry",
     );
   const secrets = Object.keys(ctx.secrets ?? {}).filter(
     name => !BUILT_IN_SECRETS.includes(name),
@@ -61,5 +53,22 @@ export async function assertResumable(
   if (!options.keepsFiles && (await readdir(ctx.workspacePath)).length > 0)
     throw new InputError(
       'Steps before this one wrote files, and Backstage deletes them while the task waits for approval. Move this step before them, or set scaffolder.taskRecovery.workspaceProvider (Backstage 1.55 or later)',
+    );
+}
+
+/**
+ * Before 1.55, Backstage keeps a running task's credentials only if its template has `EXPERIMENTAL_recovery`, but
+ * `scaffolder.EXPERIMENTAL_recoverTasks` restarts every task after a crash. Retry brings new credentials.
+ */
+export async function assertCredentialsKept(
+  ctx: Pick<ActionContext<{}>, 'task' | 'user' | 'getInitiatorCredentials'>,
+  auth: AuthService,
+): Promise<void> {
+  const credentials = await ctx.getInitiatorCredentials();
+  if (ctx.user?.ref && auth.isPrincipal(credentials, 'none'))
+    throw new UndecidedError(
+      `This task has no credentials, which happens if Backstage restarts it after a crash. To continue, ${formatRetryLink(
+        ctx,
+      )}`,
     );
 }

@@ -20,15 +20,18 @@ const TIMEOUT_SECONDS = 30;
 export async function holdLaterSteps(
   options: HoldOptions,
   ctx: Context,
+  reason: Error,
 ): Promise<void> {
   // A task that can't be read may have such steps.
   if (!(await hasLaterStatusCheck(options, ctx).catch(() => true))) return;
+  // Without `EXPERIMENTAL_recovery`, the task's page reads no further than the cancellation, so the reason comes first.
+  // Our frontend module recognizes this line, and reads on.
+  ctx.logger.info(
+    `Cancelling this task, so that steps with always() or failure() don't run now. ${reason.message}`,
+  );
   try {
     await cancelTask(options, ctx.task.id);
     await waitForCancellation(ctx);
-    ctx.logger.info(
-      "Cancelled this task, so that steps with always() or failure() don't run now",
-    );
   } catch (error) {
     ctx.logger.warn(
       `Steps with always() or failure() may run without an approval, and Retry will not repeat them. Failed to cancel this task: ${stringifyError(

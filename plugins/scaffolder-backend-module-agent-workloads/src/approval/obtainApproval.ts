@@ -25,11 +25,12 @@ import {
   type BackendOptions,
 } from '../support';
 import { hasErrorName } from '../support/hasErrorName';
-import { assertResumable } from './assertResumable';
+import { assertCredentialsKept, assertResumable } from './assertResumable';
 import { assertStepsFollow } from './assertStepsFollow';
 import { createDryRunApproval, type Approved } from './decision';
 import { describeLaterSteps, type LaterSteps } from './describeLaterSteps';
 import { escapeMarkdown } from './escapeMarkdown';
+import { formatRetryLink } from './formatRetryLink';
 import { CONFIDENCE, listAuthorWarnings, buildProposal } from './request';
 
 /** The services and settings of the approval action. */
@@ -56,6 +57,7 @@ export async function obtainApproval(
   options: ApprovalOptions,
   ctx: Context,
 ): Promise<ApprovalResult> {
+  await assertCredentialsKept(ctx, options.auth);
   const workload = await ctx.checkpoint({
     key: 'asking',
     fn: () => createRequest(options, ctx),
@@ -68,7 +70,7 @@ export async function obtainApproval(
     throw new UndecidedError(
       `The decision can't be read: ${toClause(
         toError(error).message,
-      )}. ${link}. To read it again, select Retry here`,
+      )}. ${link}. To read it again, ${formatRetryLink(ctx)}`,
     );
   });
   const statusMessage = await humanizeMessage(
@@ -80,7 +82,7 @@ export async function obtainApproval(
     throw new UndecidedError(
       `This task is held. ${toClause(
         statusMessage,
-      )}. ${link}. Once that is resolved, select Retry here`,
+      )}. ${link}. Once that is resolved, ${formatRetryLink(ctx)}`,
     );
   // The message is either what is missing ("1 approval from …"), or a sentence about a problem or a denial.
   const waits = /^[A-Z]/.test(statusMessage) ? 'waits.' : 'waits for';
@@ -88,7 +90,7 @@ export async function obtainApproval(
     throw new UndecidedError(
       `This task ${waits} ${toClause(
         statusMessage,
-      )}. ${link}. After the decision, select Retry here`,
+      )}. ${link}. After the decision, ${formatRetryLink(ctx)}`,
     );
   if (approval.state !== 'Approved') {
     // The log shows the error without Markdown, and so with its backslashes.
@@ -141,7 +143,7 @@ async function createRequest(options: ApprovalOptions, ctx: Context) {
     { taskId: ctx.task.id },
     { credentials: await ctx.getInitiatorCredentials() },
   );
-  await assertResumable(ctx, spec, options);
+  await assertResumable(ctx, options);
   const { actions } = buildProposal(ctx.input);
   const laterSteps = describeLaterSteps(ctx, spec, actions);
   const request = buildApprovalRequest(
@@ -164,7 +166,7 @@ async function createRequest(options: ApprovalOptions, ctx: Context) {
     throw new UndecidedError(
       `Approval can't be requested now: ${toClause(
         error.message,
-      )}. To try again, select Retry here`,
+      )}. To try again, ${formatRetryLink(ctx)}`,
     );
   }
 }

@@ -6,6 +6,7 @@ import type {
 } from '@backstage/plugin-scaffolder-node';
 import { UndecidedError } from '../support';
 import { escapeMarkdown } from './escapeMarkdown';
+import { formatRetryLink } from './formatRetryLink';
 
 type Task = Awaited<ReturnType<ScaffolderService['getTask']>>;
 export type TaskStep = Task['spec']['steps'][number];
@@ -38,7 +39,7 @@ export async function readTaskSpec(
     throw new UndecidedError(
       `The steps of this task can't be read: ${escapeMarkdown(
         toError(error).message,
-      )}. To try again, select Retry here`,
+      )}. To try again, ${formatRetryLink({ task })}`,
     );
   }
 }

@@ -1,0 +1,9 @@
+import type { ActionContext } from '@backstage/plugin-scaffolder-node';
+
+/** A Markdown link to the plugin's Retry page. Backstage has its own button only with `EXPERIMENTAL_recovery`. */
+export function formatRetryLink({
+  task,
+}: Pick<ActionContext<{}>, 'task'>): string {
+  const id = encodeURIComponent(task.id);
+  return `[select Retry](/agent-workloads/retry/${id})`;
+}
