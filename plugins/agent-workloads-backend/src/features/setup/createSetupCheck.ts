@@ -1,3 +1,4 @@
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   ENVIRONMENT_CONFIGMAP,
   type SetupLine,
@@ -32,6 +33,7 @@ import {
   PullRequestStore,
 } from '../pullRequests';
 import { checkChangePipeline } from './checkChangePipeline';
+import { checkRecoveryFlags } from './checkRecoveryFlags';
 import { checkRetiredKeys } from './checkRetiredKeys';
 import { checkCluster } from './checkCluster';
 import { checkPipelinePolicies } from './checkPipelinePolicies';
@@ -60,7 +62,11 @@ const S3_TIMEOUT_MS = 5_000;
 /** Callers who do not see all namespaces of a cluster learn only whether it works. */
 export function createSetupCheck(
   services: CoreServices,
-): (visible: AllowedNamespaces, person?: Person) => Promise<SetupReport> {
+): (
+  visible: AllowedNamespaces,
+  person?: Person,
+  credentials?: BackstageCredentials,
+) => Promise<SetupReport> {
   /** A check sends dozens of requests to a cluster, so concurrent callers share one. */
   const running = new Map<string, Promise<SetupLine[]>>();
   function deduplicate(key: string, check: () => Promise<SetupLine[]>) {
@@ -69,7 +75,7 @@ export function createSetupCheck(
     running.set(key, lines);
     return lines;
   }
-  return async (visible, person) => {
+  return async (visible, person, credentials) => {
     const sections = services.connections.map(
       async (cluster): Promise<SetupSection> => {
         const { store } = cluster;
@@ -107,6 +113,9 @@ export function createSetupCheck(
             ...(visible.isDenied ? [NO_PERMISSION] : []),
             ...checkSignInClaim(person),
             ...(await backendChecks),
+            ...(credentials
+              ? await checkRecoveryFlags(services.catalog, credentials)
+              : []),
             // Hosts and their problems can come from any namespace.
             ...(visible.isUnconditional
               ? await checkTracking(new PullRequestStore(services))

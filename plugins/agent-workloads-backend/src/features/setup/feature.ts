@@ -17,6 +17,7 @@ export function initSetup(
         ...(await checkSetup(
           await services.namespacePermissions.getVisible(credentials),
           await services.callers.resolvePerson(credentials),
+          credentials,
         )),
       })),
     );
