@@ -21,6 +21,11 @@ module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
       rules: { '@backstage/no-relative-monorepo-imports': 'off' },
     },
     {
+      // The scaffolder module's package doesn't export its test helpers.
+      files: ['bench/tasks.ts'],
+      rules: { '@backstage/no-relative-monorepo-imports': 'off' },
+    },
+    {
       // Another Backstage. The test gives it its packages.
       files: ['hosts/portal/**', 'install/portal/**'],
       rules: { '@backstage/no-undeclared-imports': 'off' },

@@ -15,6 +15,7 @@ const ALL = [
   'list',
   'start',
   'waiting',
+  'tasks',
   'memory',
   'connected',
   'allRuns',
