@@ -65,8 +65,8 @@ async function main() {
   const inOrder = async chosen => {
     for (const name of chosen) {
       if (abort.signal.aborted) break;
-      const result = await counted(name, () =>
-        STAGES[name](contextFor(name, shared)),
+      const result = await counted(name, say =>
+        STAGES[name](contextFor(name, { ...shared, say })),
       );
       total.passed += result.passed;
       total.failed += result.failed;

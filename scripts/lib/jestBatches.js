@@ -81,6 +81,7 @@ module.exports = async () => {
   const config = await require('@backstage/cli/config/jest');
   return {
     ...config,
+    reporters: ['default', require.resolve('./jestProgress')],
     projects: config.projects
       .map(tuneProject)
       .map(project =>

@@ -22,10 +22,16 @@ const ended = [];
 function draw() {
   const steps = [...running].map(
     ([label, { since, detail }]) =>
-      `${label} ${dim(`${detail} ${seconds(since)}`)}`,
+      `${label} ${dim(`${detail} ${seconds(since)}`.trim())}`,
   );
-  redraw(steps.length > 0 ? `${dim('…')} ${steps.join(dim(' · '))}` : '');
+  const line = `${dim('…')} ${steps.join(dim(' · '))}`;
+  if (tty) redraw(line);
+  else console.log(line);
 }
+
+/** A log can't be redrawn, so it gets a new line, but less often. */
+const INTERVAL_MS = tty ? 500 : 20_000;
+let timer;
 
 /**
  * Shows the name of a slow step while it runs, and its duration at the end. `work` gets a function that shows its
@@ -36,11 +42,11 @@ async function step(label, work) {
   running.set(label, state);
   if (tty) draw();
   else console.log(`… ${label}`);
-  const timer = setInterval(draw, 500);
-  timer.unref();
+  clearInterval(timer);
+  timer = setInterval(draw, INTERVAL_MS).unref();
   const end = mark => {
-    clearInterval(timer);
     running.delete(label);
+    if (running.size === 0) clearInterval(timer);
     ended.push({ label, took: seconds(state.since) });
     redraw('');
     console.log(`${mark} ${label} ${dim(`(${seconds(state.since)})`)}`);

@@ -82,7 +82,7 @@ function formatSlowestFiles(results) {
   return `\nSlowest test files:\n${rows.join('\n')}\n`;
 }
 
-/** Runs tests as a step. Prints every error and counts it as a failure. */
+/** Runs tests as a step. `work` gets a function that shows its progress. Prints every error and counts it as a failure. */
 async function counted(label, work) {
   try {
     const {
@@ -90,8 +90,8 @@ async function counted(label, work) {
       failed,
       durations,
       skipped = [],
-    } = await step(label, async () => {
-      const counts = await work();
+    } = await step(label, async say => {
+      const counts = await work(say);
       if (counts.failed > 0) {
         const error = counts.failure ?? new Error(`${counts.failed} failed`);
         throw Object.assign(error, { counts });

@@ -7,6 +7,7 @@ const fs = require('node:fs');
 const { availableParallelism } = require('node:os');
 const { join } = require('node:path');
 const { run } = require('./commands');
+const ProgressReporter = require('./jestProgress');
 const { claimPlace, startProduct } = require('./product');
 const { playwrightCounts, testCounts, withReport } = require('./reports');
 const { NODE_OPTIONS, inRoot, readSettings } = require('./settings');
@@ -260,7 +261,7 @@ const PLAN = [
 
 /** The context of a stage. Its `run` writes the output of commands to `logs/test-<stage>.log`, and `leftOut` names the projects that it skips. */
 function contextFor(name, shared) {
-  const { settings, tools, signal, isRest, leftOut = [] } = shared;
+  const { settings, tools, signal, say, isRest, leftOut = [] } = shared;
   const variants = isRest ? { AGENT_WORKLOADS_FEWER_VARIANTS: '1' } : {};
   return {
     ...shared,
@@ -273,6 +274,10 @@ function contextFor(name, shared) {
         ...(cwd && { cwd }),
         logFile: join(settings.logsDir, `test-${name}.log`),
         signal,
+        onLine(line) {
+          const progress = ProgressReporter.read(line);
+          if (progress) say(progress);
+        },
       }),
   };
 }
