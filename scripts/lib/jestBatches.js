@@ -6,13 +6,22 @@
  */
 const fs = require('node:fs');
 const { basename, dirname, join, relative } = require('node:path');
+const { EXHAUSTIVE_TAG, getNamePattern } = require('./exhaustiveTests');
 const { inRoot, root } = require('./settings');
 
-const BATCHES_DIR = inRoot('.cache/jest-batches');
+const IS_EXHAUSTIVE = Boolean(process.env.AGENT_WORKLOADS_EXHAUSTIVE);
+/** Jest starts with the batches that were slowest, which it knows by their paths. */
+const BATCHES_DIR = inRoot(
+  '.cache/jest-batches',
+  IS_EXHAUSTIVE ? 'exhaustive' : '',
+);
 /** Small enough to keep two workers busy until the end. */
-const MAX_FILES_PER_BATCH = 32;
+const MAX_FILES_PER_BATCH = IS_EXHAUSTIVE ? 8 : 32;
 /** On import, it registers a hook that stops test backends. That hook must cover the whole batch. */
 const BACKEND_TEST_UTILS = '@backstage/backend-test-utils';
+
+const isNeeded = file =>
+  !IS_EXHAUSTIVE || fs.readFileSync(file, 'utf8').includes(EXHAUSTIVE_TAG);
 
 function splitEvenly(files) {
   const count = Math.ceil(files.length / MAX_FILES_PER_BATCH);
@@ -41,6 +50,7 @@ function batchProject(project) {
   const files = fs
     .globSync(testMatch, { cwd: rootDir })
     .map(file => join(rootDir, file))
+    .filter(isNeeded)
     .sort();
   const dir = join(BATCHES_DIR, basename(packageDir));
   fs.rmSync(dir, { recursive: true, force: true });
@@ -81,11 +91,12 @@ module.exports = async () => {
   const config = await require('@backstage/cli/config/jest');
   return {
     ...config,
+    testNamePattern: getNamePattern(IS_EXHAUSTIVE),
     reporters: ['default', require.resolve('./jestProgress')],
     projects: config.projects
       .map(tuneProject)
       .map(project =>
-        project.rootDir.startsWith(inRoot('plugins'))
+        IS_EXHAUSTIVE || project.rootDir.startsWith(inRoot('plugins'))
           ? batchProject(project)
           : project,
       ),

@@ -158,6 +158,9 @@ const SUITES = [
   },
 ];
 
+/** The stage `exhaustive` runs if one of these projects does. */
+const WITH_EXHAUSTIVE_TESTS = [BACKEND, FRONTEND, SCAFFOLDER];
+
 const matches = (file, pattern) =>
   typeof pattern === 'string' ? file.startsWith(pattern) : pattern.test(file);
 
@@ -192,7 +195,11 @@ function selectTests(stages, files) {
   const isAffected = suite => files.some(file => affects(file, suite));
   return {
     stages: stages.filter(name => {
-      const suites = SUITES.filter(({ stage }) => stage === name);
+      const suites = SUITES.filter(({ stage, project }) =>
+        name === 'exhaustive'
+          ? WITH_EXHAUSTIVE_TESTS.includes(project)
+          : stage === name,
+      );
       return suites.length === 0 || suites.some(isAffected);
     }),
     leftOut: SUITES.filter(suite => !isAffected(suite)).map(suite => ({

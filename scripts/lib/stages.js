@@ -7,6 +7,7 @@ const fs = require('node:fs');
 const { availableParallelism } = require('node:os');
 const { join } = require('node:path');
 const { run } = require('./commands');
+const { EXHAUSTIVE_TAG } = require('./exhaustiveTests');
 const ProgressReporter = require('./jestProgress');
 const { claimPlace, startProduct } = require('./product');
 const { playwrightCounts, testCounts, withReport } = require('./reports');
@@ -74,9 +75,9 @@ const vitest = (name, projects) => context =>
   );
 
 /** The plugins and the portal, with Backstage's own command. */
-const jest = context =>
+const jest = (name, isExhaustive) => context =>
   withReport(
-    'plugins',
+    name,
     context,
     (report, runCommand) =>
       runCommand(
@@ -92,9 +93,14 @@ const jest = context =>
               }`,
           ),
         ],
-        { NODE_OPTIONS },
+        { NODE_OPTIONS, AGENT_WORKLOADS_EXHAUSTIVE: isExhaustive ? '1' : '' },
       ),
-    testCounts,
+    report => {
+      const { skipped, ...counts } = testCounts(report);
+      // Jest also reports the tests of the other stage as skipped.
+      const isOwn = test => test.includes(EXHAUSTIVE_TAG) === isExhaustive;
+      return { ...counts, skipped: skipped.filter(isOwn) };
+    },
   );
 
 /** The whole product with its own ports and data. Old data is removed first. */
@@ -240,13 +246,14 @@ const STAGES = {
   upgrade: vitest('upgrade', ['upgrade']),
   tests: vitest('tests', ['!install', '!upgrade']),
   sweep,
-  plugins: jest,
+  plugins: jest('plugins', false),
+  exhaustive: jest('exhaustive', true),
   journey,
   browser,
 };
 
 /** Each of these keeps two cores busy, and has tests that time out if they must share them. */
-const BUSY_SUITES = ['plugins', 'journey', 'browser'];
+const BUSY_SUITES = ['plugins', 'exhaustive', 'journey', 'browser'];
 /** These often wait for a server, which leaves time for one check. */
 const WAITING_SUITES = ['upgrade', 'tests'];
 const CHECKS = Object.keys(STAGES).filter(

@@ -77,7 +77,15 @@ it('leaves out a stage only with all its suites, and says why', () => {
   const selection = selectTests(ALL, ['docs/reference/gates.md']);
   assert.deepEqual(
     ALL.filter(stage => !selection.stages.includes(stage)),
-    ['packages', 'install', 'upgrade', 'tests', 'sweep', 'browser'],
+    [
+      'packages',
+      'install',
+      'upgrade',
+      'tests',
+      'sweep',
+      'exhaustive',
+      'browser',
+    ],
   );
   assert.match(
     describeSelection(selection),

@@ -34,8 +34,9 @@ import { openTestDatabase } from '../../testUtils/openTestDatabase';
 import { aConnection } from '../../testUtils/aConnection';
 import { createTestBackend } from '../../testUtils/createTestBackend';
 
-/** 1,000 in every test run. `GATE_SEQUENCES=100000` tests more, and `GATE_SEED=…` repeats a failure. */
+/** `npm test` plays a twentieth of them. `GATE_SEQUENCES=100000` tests more, and `GATE_SEED=…` repeats a failure. */
 const SEQUENCES = Number(process.env.GATE_SEQUENCES ?? 1_000);
+const SAMPLE = Math.ceil(SEQUENCES / 20);
 const SEED = process.env.GATE_SEED;
 const DAY_MS = 24 * 60 * 60_000;
 
@@ -372,114 +373,122 @@ async function tamper(at: AtGate, somebody: keyof typeof TAMPERING) {
   at.store.put(copy.workflow);
 }
 
-it('resolves a gate once, by its terms, and counts every decision that it acknowledged', async () => {
-  await fc.assert(
-    fc.asyncProperty(
-      fc.scheduler(),
-      fc.record<Terms>({
-        mode: fc.constantFrom('PolicyThenManual', 'Manual'),
-        requiredApprovals: fc.constantFrom(1, 2),
-        onTimeout: fc.constantFrom('Reject', 'Escalate'),
-        mustInclude: fc.constantFrom([], [LEGAL]),
-      }),
-      fc.array(step, { maxLength: 10 }),
-      async (scheduler, terms, steps) => {
-        const at = await atGate(scheduler, terms);
-        const recorded: Array<{ by: Person; decision: string }> = [];
-        let votes = 0;
-        let ends = 0;
-        let allowed = false;
-        let replaced = false;
-        let stopped = false;
-        let approvedAfterStop = false;
-        let before = at.node()?.phase;
-        at.store.workflows.onChange(workflow => {
-          const after = workflow.status?.nodes?.[NODE_IDS.gate]?.phase;
-          if (before === 'Running' && after !== 'Running') {
-            ends += 1;
-            approvedAfterStop ||= stopped && after === 'Succeeded';
-            replaced ||=
-              after === 'Succeeded' && workflow.spec.entrypoint !== undefined;
+it.each([
+  [SAMPLE, 'sequences'],
+  [SEQUENCES - SAMPLE, 'more @exhaustive'],
+])(
+  'resolves a gate once, by its terms, and counts every decision that it acknowledged, in %d %s',
+  async numRuns => {
+    await fc.assert(
+      fc.asyncProperty(
+        fc.scheduler(),
+        fc.record<Terms>({
+          mode: fc.constantFrom('PolicyThenManual', 'Manual'),
+          requiredApprovals: fc.constantFrom(1, 2),
+          onTimeout: fc.constantFrom('Reject', 'Escalate'),
+          mustInclude: fc.constantFrom([], [LEGAL]),
+        }),
+        fc.array(step, { maxLength: 10 }),
+        async (scheduler, terms, steps) => {
+          const at = await atGate(scheduler, terms);
+          const recorded: Array<{ by: Person; decision: string }> = [];
+          let votes = 0;
+          let ends = 0;
+          let allowed = false;
+          let replaced = false;
+          let stopped = false;
+          let approvedAfterStop = false;
+          let before = at.node()?.phase;
+          at.store.workflows.onChange(workflow => {
+            const after = workflow.status?.nodes?.[NODE_IDS.gate]?.phase;
+            if (before === 'Running' && after !== 'Running') {
+              ends += 1;
+              approvedAfterStop ||= stopped && after === 'Succeeded';
+              replaced ||=
+                after === 'Succeeded' && workflow.spec.entrypoint !== undefined;
+            }
+            before = after;
+          });
+          const happen = async (happening: Event) => {
+            if (happening.do === 'stop') {
+              await at.stop().catch(ignoreRefusal);
+              stopped ||= at.store.workflows.get(RUN)?.spec.shutdown === 'Stop';
+              return;
+            }
+            if (happening.do !== 'vote') {
+              const { replica } = happening;
+              at.replicas[replica].kill(happening.do === 'killed pass');
+              await at.pass(replica);
+              at.replicas[replica].kill(false);
+              return;
+            }
+            const { by, decision } = happening;
+            try {
+              votes += 1;
+              await at.vote(by, decision, `key-${votes}`);
+              recorded.push({ by, decision });
+            } catch (error) {
+              ignoreRefusal(error);
+            }
+          };
+          for (const one of steps) {
+            if (one.at === 'the clock') await at.clock.advance(one.jumpMs);
+            else if (one.at === 'the cache')
+              at.replicas[one.replica].lag(one.lags);
+            else if (one.at === 'the cluster') await tamper(at, one.somebody);
+            else if (one.at === 'the policy') {
+              at.policy.says = one.says;
+              allowed = allowed || one.says === 'allow';
+            } else await scheduler.waitFor(Promise.all(one.events.map(happen)));
           }
-          before = after;
-        });
-        const happen = async (happening: Event) => {
-          if (happening.do === 'stop') {
-            await at.stop().catch(ignoreRefusal);
-            stopped ||= at.store.workflows.get(RUN)?.spec.shutdown === 'Stop';
-            return;
-          }
-          if (happening.do !== 'vote') {
-            const { replica } = happening;
-            at.replicas[replica].kill(happening.do === 'killed pass');
-            await at.pass(replica);
-            at.replicas[replica].kill(false);
-            return;
-          }
-          const { by, decision } = happening;
-          try {
-            votes += 1;
-            await at.vote(by, decision, `key-${votes}`);
-            recorded.push({ by, decision });
-          } catch (error) {
-            ignoreRefusal(error);
-          }
-        };
-        for (const one of steps) {
-          if (one.at === 'the clock') await at.clock.advance(one.jumpMs);
-          else if (one.at === 'the cache')
-            at.replicas[one.replica].lag(one.lags);
-          else if (one.at === 'the cluster') await tamper(at, one.somebody);
-          else if (one.at === 'the policy') {
-            at.policy.says = one.says;
-            allowed = allowed || one.says === 'allow';
-          } else await scheduler.waitFor(Promise.all(one.events.map(happen)));
-        }
-        at.policy.says = 'review';
-        await at.settle();
-        // The second day is for a gate that escalates.
-        for (let day = 0; day < 2; day += 1) {
-          await at.clock.advance(DAY_MS);
+          at.policy.says = 'review';
           await at.settle();
-        }
+          // The second day is for a gate that escalates.
+          for (let day = 0; day < 2; day += 1) {
+            await at.clock.advance(DAY_MS);
+            await at.settle();
+          }
 
-        const gate = at.gate();
-        const decisions = gate?.decisions ?? [];
-        const escalatedAt = Date.parse(gate?.escalation?.at ?? '') || Infinity;
-        expect({
-          ends: ends <= 1,
-          approvedWithReplacedSteps: replaced,
-          approvedAfterStop,
-          state: gate?.state,
-          early: decisions.filter(
-            ({ by, at: when }) =>
-              by === 'user:default/joan' && Date.parse(when) < escalatedAt,
-          ),
-          lost: recorded.filter(({ by, decision }) =>
-            decisions.every(
-              one =>
-                one.by !== `user:default/${by}` || one.decision !== decision,
+          const gate = at.gate();
+          const decisions = gate?.decisions ?? [];
+          const escalatedAt =
+            Date.parse(gate?.escalation?.at ?? '') || Infinity;
+          expect({
+            ends: ends <= 1,
+            approvedWithReplacedSteps: replaced,
+            approvedAfterStop,
+            state: gate?.state,
+            early: decisions.filter(
+              ({ by, at: when }) =>
+                by === 'user:default/joan' && Date.parse(when) < escalatedAt,
             ),
-          ),
-        }).toEqual({
-          ends: true,
-          approvedWithReplacedSteps: false,
-          approvedAfterStop: false,
-          // Argo would end the gate of a stopped run. There is none here.
-          state: expect.stringMatching(
-            stopped
-              ? /./
-              : statesFor(terms, decisions, { policyAllowed: allowed }),
-          ),
-          early: [],
-          lost: [],
-        });
-        await at.db.destroy();
+            lost: recorded.filter(({ by, decision }) =>
+              decisions.every(
+                one =>
+                  one.by !== `user:default/${by}` || one.decision !== decision,
+              ),
+            ),
+          }).toEqual({
+            ends: true,
+            approvedWithReplacedSteps: false,
+            approvedAfterStop: false,
+            // Argo would end the gate of a stopped run. There is none here.
+            state: expect.stringMatching(
+              stopped
+                ? /./
+                : statesFor(terms, decisions, { policyAllowed: allowed }),
+            ),
+            early: [],
+            lost: [],
+          });
+          await at.db.destroy();
+        },
+      ),
+      {
+        numRuns,
+        ...(SEED !== undefined && { seed: Number(SEED) }),
       },
-    ),
-    {
-      numRuns: SEQUENCES,
-      ...(SEED !== undefined && { seed: Number(SEED) }),
-    },
-  );
-}, 3_600_000);
+    );
+  },
+  3_600_000,
+);

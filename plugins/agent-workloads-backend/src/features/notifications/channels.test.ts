@@ -178,42 +178,48 @@ const NASTY = [
   'a@evil.com',
 ];
 
-it('has the same words for the readers of mails and of Slack', async () => {
-  await fc.assert(
-    fc.asyncProperty(
-      fc.array(fc.constantFrom(...NASTY), { minLength: 1, maxLength: 12 }),
-      async parts => {
-        const said = parts.join('');
-        mails.length = 0;
-        messages.length = 0;
-        const shown = neutralizeMarkup(`Says ${said} end`);
-        await portal.notifications.send({
-          recipients: { type: 'entity', entityRef: 'user:default/grace' },
-          payload: { title: shown, description: shown, link: '/x' },
-        });
-        await soon(async () =>
-          expect([mails.length, messages.length]).toEqual([1, 1]),
-        );
-        const expected = words(`Says ${said} end`);
-        const { subject, html = '', text: plain = '' } = mails[0] ?? {};
-        const { document } = new JSDOM(html).window;
-        const link = document.querySelector('a');
-        expect(words(subject)).toBe(expected);
-        expect(words(plain.split('\n\n')[0])).toBe(expected);
-        expect(link?.textContent).toBe('https://portal.example.com/x');
-        link?.remove();
-        expect(words(document.body.textContent)).toBe(expected);
-        expect(document.querySelectorAll('body > p > :not(br)')).toHaveLength(
-          0,
-        );
-        expect(findLinks(shown)).toEqual([]);
+it.each([
+  { name: 'a few texts', first: 0, numRuns: 10 },
+  { name: 'more @exhaustive', first: 10, numRuns: 50 },
+])(
+  'has the same words for the readers of mails and of Slack, in $name',
+  async ({ first, numRuns }) => {
+    await fc.assert(
+      fc.asyncProperty(
+        fc.array(fc.constantFrom(...NASTY), { minLength: 1, maxLength: 12 }),
+        async parts => {
+          const said = parts.join('');
+          mails.length = 0;
+          messages.length = 0;
+          const shown = neutralizeMarkup(`Says ${said} end`);
+          await portal.notifications.send({
+            recipients: { type: 'entity', entityRef: 'user:default/grace' },
+            payload: { title: shown, description: shown, link: '/x' },
+          });
+          await soon(async () =>
+            expect([mails.length, messages.length]).toEqual([1, 1]),
+          );
+          const expected = words(`Says ${said} end`);
+          const { subject, html = '', text: plain = '' } = mails[0] ?? {};
+          const { document } = new JSDOM(html).window;
+          const link = document.querySelector('a');
+          expect(words(subject)).toBe(expected);
+          expect(words(plain.split('\n\n')[0])).toBe(expected);
+          expect(link?.textContent).toBe('https://portal.example.com/x');
+          link?.remove();
+          expect(words(document.body.textContent)).toBe(expected);
+          expect(document.querySelectorAll('body > p > :not(br)')).toHaveLength(
+            0,
+          );
+          expect(findLinks(shown)).toEqual([]);
 
-        const [, message] = messages[0] ?? [];
-        const [{ blocks }] = JSON.parse(message?.get('attachments') ?? '');
-        expect(words(readInSlack(message?.get('text') ?? ''))).toBe(expected);
-        expect(words(readInSlack(blocks[0].text.text))).toBe(expected);
-      },
-    ),
-    { seed: 1, numRuns: 60 },
-  );
-});
+          const [, message] = messages[0] ?? [];
+          const [{ blocks }] = JSON.parse(message?.get('attachments') ?? '');
+          expect(words(readInSlack(message?.get('text') ?? ''))).toBe(expected);
+          expect(words(readInSlack(blocks[0].text.text))).toBe(expected);
+        },
+      ),
+      { seed: 1, path: `${first}`, numRuns },
+    );
+  },
+);

@@ -7,6 +7,8 @@ import { startPipeline } from '../../wiring/__testUtils__/startPipeline';
 // Plays random decisions and faults over parallel gates, and compares the backend with a model of what people said.
 
 const RUNS = Number(process.env.ACTION_SEQUENCES ?? 25);
+/** `npm test` plays only the first ones. */
+const SAMPLE = 5;
 const SEED = Number(process.env.ACTION_SEED ?? -1202759503);
 const GATES = ['legal', 'finance', 'security'];
 const schema = { type: 'object', properties: { amount: { type: 'number' } } };
@@ -251,7 +253,7 @@ it('runs only what all gates approved, once, and never tells a caller more', asy
   ];
   await fc.assert(
     fc.asyncProperty(scenario, given => play(given, seen)),
-    { numRuns: RUNS, seed: SEED, examples },
+    { numRuns: SAMPLE, seed: SEED, examples },
   );
   expect([...seen]).toEqual(
     expect.arrayContaining([
@@ -263,6 +265,16 @@ it('runs only what all gates approved, once, and never tells a caller more', asy
       'may proceed',
     ]),
   );
+}, 1_800_000);
+
+it('does the same in more random scenarios @exhaustive', async () => {
+  const seen = new Set<string>();
+  await fc.assert(
+    fc.asyncProperty(scenario, given => play(given, seen)),
+    // It starts after the two random ones of the sample.
+    { numRuns: RUNS - SAMPLE, seed: SEED, path: '2' },
+  );
+  expect([...seen]).not.toEqual([]);
 }, 1_800_000);
 
 // Only requests record their deletion. Once other workloads do too, expect this to resolve, and remove `isStrict`.
