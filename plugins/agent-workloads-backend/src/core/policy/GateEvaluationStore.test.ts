@@ -1,10 +1,9 @@
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import { DatabaseHistory } from '../storage/history';
 import {
   GateEvaluationStore,
   type GateEvaluation,
 } from './GateEvaluationStore';
+import { createMigratedDatabases } from '../storage/__testUtils__/createMigratedDatabases';
 
 const PLACE = { namespace: 'demo', pipeline: 'refunds' };
 const DAY = 86_400_000;
@@ -24,11 +23,10 @@ const aCase = (number: number): GateEvaluation => ({
   platform: { verdict: 'allow', reasons: [] },
 });
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
+const databases = createMigratedDatabases();
 describe.each(databases.eachSupportedId())('GateCases on %p', id => {
   async function open() {
     const knex = await databases.init(id);
-    await DatabaseHistory.create(mockServices.database({ knex }));
     const gateEvaluations = new GateEvaluationStore(knex);
     const newest = async (limit: number, place = PLACE) => {
       const found: string[] = [];

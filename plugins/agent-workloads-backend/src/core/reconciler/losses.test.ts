@@ -1,4 +1,3 @@
-import { TestDatabases } from '@backstage/backend-test-utils';
 import { computeDigest } from '../domain/digest';
 import {
   OUTCOME_LOST_MESSAGE,
@@ -25,6 +24,7 @@ import {
 import { RequestStore } from '../storage/RequestStore';
 import { anArchive } from '../../testUtils/openTestDatabase';
 import { aDatabase } from '../execution/__testUtils__/aBackstage';
+import { createMigratedDatabases } from '../storage/__testUtils__/createMigratedDatabases';
 
 /** docs/how-to/back-up-and-restore.md promises these. */
 describe('a portal that lost', () => {
@@ -69,8 +69,11 @@ const refund = (id: string, more: object = {}) => ({
 const UNKNOWN = ['a perhapsDone', 'b perhapsDone'];
 const DAY_MS = 24 * 60 * 60_000;
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
-describe.each(databases.eachSupportedId())('on %p', database => {
+const databases = createMigratedDatabases();
+describe.each([
+  ['SQLITE_3', ''],
+  ['POSTGRES_18', ' @exhaustive'],
+] as const)('on %p%s', database => {
   const aGate = async (actions: object[] = [refund('a'), refund('b')]) =>
     restorableGate(await databases.init(database), actions);
   type Gate = Awaited<ReturnType<typeof aGate>>;

@@ -1,5 +1,4 @@
 import type { ProposedAction } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { TestDatabases } from '@backstage/backend-test-utils';
 import { buildRequestContent } from '../../core/domain/contract/requestContent';
 import {
   PROPOSE,
@@ -7,8 +6,9 @@ import {
   REVIEW,
   startStops,
 } from './__testUtils__/startStops';
+import { createMigratedDatabases } from '../../core/storage/__testUtils__/createMigratedDatabases';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
+const databases = createMigratedDatabases();
 const MAIL = { id: 'mail', title: 'The client sends a mail' };
 
 describe.each(databases.eachSupportedId())('held approvals on %p', database => {

@@ -1,9 +1,5 @@
 import { resolvePackagePath } from '@backstage/backend-plugin-api';
-import {
-  mockCredentials,
-  mockServices,
-  TestDatabases,
-} from '@backstage/backend-test-utils';
+import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import {
   agentWorkloadReadPermission,
@@ -36,8 +32,9 @@ import {
   SCOPE_COLUMNS,
 } from '../../core/storage/history/narrowFilter';
 import { UsageStore } from '../../core/storage/usage/UsageStore';
+import { createMigratedDatabases } from '../../core/storage/__testUtils__/createMigratedDatabases';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
+const databases = createMigratedDatabases();
 const MIGRATIONS = resolvePackagePath(
   '@agent-workloads/backstage-plugin-agent-workloads-backend',
   'migrations',
@@ -95,7 +92,10 @@ it('counts a bypass once, also if a retry inherits it', () => {
   });
 });
 
-describe.each(databases.eachSupportedId())('insights, %s', id => {
+describe.each([
+  ['SQLITE_3', ''],
+  ['POSTGRES_18', ' @exhaustive'],
+] as const)('insights, %s%s', id => {
   let stop = async () => {};
   afterEach(() => stop());
 

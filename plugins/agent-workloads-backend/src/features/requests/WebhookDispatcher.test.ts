@@ -2,17 +2,16 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Approval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { Webhook } from 'standardwebhooks';
-import { DatabaseHistory } from '../../core/storage/history';
 import { FakeClock } from '../../testUtils';
 import { RequestStore } from '../../core/storage/RequestStore';
 import { WebhookDispatcher } from './WebhookDispatcher';
 import { createTestBackend } from '../../testUtils/createTestBackend';
+import { createMigratedDatabases } from '../../core/storage/__testUtils__/createMigratedDatabases';
 
 const SECRET = `whsec_${'a'.repeat(32)}`;
 const [HOUR, DAY] = [3_600_000, 86_400_000];
-const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
+const databases = createMigratedDatabases();
 const servers: Array<{ close(): void }> = [];
 afterEach(() => servers.splice(0).forEach(server => server.close()));
 
@@ -23,7 +22,6 @@ const action = (state: 'running' | 'done') => [
 describe.each(databases.eachSupportedId())('Webhooks on %p', database => {
   async function aRequest(payload?: 'short') {
     const knex = await databases.init(database);
-    await DatabaseHistory.create(mockServices.database({ knex }));
     const clock = new FakeClock();
     const world = {
       status: 200,

@@ -1,15 +1,10 @@
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import {
-  createMockDirectory,
-  mockServices,
-  TestDatabases,
-} from '@backstage/backend-test-utils';
+import { createMockDirectory } from '@backstage/backend-test-utils';
 import {
   anEnvironment,
   FakeClock,
   InMemoryClusterStore,
 } from '../../../testUtils';
-import { DatabaseHistory } from '../../storage/history';
 import { GateEvaluationStore } from '../GateEvaluationStore';
 import { PipelinePolicies } from '../PipelinePolicies';
 import { PolicyChangeStore } from '../PolicyChangeStore';
@@ -17,8 +12,9 @@ import { computePolicyRevision, RegoEngine } from '../RegoEngine';
 import { RegoPolicyEvaluator } from '../RegoPolicyEvaluator';
 import { LegacyPolicyStore } from './LegacyPolicyStore';
 import { PolicyUpgrade } from './PolicyUpgrade';
+import { createMigratedDatabases } from '../../storage/__testUtils__/createMigratedDatabases';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
+const databases = createMigratedDatabases();
 const KEY = { namespace: 'demo', pipeline: 'deploy' };
 const { signal } = new AbortController();
 
@@ -47,14 +43,16 @@ const rego = new RegoEngine({ timeoutMs: 30_000 });
 const running: Array<{ stop(): Promise<void> }> = [rego];
 afterAll(() => Promise.all(running.map(part => part.stop())));
 
-describe.each(databases.eachSupportedId())('on %s', id => {
+describe.each([
+  ['SQLITE_3', ''],
+  ['POSTGRES_18', ' @exhaustive'],
+] as const)('on %s%s', id => {
   /** A backend that finds `text` at its first start after the upgrade. */
   async function upgrade(
     text: string,
     { isNew = false, file = undefined as string | undefined } = {},
   ) {
     const knex = await databases.init(id);
-    await DatabaseHistory.create(mockServices.database({ knex }));
     if (!isNew) await knex('legacy_policy_scans').delete();
     const clock = new FakeClock('2026-12-01T00:00:00Z');
     const store = new InMemoryClusterStore();

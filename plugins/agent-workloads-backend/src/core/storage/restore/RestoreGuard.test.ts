@@ -1,16 +1,14 @@
-import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import { DatabaseHistory } from '../history';
 import { FakeClock } from '../../../testUtils';
 import { aMarker } from '../../../testUtils/aMarker';
 import { backUp, lose } from './__testUtils__/restorableDatabase';
 import { RestoreGuard } from './RestoreGuard';
 import { SILENT_LOGGER } from '../../../testUtils/backstageStubs';
+import { createMigratedDatabases } from '../__testUtils__/createMigratedDatabases';
 
-const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
+const databases = createMigratedDatabases();
 describe.each(databases.eachSupportedId())('RestoreGuard on %p', database => {
   async function start() {
     const db = await databases.init(database);
-    await DatabaseHistory.create(mockServices.database({ knex: db }));
     const clock = new FakeClock();
     const [a, b] = [aMarker(), aMarker()];
     const store = { name: 'a', clusterUid: 'uid-a' };
