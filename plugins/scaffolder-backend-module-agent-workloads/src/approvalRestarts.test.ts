@@ -173,7 +173,7 @@ async function aProcess(database: Database) {
 beforeEach(() => {
   world = aWorld();
 });
-it('keeps 100 requests through three restarts, while other templates have all slots', async () => {
+it('keeps 100 requests through three restarts, while other templates have all slots @exhaustive', async () => {
   const database = await databases.init('SQLITE_3');
   const names = Array.from({ length: 100 }, (_, at) => `request-${at}`);
   let scaffolder = await aProcess(database);

@@ -277,7 +277,7 @@ describe('templates/pipeline-environment', () => {
     ['installed', INSTALLED],
     ['brought', BROUGHT],
   ])(
-    'makes the folder that scripts/render-environment.js makes: %s services',
+    'makes the folder that scripts/render-environment.js makes: %s services @exhaustive',
     async (name, answers) => {
       const made = await rendered(name, answers);
       const file = join(folder, `${name}.yaml`);

@@ -80,7 +80,7 @@ afterEach(() => {
 });
 
 describe('the environment template', () => {
-  it('says first that GitOps manages it, and leads to the manifests', async () => {
+  it('says first that GitOps manages it, and leads to the manifests @exhaustive', async () => {
     const managedBy = 'the Argo CD application teams';
     const pages = readPages('pipeline-environment');
     const { created } = await renderTemplate('pipeline-environment', {
@@ -104,38 +104,36 @@ describe('the environment template', () => {
     );
   });
 
-  it.each(['AgentWorkloadForm', 'NotRegistered'])(
-    'needs only three answers, with %s',
-    async pageField => {
-      const { created } = await renderTemplate(
-        'pipeline-environment',
-        {},
-        pageField,
-      );
-      await fill(/^Title/, 'Pri');
-      await fill(/^Title/, 'Prices');
-      await userEvent.click(screen.getByLabelText('Our own agents'));
-      expect(
-        screen.getByText(/Each pipeline names its approvers/),
-      ).toBeVisible();
-      expect(listOpenFolds()).toEqual([]);
-      expect(screen.queryByText('Cluster')).toBeNull();
-      await press('Review');
-      await press('Create');
-      expect(screen.getByText('team-prices')).toBeVisible();
-      expect(screen.queryByText(/Approvers|CPU|No database/)).toBeNull();
-      expect(created.mock.calls[0][0]).toMatchObject({
-        ...PRICES,
-        postgres: 'none',
-        browserless: 'none',
-        litellm: 'none',
-        cpu: '16',
-        basis: 'new',
-      });
-    },
-  );
+  it.each([
+    ['AgentWorkloadForm', ''],
+    ['NotRegistered', ' @exhaustive'],
+  ])('needs only three answers, with %s%s', async pageField => {
+    const { created } = await renderTemplate(
+      'pipeline-environment',
+      {},
+      pageField,
+    );
+    await fill(/^Title/, 'Pri');
+    await fill(/^Title/, 'Prices');
+    await userEvent.click(screen.getByLabelText('Our own agents'));
+    expect(screen.getByText(/Each pipeline names its approvers/)).toBeVisible();
+    expect(listOpenFolds()).toEqual([]);
+    expect(screen.queryByText('Cluster')).toBeNull();
+    await press('Review');
+    await press('Create');
+    expect(screen.getByText('team-prices')).toBeVisible();
+    expect(screen.queryByText(/Approvers|CPU|No database/)).toBeNull();
+    expect(created.mock.calls[0][0]).toMatchObject({
+      ...PRICES,
+      postgres: 'none',
+      browserless: 'none',
+      litellm: 'none',
+      cpu: '16',
+      basis: 'new',
+    });
+  });
 
-  it('shows required values that the cluster has no default for', async () => {
+  it('shows required values that the cluster has no default for @exhaustive', async () => {
     await renderTemplate('pipeline-environment', {
       clusters: [{ ...CLUSTER, sharedServices: [], newNamespaces: [] }],
       initial: { title: 'Prices' },
@@ -149,7 +147,7 @@ describe('the environment template', () => {
     expect(screen.queryByLabelText(/^Database DSN/)).toBeNull();
   });
 
-  it('folds the Secrets and Git defaults of a change environment, and says who approves', async () => {
+  it('folds the Secrets and Git defaults of a change environment, and says who approves @exhaustive', async () => {
     const { created } = await renderTemplate('pipeline-environment', {
       initial: {
         ...PRICES,
@@ -165,7 +163,7 @@ describe('the environment template', () => {
     expect(created.mock.calls[0][0]).toMatchObject({ maxDiffKib: 512 });
   });
 
-  it('says which Secrets for reading conflict with a pipeline', async () => {
+  it('says which Secrets for reading conflict with a pipeline @exhaustive', async () => {
     const secretUses = [
       { secret: 'read', template: 'a', beforeGate: true },
       { secret: 'write', template: 'b', beforeGate: false },
@@ -181,7 +179,7 @@ describe('the environment template', () => {
     await waitFor(() => expect(listOpenFolds()).toContain('Secrets'));
   });
 
-  it('asks what will run there, and remembers it after the review', async () => {
+  it('asks what will run there, and remembers it after the review @exhaustive', async () => {
     await renderTemplate('pipeline-environment');
     await fill(/^Title/, 'Prices');
     const choice = screen.getByLabelText('Visual analysis');
@@ -194,7 +192,7 @@ describe('the environment template', () => {
     expect(await screen.findByLabelText('Visual analysis')).toBeChecked();
   });
 
-  it('opens a fold that has an error', async () => {
+  it('opens a fold that has an error @exhaustive', async () => {
     await renderTemplate('pipeline-environment', {
       initial: { ...PRICES, cpu: 'many' },
     });
@@ -213,7 +211,7 @@ describe('the environment template', () => {
     expect(screen.getByText('New environment')).toBeVisible();
   });
 
-  it('keeps the fold of a taken name open until the next check has ended', async () => {
+  it('keeps the fold of a taken name open until the next check has ended @exhaustive', async () => {
     await renderTemplate('pipeline-environment', WITH_PRICES);
     await fill(/^Title/, 'Prices');
     await screen.findByText(/already has this name/);

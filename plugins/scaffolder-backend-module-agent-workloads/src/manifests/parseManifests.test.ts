@@ -153,7 +153,7 @@ describe('refuses', () => {
     expect(process.cpuUsage(start).user).toBeLessThan(10_000_000);
   });
 
-  it('looks at many keys without comparing each with each', () => {
+  it('looks at many keys without comparing each with each @exhaustive', () => {
     const work = (count: number) => {
       const keys = Array.from({ length: count }, (_, i) => ` k${i}: 1`);
       const start = process.cpuUsage();

@@ -174,7 +174,8 @@ describe.each(databases.eachSupportedId())('ActionRunner on %p', database => {
     return Object.assign(world, { aReplica, items, states, gate });
   }
 
-  it('runs nothing twice and loses nothing, wherever 300 kills come', async () => {
+  const tag = database === 'SQLITE_3' ? '' : ' @exhaustive';
+  it(`runs nothing twice and loses nothing, wherever 300 kills come${tag}`, async () => {
     let kills = 0;
     for (let round = 0; kills < 300; round += 1) {
       const again = anAction('again', { idempotent: true });

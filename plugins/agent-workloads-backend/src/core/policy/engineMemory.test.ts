@@ -16,7 +16,7 @@ require(${JSON.stringify(join(REGO, 'worker.js'))});`;
 const POLICY = `package p
 big := startswith(concat("", [input | some _ in numbers.range(1, 400)]), "a")`;
 
-it('goes on collecting garbage after the machine has stalled', async () => {
+it('goes on collecting garbage after the machine has stalled @exhaustive', async () => {
   const wasm = brotliDecompressSync(readFileSync(join(REGO, 'opa.wasm.br')));
   const worker = new Worker(STALLING_WORKER, {
     eval: true,

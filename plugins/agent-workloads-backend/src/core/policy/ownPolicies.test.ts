@@ -187,7 +187,7 @@ describe('replay', () => {
     expect(verdicts.deny.Rejected).toBe(1);
   });
 
-  it('judges gates with 1,000 actions', async () => {
+  it('judges gates with 1,000 actions @exhaustive', async () => {
     const large = Array.from({ length: 10 }, () =>
       aCase(900, 'Approved', { count: 1000 }),
     );

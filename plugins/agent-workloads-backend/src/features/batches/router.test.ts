@@ -41,7 +41,7 @@ function watchConcurrency() {
 }
 
 describe('create', () => {
-  it('runs 200 targets five at a time, not counting those at a gate', async () => {
+  it('runs 200 targets five at a time, not counting those at a gate @exhaustive', async () => {
     const getMost = watchConcurrency();
     const targets = listRefs(200);
     const { id } = await portal.create({ targets });

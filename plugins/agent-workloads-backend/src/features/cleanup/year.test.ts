@@ -52,7 +52,7 @@ async function playDay(day: number) {
   };
 }
 
-it('costs on the last day of a year what it did on the fortieth', async () => {
+it('costs on the last day of a year what it did on the fortieth @exhaustive', async () => {
   await portal.start(getConfig(0));
   // Each day's work starts at this time.
   await portal.schedule('daily', '57 11 * * *');

@@ -417,7 +417,7 @@ it('leaves people alone who turned a topic off', async () => {
   expect(await titles('grace')).toEqual([]);
 });
 
-it('asks all 500 members of a group', async () => {
+it('asks all 500 members of a group @exhaustive', async () => {
   const approval = { approvers: ['group:default/crowd'] };
   notify(await waitingCluster(launched({ spec: { approval } })));
   await sees(crowd.at(-1) ?? '', 'ada asks');
@@ -427,7 +427,7 @@ it('asks all 500 members of a group', async () => {
   });
 });
 
-it('asks the right people about 200 gates that open together, in 10 seconds of work', async () => {
+it('asks the right people about 200 gates that open together, in 10 seconds of work @exhaustive', async () => {
   const store = new InMemoryClusterStore();
   const history = anArchive();
   const clock = new FakeClock('2026-11-23T12:06:00Z');

@@ -445,7 +445,7 @@ describe('a rule that a person makes', () => {
   });
 });
 
-describe('with simulated people', () => {
+describe('with simulated people @exhaustive', () => {
   it.each([
     ['refunds', 1 / 2],
     ['shell', 1 / 3],

@@ -336,7 +336,7 @@ it('pauses only the App installation that has reached its limit', async () => {
   expect(count()).toBe(2);
 });
 
-it('reads the state and CI of 1,000 pull requests in 190 minutes, and a refreshed one at once', async () => {
+it('reads the state and CI of 1,000 pull requests in 190 minutes, and a refreshed one at once @exhaustive', async () => {
   git.replies.set('/check-runs', { body: checkRuns(['failure']) });
   const { wait, add, store } = await track();
   const names = Array.from({ length: 999 }, (_, n) => `c${n}`);
@@ -375,7 +375,7 @@ it.each<[number, Record<string, string>]>([
   expect(await wait(1)).toMatchObject({ state: 'merged' });
 });
 
-it('reads each of 200 pull requests every 15 minutes, with at most 1,000 requests in any hour, however often they are refreshed', async () => {
+it('reads each of 200 pull requests every 15 minutes, with at most 1,000 requests in any hour, however often they are refreshed @exhaustive', async () => {
   const { wait, add, store } = await track(git.as('gitea'));
   for (let n = 1; n < 200; n++) await add(`c${n}`);
   const start = clock.now().getTime();
