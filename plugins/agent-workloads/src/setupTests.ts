@@ -13,6 +13,21 @@ beforeEach(() =>
   document.head.querySelectorAll('style').forEach(style => style.remove()),
 );
 
+// Parsing the style sheets of each page is slow, and jsdom neither paints nor lays out. `toHaveStyle` can't see these.
+const PAINT_AND_SPACING =
+  /^ +(-webkit-|-moz-|align|animation|background|border|box-|color|cursor|fill|flex|font|gap|grid|justify|letter-|line-|margin|outline|padding|text-|transition|user-|vertical-)[\w-]*: .*;\n/gm;
+const EMPTY_RULE = /^.* \{\n *\}\n/gm;
+Object.defineProperty(HTMLStyleElement.prototype, 'textContent', {
+  configurable: true,
+  get() {
+    return Reflect.get(Node.prototype, 'textContent', this);
+  },
+  set(css: string | null) {
+    const rest = css?.replace(PAINT_AND_SPACING, '').replace(EMPTY_RULE, '');
+    Reflect.set(Node.prototype, 'textContent', rest, this);
+  },
+});
+
 // Whole pages render slowly if many tests share a processor.
 const ASYNC_TIMEOUT_MS = 15_000;
 // A test that fills in a whole form waits many times.
