@@ -16,7 +16,7 @@ const BATCHES_DIR = inRoot(
   IS_EXHAUSTIVE ? 'exhaustive' : '',
 );
 /** Small enough to keep two workers busy until the end. */
-const MAX_FILES_PER_BATCH = IS_EXHAUSTIVE ? 8 : 32;
+const MAX_FILES_PER_BATCH = IS_EXHAUSTIVE ? 8 : 48;
 /** On import, it registers a hook that stops test backends. That hook must cover the whole batch. */
 const BACKEND_TEST_UTILS = '@backstage/backend-test-utils';
 
