@@ -1,3 +1,10 @@
+# To publish the manual in TechDocs, and the OpenAPI definition as an API entity, set `owner` below and register this
+# file in your catalog. The diagrams need a Mermaid addon, such as
+# https://github.com/johanneswuerbach/backstage-plugin-techdocs-addon-mermaid.
+#
+# For links that leave docs/ to work, set `repository` in package.json, and let TechDocs run scripts/docs_links.py with
+# `techdocs.generator.mkdocs.dangerouslyAllowAdditionalKeys: [hooks]`. That lets every repository that your TechDocs
+# builds run hooks, so set it only if you trust them all.
 apiVersion: backstage.io/v1alpha1
 kind: Component
 metadata:
