@@ -73,12 +73,12 @@ it('each package fits in a request that Verdaccio accepts by default', async () 
 });
 
 it(
-  'the types of the installed packages fit to an app, a backend and the policy in the README',
+  'the types of the installed packages fit to an app, a backend and the policy in the guide',
   async () => {
-    const readme = join(root, 'plugins/agent-workloads-backend/README.md');
+    const guide = join(root, 'docs/how-to/rbac-plugin.md');
     const [, policy = 'missing'] =
       /```ts\n(import[^`]*PermissionPolicy[^`]*)```/.exec(
-        await readFile(readme, 'utf8'),
+        await readFile(guide, 'utf8'),
       ) ?? [];
     await writeFile(join(portal, 'policy.ts'), policy);
     const tsc = join(root, 'node_modules/.bin/tsc');
