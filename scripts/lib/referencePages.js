@@ -1,9 +1,13 @@
 'use strict';
 /** The reference pages that `npm run generate` writes for the config and the custom resources. */
-const { getDescription, renderSections } = require('./schemaReference');
+const {
+  getDescription,
+  pickFields,
+  renderSections,
+} = require('./schemaReference');
 
 const formatNotice = source =>
-  `This page is generated from ${source} by \`npm run generate\`. The [glossary](glossary.md) explains the terms.`;
+  `This page is generated from ${source} by \`npm run generate\`. The [glossary](../concepts.md#glossary) explains the terms.`;
 
 const CONFIG_EXAMPLE = `agentWorkloads:
   clusters:
@@ -37,6 +41,32 @@ const EXAMPLE_SPECS = {
           name: refunds
       timeouts:
         suspendGate: 259200`,
+};
+
+/** The fields of `status` that scripts read. The others are the controller's own records. */
+const STATUS_FIELDS = {
+  AgentWorkload: [
+    'observedGeneration',
+    'phase',
+    'state',
+    'message',
+    'attempt',
+    'argoPhase',
+    'progress',
+    'startedAt',
+    'finishedAt',
+    'conditions.type',
+    'conditions.status',
+    'argoWorkflow.name',
+    'gates.name',
+    'gates.state',
+    'gates.deadline',
+  ],
+  AgentWorkloadSchedule: [
+    'lastScheduleTime',
+    'conditions.type',
+    'conditions.status',
+  ],
 };
 
 /** Renders the settings that a module adds to another plugin's section. */
@@ -79,6 +109,9 @@ ${renderModuleSection(root, 'search', 'collators')}
 function renderResourcePage(crd, file) {
   const { group, names, versions } = crd.spec;
   const root = versions[0].schema.openAPIV3Schema;
+  const { status } = root.properties;
+  // `kubectl explain` shows the fields that the page leaves out, so they need descriptions too.
+  renderSections(status, 'status');
   return `# ${names.kind}
 
 ${getDescription(root, names.kind)}
@@ -92,15 +125,17 @@ metadata:
 spec:${EXAMPLE_SPECS[names.kind]}
 \`\`\`
 
-The resource's short name is \`${names.shortNames[0]}\`. \`kubectl explain ${
+The resource's short name is \`${
+    names.shortNames[0]
+  }\`. This page lists all of \`spec\`, and the fields of \`status\` that scripts read. \`kubectl explain ${
     names.singular
-  }.spec\` shows the same descriptions in your terminal.
+  }.status\` has the rest.
 
 ${formatNotice(`[the CRD](../../${file})`)}
 
 ${renderSections(root.properties.spec, 'spec')}
 
-${renderSections(root.properties.status, 'status')}
+${renderSections(pickFields(status, STATUS_FIELDS[names.kind]), 'status')}
 `;
 }
 
