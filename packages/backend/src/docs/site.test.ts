@@ -6,6 +6,8 @@ import { readSite, shownFile, type Site } from './readSite';
 import { writeSite } from './writeSite';
 
 const ROOT = resolve(__dirname, '../../../..');
+/** A page that has moved keeps only its title and one line with the link, and is not in the menu. */
+const POINTER = /^# .+\n\n.*\]\(.+\n$/;
 
 /** Lists the links that lead nowhere. */
 function deadLinks(root: string, { pages, pictures }: Site): string[] {
@@ -40,9 +42,8 @@ describe('the documents', () => {
       start,
       ...links.filter(file => file.startsWith('docs/')),
     ]);
-    // The page of decisions lists them.
     const files = globSync('docs/**/*.md', { cwd: ROOT }).filter(
-      file => !file.startsWith('docs/decisions/0'),
+      file => !POINTER.test(readFileSync(resolve(ROOT, file), 'utf8')),
     );
     expect([...menu].sort()).toEqual(files.sort());
   });
