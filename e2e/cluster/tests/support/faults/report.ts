@@ -9,7 +9,7 @@ export function report(scenario: string, seen: object): void {
     scenario,
     ...seen,
   });
-  // eslint-disable-next-line no-console -- what the closing note quotes
+  // eslint-disable-next-line no-console -- the measured result belongs in the test output
   console.log(line);
   const folder = dirname(dirname(adminKubeconfig()));
   appendFileSync(join(folder, 'report.jsonl'), `${line}\n`);
