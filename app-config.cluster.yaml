@@ -1,7 +1,7 @@
 # The config for a real cluster. Layer it over app-config.yaml:
 #   --config app-config.yaml --config app-config.cluster.yaml --config app-config.local.yaml
 # `npm start -- --context NAME` uses it unchanged. For your own Backstage, copy the agentWorkloads section.
-# Guide: docs/how-to/own-cluster.md.
+# Guide: docs/how-to/add-agents.md#set-up-an-environment-with-kubectl.
 backend:
   database:
     client: pg

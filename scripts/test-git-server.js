@@ -1,5 +1,5 @@
 'use strict';
-/** `npm run test:git-server`: see docs/how-to/test-your-git-server.md. */
+/** `npm run test:git-server`: see docs/how-to/use-a-coding-agent.md. */
 const { execFileSync, spawn } = require('node:child_process');
 const { once } = require('node:events');
 const { readSettings, root } = require('./lib/settings');

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Asks for approval, waits for the answer, and withdraws the request if it is cancelled.
-# Needs curl, jq, BACKSTAGE_URL and BACKSTAGE_TOKEN. See docs/how-to/ask-from-ci-and-agents.md.
+# Needs curl, jq, BACKSTAGE_URL and BACKSTAGE_TOKEN. See docs/how-to/ask-for-approval.md.
 #
 # Exit codes: 0 go ahead, 1 error, 2 wrong usage, 10 rejected, 11 sent back, 12 expired,
 # 13 approved with changes, 14 stopped or failed, 128 + signal cancelled.

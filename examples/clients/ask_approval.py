@@ -1,6 +1,6 @@
 """Asks for approval, waits for the answer, and withdraws the request if the caller is cancelled.
 
-Needs only Python 3.10. See docs/how-to/ask-from-ci-and-agents.md.
+Needs only Python 3.10. See docs/how-to/ask-for-approval.md.
 """
 
 import asyncio

@@ -1,7 +1,7 @@
 'use strict';
 /**
  * Compares today's interfaces with those of each released version, and names what breaks a program. Without a released
- * commit it says so and passes. See docs/reference/compatibility.md.
+ * commit it says so and passes. See CONTRIBUTING.md#keep-releases-compatible.
  */
 const fs = require('node:fs');
 const { inRoot } = require('../lib/settings');
