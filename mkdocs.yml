@@ -9,91 +9,69 @@ nav:
   - Get started:
       - concepts.md
       - tutorial/first-run.md
-      - tutorial/new-environment.md
-      - tutorial/your-agent.md
-      - tutorial/agent-token.md
-      - tutorial/watch-prices.md
+      - reference/troubleshooting.md
+  - Install:
       - how-to/install.md
-  - Launch and approve:
-      - how-to/control-runs.md
-      - how-to/approve.md
-      - how-to/schedules.md
-      - how-to/change-components.md
-      - how-to/team-rules.md
-      - how-to/review-the-week.md
-  - Build agents:
-      - how-to/write-a-pipeline.md
-      - how-to/agent-recipes.md
-      - how-to/use-a-coding-agent.md
-      - how-to/use-your-own-model.md
-      - how-to/write-a-policy.md
-      - how-to/limit-cost.md
-  - Request approvals from your code:
-      - how-to/ask-for-approval.md
-      - how-to/ask-from-ci-and-agents.md
-      - how-to/connect-an-ai-tool.md
-      - how-to/template-approval.md
-      - how-to/portal-actions.md
-  - Set up:
       - how-to/add-approvals.md
+      - how-to/add-to-backstage.md
+      - how-to/red-hat-developer-hub.md
+  - Launch:
       - how-to/connect-a-namespace.md
       - how-to/self-service-job.md
-      - how-to/add-agents.md
-      - how-to/rbac-plugin.md
+      - how-to/control-runs.md
+      - how-to/schedules.md
+      - reference/connected-namespaces.md
+      - reference/life-of-a-workload.md
+  - Approve:
+      - how-to/approve.md
+      - reference/gates.md
       - how-to/notifications.md
-      - how-to/test-your-git-server.md
-  - Adapt to your platform:
-      - how-to/managed-clusters.md
-      - how-to/corporate-proxy.md
-      - how-to/own-cluster.md
-      - how-to/run-in-production.md
-      - how-to/red-hat-developer-hub.md
-  - Operate:
-      - how-to/provisioning.md
-      - how-to/emergency-stop.md
       - how-to/audit-decisions.md
+      - how-to/ask-for-approval.md
+      - reference/approvals-api.md
+      - how-to/template-approval.md
+      - how-to/connect-an-ai-tool.md
+  - Scaffold:
+      - tutorial/new-environment.md
+      - how-to/add-agents.md
+      - how-to/provisioning.md
+      - reference/provisioning.md
+      - reference/network.md
+      - how-to/managed-clusters.md
+  - Build agents:
+      - tutorial/your-agent.md
+      - how-to/write-a-pipeline.md
+      - reference/agent-contract.md
+      - how-to/write-a-policy.md
+      - how-to/team-rules.md
+      - reference/policies.md
+      - how-to/portal-actions.md
+      - how-to/use-your-own-model.md
+      - how-to/limit-cost.md
+  - Use the included agents:
+      - tutorial/watch-prices.md
+      - reference/visual-analysis.md
+      - how-to/change-components.md
+      - how-to/use-a-coding-agent.md
+      - reference/changes.md
+  - Operate:
+      - how-to/run-in-production.md
+      - how-to/rbac-plugin.md
+      - reference/monitoring.md
+      - how-to/emergency-stop.md
       - how-to/back-up-and-restore.md
       - how-to/rotate-the-integrity-key.md
       - how-to/upgrade.md
-      - how-to/move-from-minio.md
-      - reference/troubleshooting.md
-  - Reference for workloads and gates:
+      - how-to/upgrade-from-0.3.md
+      - reference/security.md
+  - Reference:
+      - reference/configuration.md
+      - reference/annotations.md
       - reference/agent-workload.md
       - reference/agent-workload-schedule.md
-      - reference/life-of-a-workload.md
-      - reference/gates.md
-      - reference/policies.md
-      - reference/connected-namespaces.md
-      - reference/notifications.md
-      - reference/signed-records.md
-      - reference/glossary.md
-  - Reference for agents and clients:
-      - reference/agent-contract.md
-      - reference/approvals-api.md
-      - reference/approval-clients.md
-      - reference/approval-step.md
-      - reference/backstage-actions.md
-      - reference/mcp-server.md
-      - reference/models.md
-      - reference/model-usage.md
-      - reference/visual-analysis.md
-      - reference/changes.md
-      - reference/pull-requests.md
-  - Reference for operators:
-      - reference/configuration.md
-      - reference/installation.md
-      - how-to/add-to-backstage.md
       - reference/local-environment.md
-      - reference/provisioning.md
-      - reference/network.md
-      - reference/monitoring.md
-      - reference/recovery.md
-      - reference/security.md
   - About the project:
       - reference/release-notes.md
-      - reference/compatibility.md
       - reference/performance.md
       - reference/what-was-tested.md
-  - Contribute:
-      - how-to/add-a-field.md
       - decisions/README.md
