@@ -73,7 +73,7 @@ const databases = createMigratedDatabases();
 describe.each([
   ['SQLITE_3', ''],
   ['POSTGRES_18', ' @exhaustive'],
-] as const)('on %p%s', database => {
+] as const)('on %p%s', (database, _tag) => {
   const aGate = async (actions: object[] = [refund('a'), refund('b')]) =>
     restorableGate(await databases.init(database), actions);
   type Gate = Awaited<ReturnType<typeof aGate>>;

@@ -95,7 +95,7 @@ it('counts a bypass once, also if a retry inherits it', () => {
 describe.each([
   ['SQLITE_3', ''],
   ['POSTGRES_18', ' @exhaustive'],
-] as const)('insights, %s%s', id => {
+] as const)('insights, %s%s', (id, _tag) => {
   let stop = async () => {};
   afterEach(() => stop());
 

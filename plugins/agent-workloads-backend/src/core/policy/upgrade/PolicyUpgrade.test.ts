@@ -46,7 +46,7 @@ afterAll(() => Promise.all(running.map(part => part.stop())));
 describe.each([
   ['SQLITE_3', ''],
   ['POSTGRES_18', ' @exhaustive'],
-] as const)('on %s%s', id => {
+] as const)('on %s%s', (id, _tag) => {
   /** A backend that finds `text` at its first start after the upgrade. */
   async function upgrade(
     text: string,
