@@ -262,9 +262,9 @@ describe('POST /schedules', () => {
     expect(body.manifest).toContain('https://shop.example/');
     expect(body.nextRuns).toHaveLength(5);
     expect(body.nextRuns[0]).toBe('2026-11-24T05:00:00Z');
-    const { warnings, ...stored } = body;
+    const { warnings, ...schedule } = body;
     expect(warnings).toEqual([expect.stringContaining('only 30 minutes')]);
-    expect((await get(NIGHTLY)).body).toEqual(stored);
+    expect((await get(NIGHTLY)).body).toEqual(schedule);
     expect(api.auditEvent.success).toHaveBeenCalled();
   });
 

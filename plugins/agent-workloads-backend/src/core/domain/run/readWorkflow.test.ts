@@ -166,15 +166,15 @@ describe('nodes that Argo packed', () => {
   it.each<NodeCompression>(['gzip', 'zstd', 'brotli'])(
     'with %s beyond any sensible size are a problem and no crash',
     algorithm => {
-      const nodes = { a: ' '.repeat(65 * 1024 * 1024) };
+      const large = { a: ' '.repeat(65 * 1024 * 1024) };
       // At its default quality, Brotli would take seconds.
       const params = { [zlib.constants.BROTLI_PARAM_QUALITY]: 1 };
       const bomb =
         algorithm === 'brotli'
           ? zlib
-              .brotliCompressSync(JSON.stringify(nodes), { params })
+              .brotliCompressSync(JSON.stringify(large), { params })
               .toString('base64')
-          : packNodes(nodes, algorithm);
+          : packNodes(large, algorithm);
       expect(readNodes({ compressedNodes: bomb })).toEqual({
         offloaded: false,
         problem: expect.stringContaining('larger than 64 MiB'),
