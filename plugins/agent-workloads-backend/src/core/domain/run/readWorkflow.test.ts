@@ -166,15 +166,15 @@ describe('nodes that Argo packed', () => {
   it.each<NodeCompression>(['gzip', 'zstd', 'brotli'])(
     'with %s beyond any sensible size are a problem and no crash',
     algorithm => {
-      const large = { a: ' '.repeat(65 * 1024 * 1024) };
+      const huge = { a: ' '.repeat(65 * 1024 * 1024) };
       // At its default quality, Brotli would take seconds.
       const params = { [zlib.constants.BROTLI_PARAM_QUALITY]: 1 };
       const bomb =
         algorithm === 'brotli'
           ? zlib
-              .brotliCompressSync(JSON.stringify(large), { params })
+              .brotliCompressSync(JSON.stringify(huge), { params })
               .toString('base64')
-          : packNodes(large, algorithm);
+          : packNodes(huge, algorithm);
       expect(readNodes({ compressedNodes: bomb })).toEqual({
         offloaded: false,
         problem: expect.stringContaining('larger than 64 MiB'),
