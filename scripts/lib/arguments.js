@@ -14,7 +14,7 @@ const USAGE = `Usage: npm start                         the product on this mach
                       Default: all, where the account may, else the namespace of the context
   --help              this text
 
-What the portal needs of a cluster, and where it reads S3 and PostgreSQL from: docs/how-to/own-cluster.md`;
+How to prepare a cluster: "Use a real cluster" in docs/reference/local-environment.md`;
 
 const OPTIONS = {
   model: { type: 'string' },
