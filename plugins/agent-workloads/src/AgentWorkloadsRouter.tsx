@@ -46,14 +46,17 @@ const TABS: Record<MainTab, JSX.Element> = {
   ),
 };
 
-const workloadPage = lazyPage(() =>
-  import('./run/WorkloadPage').then(m => m.WorkloadPage),
-);
+const loadWorkloadPage = () =>
+  import('./run/WorkloadPage').then(m => m.WorkloadPage);
+const workloadPage = lazyPage(loadWorkloadPage);
 
 const PAGES = {
-  '/launch': lazyPage(() =>
-    import('./launch/LaunchPage').then(m => m.LaunchPage),
-  ),
+  '/launch': lazyPage(async () => {
+    const { LaunchPage } = await import('./launch/LaunchPage');
+    // The run's page loads while the user fills in the form. If that fails, opening it tries again.
+    loadWorkloadPage().catch(() => {});
+    return LaunchPage;
+  }),
   '/change': lazyPage(() =>
     import('./fields/ChangePage').then(m => m.ChangePage),
   ),

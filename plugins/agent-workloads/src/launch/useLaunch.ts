@@ -123,7 +123,11 @@ export function useLaunch(options: {
     );
   };
   const launch = useServerMutation(async (api, input: Launch) => {
-    const { items } = await api.listPipelines();
+    const seen = dryRun?.warnings ?? [];
+    const [{ items }, { problems, warnings }] = await Promise.all([
+      api.listPipelines(),
+      runPreview(api, input.request),
+    ]);
     // If the pipeline is gone, the dry run says so.
     const latest = items.find(
       each => toPipelineKey(each) === getPipelineKey(input.request),
@@ -133,8 +137,6 @@ export function useLaunch(options: {
       options.onHeld();
       return 'changed' as const;
     }
-    const seen = dryRun?.warnings ?? [];
-    const { problems, warnings } = await runPreview(api, input.request);
     if (problems.length > 0 || warnings.some(text => !seen.includes(text))) {
       options.onHeld();
       return 'held' as const;
