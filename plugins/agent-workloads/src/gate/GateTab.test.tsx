@@ -169,7 +169,7 @@ describe('GateTab', () => {
     );
     const before = api.asked.length;
     act(() => signals.send({ uid: aWorkload(NOW).uid }));
-    await waitFor(() => expect(api.asked.length).toBeGreaterThan(before));
+    await waitFor(() => expect(api.asked.length).toBeGreaterThan(before + 3));
     const run = `/workloads/embedded/agent-workloads-demo/${WORKLOAD.name}`;
     const paths = api.asked.slice(before).map(({ path }) => path);
     expect(paths.sort()).toEqual([

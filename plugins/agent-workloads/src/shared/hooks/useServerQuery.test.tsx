@@ -112,16 +112,21 @@ describe('useLiveQuery', () => {
     expect(calls).toHaveLength(2);
   });
 
-  it('asks soon although signals go on and on', async () => {
+  it('asks at the first signal, then four times a second, and after the last one', async () => {
     const { signals, calls } = await start();
-    for (let i = 0; i < 10; i++) {
+    signals.send(SIGNAL);
+    await advanceTime(1);
+    expect(calls).toHaveLength(2);
+    for (let i = 0; i < 90; i++) {
       signals.send(SIGNAL);
-      await advanceTime(100);
+      await advanceTime(10);
     }
-    expect(calls.length).toBeGreaterThan(2);
+    expect(calls).toHaveLength(5);
+    await advanceTime(5_000);
+    expect(calls).toHaveLength(6);
   });
 
-  it('asks for a list at once after a quiet time, and every 2 seconds in a busy portal', async () => {
+  it('asks for a list twice after a quiet time, and every 2 seconds in a busy portal', async () => {
     const { ask, calls, signals, wrapper } = setUp();
     renderHook(() => useLiveQuery(['list'], ask), { wrapper });
     await advanceTime(5_000);
@@ -132,8 +137,8 @@ describe('useLiveQuery', () => {
       }
       return calls.length;
     };
-    expect(await signalsFor(1)).toBe(2);
-    expect(await signalsFor(6)).toBe(5);
+    expect(await signalsFor(1)).toBe(3);
+    expect(await signalsFor(6)).toBe(6);
   });
 
   it('asks once more when a signal comes during a request', async () => {

@@ -21,8 +21,8 @@ import { useSignals } from './useSignals';
 const POLL_MS = 15_000;
 /** Polls faster while people wait for the next state. */
 const WAITING_POLL_MS = 5_000;
-/** Signals come in bursts. One request serves all of them. */
-const SIGNAL_DELAY_MS = 250;
+/** Signals come in bursts. The first refetches at once, and the others share one request for each interval. */
+const SIGNAL_INTERVAL_MS = 250;
 /** Limits how often signals refetch a list, which changes constantly in a large installation. */
 const LIST_THROTTLE_MS = 2_000;
 /** Requests are aborted after this time. */
@@ -201,10 +201,13 @@ export function useLiveQuery<T>(
 
 /** Queries for which a refetch is already scheduled. */
 const pendingRefetches = new WeakSet<Query>();
+/** When a signal last refetched a query, and whether that was the first of a burst. */
+const lastRefetches = new WeakMap<Query, { at: number; isFirst: boolean }>();
 
 /**
- * Schedules one refetch for a burst of signals, shared by all components, at
- * least `throttleMs` after the last response.
+ * Schedules one refetch, shared by all components, at least `throttleMs` after
+ * the last response. The second one of a burst doesn't wait that long, because
+ * the first usually shows only the start of a change.
  */
 async function refetchSoon(
   client: QueryClient,
@@ -215,11 +218,22 @@ async function refetchSoon(
   const query = client.getQueryCache().find(filters);
   if (!query || pendingRefetches.has(query)) return;
   pendingRefetches.add(query);
-  const next = query.state.dataUpdatedAt + throttleMs - Date.now();
+  const last = lastRefetches.get(query) ?? { at: 0, isFirst: false };
   // Somebody may have set the clock back.
-  const delayMs = Math.max(SIGNAL_DELAY_MS, Math.min(next, throttleMs));
+  const waitFrom = (time: number, ms: number) =>
+    Math.min(time + ms - Date.now(), ms);
+  const throttledMs = waitFrom(
+    Math.max(query.state.dataUpdatedAt, last.at),
+    throttleMs,
+  );
+  const delayMs = Math.max(
+    0,
+    waitFrom(last.at, SIGNAL_INTERVAL_MS),
+    last.isFirst ? 0 : throttledMs,
+  );
   await new Promise(resolve => setTimeout(resolve, delayMs));
   pendingRefetches.delete(query);
+  lastRefetches.set(query, { at: Date.now(), isFirst: throttledMs <= 0 });
   // The answer of a running request may be older than the change.
   await query.promise?.catch(() => {});
   await client.refetchQueries(
