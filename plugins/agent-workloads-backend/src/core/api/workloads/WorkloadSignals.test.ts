@@ -35,6 +35,7 @@ function start() {
   return {
     audience,
     clock,
+    publish,
     store,
     /** This person opens a list, and may read what the group owns, or everything. */
     look(name: string, group?: string) {
@@ -86,6 +87,27 @@ it('tells only people who look at workloads now, and may read this one', async (
   look('ada', MARKETING);
   await clock.advance(40_000);
   expect(await heard(MARKETING)).toEqual([[['user:default/ada'], { uid }]]);
+});
+
+it('signals the first change at once, and the last one after the interval', async () => {
+  const { clock, store, publish, look } = start();
+  look('ada');
+  const countAfter = async (ms: number) => {
+    await clock.advance(ms);
+    return publish.mock.calls.length;
+  };
+  store.put(aWorkload());
+  expect(await countAfter(0)).toBe(1);
+  for (let change = 0; change < 29; change++) {
+    store.put(aWorkload());
+    expect(await countAfter(10)).toBe(1);
+  }
+  expect(await countAfter(10)).toBe(2);
+  store.put(aWorkload());
+  expect(await countAfter(299)).toBe(2);
+  expect(await countAfter(1_000)).toBe(3);
+  store.put(aWorkload());
+  expect(await countAfter(0)).toBe(4);
 });
 
 it('tells all pages once more than 100 people look', async () => {

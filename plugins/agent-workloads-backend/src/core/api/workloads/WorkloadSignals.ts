@@ -18,6 +18,8 @@ const THROTTLE_MS = 300;
 /** Backstage compares each recipient with each open page. For more people, a message to all pages is less work. */
 const MAX_RECIPIENTS = 100;
 
+type Change = () => { resource: WorkloadResource };
+
 interface Options {
   clusters: Clusters;
   liveWorkloads: Pick<LiveWorkloads, 'getSnapshot'>;
@@ -33,7 +35,8 @@ interface Options {
  */
 export class WorkloadSignals {
   readonly #options: Options;
-  readonly #cancelByUid = new Map<string, () => void>();
+  /** The workloads that have a timer, and the latest change that no signal has announced yet. */
+  readonly #throttled = new Map<string, { cancel(): void; change?: Change }>();
   #unsubscribe: Array<() => void> = [];
 
   constructor(options: Options) {
@@ -66,39 +69,45 @@ export class WorkloadSignals {
 
   stop(): void {
     this.#unsubscribe.forEach(unsubscribe => unsubscribe());
-    this.#cancelByUid.forEach(cancel => cancel());
+    this.#throttled.forEach(({ cancel }) => cancel());
     this.#unsubscribe = [];
-    this.#cancelByUid.clear();
+    this.#throttled.clear();
   }
 
-  /** Throttled: one signal per workload and interval. */
-  #scheduleSignal(
-    uid: string,
-    getSnapshot: () => { resource: WorkloadResource },
-  ): void {
-    const { audience, clock, logger, signals } = this.#options;
-    if (this.#cancelByUid.has(uid) || audience.isEmpty) {
-      return;
-    }
-    const message: WorkloadSignal = { uid };
-    const publish = async () => {
-      const people = audience.listReaders(getSnapshot().resource);
-      if (people.length === 0) return;
-      await signals.publish({
-        recipients:
-          people.length > MAX_RECIPIENTS
-            ? { type: 'broadcast' }
-            : { type: 'user', entityRef: people },
-        channel: SIGNAL_CHANNEL,
-        message,
-      });
-    };
-    const notify = () => {
-      this.#cancelByUid.delete(uid);
-      publish().catch(error =>
+  /** Signals the first change at once. Later ones share one signal at the end of each interval. */
+  #scheduleSignal(uid: string, change: Change): void {
+    const throttled = this.#throttled.get(uid);
+    if (throttled) throttled.change = change;
+    // The timer lets the caches' other listeners finish first.
+    else if (!this.#options.audience.isEmpty) this.#startTimer(uid, 0, change);
+  }
+
+  #startTimer(uid: string, delayMs: number, change?: Change): void {
+    const { clock, logger } = this.#options;
+    const cancel = clock.schedule(() => {
+      const latest = this.#throttled.get(uid)?.change;
+      this.#throttled.delete(uid);
+      if (!latest) return;
+      this.#startTimer(uid, THROTTLE_MS);
+      this.#publish(uid, latest).catch(error =>
         logger.debug('Failed to publish signal', { error }),
       );
-    };
-    this.#cancelByUid.set(uid, clock.schedule(notify, THROTTLE_MS));
+    }, delayMs);
+    this.#throttled.set(uid, { cancel, change });
+  }
+
+  async #publish(uid: string, getSnapshot: Change): Promise<void> {
+    const { audience, signals } = this.#options;
+    const people = audience.listReaders(getSnapshot().resource);
+    if (people.length === 0) return;
+    const message: WorkloadSignal = { uid };
+    await signals.publish({
+      recipients:
+        people.length > MAX_RECIPIENTS
+          ? { type: 'broadcast' }
+          : { type: 'user', entityRef: people },
+      channel: SIGNAL_CHANNEL,
+      message,
+    });
   }
 }
