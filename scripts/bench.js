@@ -24,6 +24,7 @@ const ALL = [
   'refund',
   'replay',
   'insights',
+  'history',
   'lifetime',
   'stop',
   'rules',

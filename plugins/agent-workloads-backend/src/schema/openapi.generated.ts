@@ -2384,6 +2384,17 @@ export const spec = {
             "schema": {
               "type": "boolean"
             }
+          },
+          {
+            "name": "maxTotal",
+            "in": "query",
+            "allowReserved": true,
+            "description": "With `archived`, stops counting the matches at this number, which keeps the request fast in a large archive. Paging still reaches every match. By default, `total` is exact.",
+            "schema": {
+              "type": "integer",
+              "minimum": 1,
+              "maximum": 1000000
+            }
           }
         ],
         "responses": {
@@ -7509,6 +7520,10 @@ export const spec = {
           "total": {
             "type": "integer",
             "description": "The number of workloads that match the query, across all pages."
+          },
+          "totalCapped": {
+            "type": "boolean",
+            "description": "True if more workloads match than the `maxTotal` of the request. `total` then equals `maxTotal`."
           },
           "batches": {
             "type": "array",

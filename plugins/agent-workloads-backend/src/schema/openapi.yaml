@@ -673,6 +673,7 @@ paths:
         - { name: limit, in: query, allowReserved: true, description: The maximum number of items on a page., schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
         - { name: archived, in: query, allowReserved: true, description: 'If true, lists the archived workloads whose latest attempt has finished, including deleted ones, instead of the workloads in the clusters.', schema: { type: boolean, default: false } }
         - { name: groupBatches, in: query, allowReserved: true, description: 'If true, lists only one workload of each batch (a set of workloads that run one pipeline for many catalog entities), so that a UI can show the batch as one row. `batches` and `total` in the response still count all workloads.', schema: { type: boolean } }
+        - { name: maxTotal, in: query, allowReserved: true, description: 'With `archived`, stops counting the matches at this number, which keeps the request fast in a large archive. Paging still reaches every match. By default, `total` is exact.', schema: { type: integer, minimum: 1, maximum: 1000000 } }
       responses:
         '200':
           description: "One page of the matching workloads, with totals."
@@ -2080,6 +2081,7 @@ components:
         items: { type: array, description: The workloads on this page., items: { $ref: '#/components/schemas/WorkloadSummary' } }
         nextCursor: { type: string, description: Pass this value as `cursor` to get the next page. Absent on the last page. }
         total: { type: integer, description: 'The number of workloads that match the query, across all pages.' }
+        totalCapped: { type: boolean, description: 'True if more workloads match than the `maxTotal` of the request. `total` then equals `maxTotal`.' }
         batches:
           type: array
           description: 'The number of matching workloads for each batch and state, for the batches on this page. Returned with `groupBatches=true`, which lists only one workload of each batch in `items`.'

@@ -2537,6 +2537,8 @@ export interface components {
             nextCursor?: string;
             /** @description The number of workloads that match the query, across all pages. */
             total: number;
+            /** @description True if more workloads match than the `maxTotal` of the request. `total` then equals `maxTotal`. */
+            totalCapped?: boolean;
             /** @description The number of matching workloads for each batch and state, for the batches on this page. Returned with `groupBatches=true`, which lists only one workload of each batch in `items`. */
             batches?: {
                 /** @description The ID of the batch whose workloads are counted. */
@@ -6001,6 +6003,8 @@ export interface operations {
                 archived?: boolean;
                 /** @description If true, lists only one workload of each batch (a set of workloads that run one pipeline for many catalog entities), so that a UI can show the batch as one row. `batches` and `total` in the response still count all workloads. */
                 groupBatches?: boolean;
+                /** @description With `archived`, stops counting the matches at this number, which keeps the request fast in a large archive. Paging still reaches every match. By default, `total` is exact. */
+                maxTotal?: number;
             };
             header?: never;
             path?: never;

@@ -73,6 +73,7 @@ export const listMessages = {
   table: 'Workloads',
   total_one: '{{count}} workload',
   total_other: '{{count}} workloads',
+  totalCapped: 'More than {{number}} workloads',
   first: 'First page',
   previous: 'Previous page',
   next: 'Next page',

@@ -230,6 +230,24 @@ describe('WorkloadsPage', () => {
     expect(api.queries.at(-1)).toMatchObject({ archived: 'true' });
   });
 
+  it('says that History has more workloads than it counts', async () => {
+    const { api } = await renderPages();
+    const page = await api.listWorkloads({});
+    jest
+      .spyOn(api, 'listWorkloads')
+      .mockImplementation(async ({ maxTotal }) => ({
+        ...page,
+        ...(maxTotal && {
+          total: maxTotal,
+          totalCapped: true,
+          nextCursor: 'next',
+        }),
+      }));
+    await userEvent.click(await screen.findByText('History'));
+    expect(await screen.findByText('More than 1000 workloads')).toBeVisible();
+    expect(screen.getByLabelText('Next page')).toBeEnabled();
+  });
+
   it('follows a signal without a reload', async () => {
     const { api, signals } = await renderPages();
     await screen.findAllByText('Compare the prices of both outdoor shops.');

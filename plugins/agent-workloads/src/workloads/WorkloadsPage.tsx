@@ -33,6 +33,9 @@ import {
   withTile,
 } from '../list/listFilters';
 
+/** An exact count would read the whole archive for each page. */
+const MAX_HISTORY_TOTAL = 1_000;
+
 /** The list of workloads. */
 export const WorkloadsPage = () => {
   const t = useText();
@@ -41,6 +44,7 @@ export const WorkloadsPage = () => {
   const query = useWorkloads(filters, {
     withParameters: true,
     ...(!filters.text && { groupBatches: true }),
+    ...(filters.archived && { maxTotal: MAX_HISTORY_TOTAL }),
   });
   const clusters = useClusters().data ?? [];
 
@@ -100,7 +104,11 @@ function PageOfWorkloads(props: {
         onSort={sort => onChange(updateFilters(filters, { sort }))}
       />
       <Pager
-        total={t('list.total', { count: page.total })}
+        total={
+          page.totalCapped
+            ? t('list.totalCapped', { number: String(page.total) })
+            : t('list.total', { count: page.total })
+        }
         pagination={pagination}
         next={page.nextCursor}
       />

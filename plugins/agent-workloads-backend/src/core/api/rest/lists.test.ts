@@ -282,6 +282,25 @@ describe('GET /workloads', () => {
     },
   );
 
+  it('caps the total of the archive on request, and still pages through all of it', async () => {
+    for (const name of ['a', 'b', 'c'])
+      await history.upsert({
+        ...anArchivedAttempt(api.store),
+        name,
+        workloadUid: name,
+      });
+    const list = async (query: string) =>
+      (await get(`/workloads?archived=true&sort=name&limit=2${query}`)).body;
+    for (const query of ['', '&maxTotal=3']) {
+      const { total, totalCapped } = await list(query);
+      expect([total, totalCapped]).toEqual([3, undefined]);
+    }
+    const first = await list('&maxTotal=1');
+    const second = await list(`&maxTotal=1&cursor=${first.nextCursor}`);
+    expect([...names(first), ...names(second)]).toEqual(['a', 'b', 'c']);
+    expect(second).toMatchObject({ total: 1, totalCapped: true });
+  });
+
   it('finds nothing in the archive that waits for others', async () => {
     await history.upsert(anArchivedAttempt(api.store));
     const { body } = await get('/workloads?archived=true&waitingForMe=false');

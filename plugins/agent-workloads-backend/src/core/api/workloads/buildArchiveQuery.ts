@@ -71,6 +71,7 @@ export function buildArchiveQuery(
     cursor: query.cursor,
     ...(query.groupBatches && { groupBatches: true }),
     limit: query.limit ?? DEFAULT_LIMIT,
+    maxTotal: query.maxTotal,
   };
 }
 

@@ -99,13 +99,13 @@ export async function listWorkloads(
     return { ...page, items: await toItems(page.items) };
   }
   const { counts } = queryLiveWorkloads(liveWorkloads.list, {}, view);
-  const find = (asked: ListWorkloadsQuery) =>
-    history.list(buildArchiveQuery(asked, caller));
   const finishedSince = oneDayBefore(view.now);
   const [page, failures] = await Promise.all([
-    find(query),
+    history.list(buildArchiveQuery(query, caller)),
     // The archive also includes deleted runs.
-    find({ shown: ['Failed'], finishedSince, limit: 1 }),
+    history.count(
+      buildArchiveQuery({ shown: ['Failed'], finishedSince }, caller),
+    ),
   ]);
   return {
     ...page,

@@ -176,6 +176,62 @@ export class DatabaseHistory {
 
   async list(query: HistoryQuery): Promise<HistoryPage> {
     const sort = parseSort(query.sort);
+    const matches = this.#selectMatches(query);
+    const from = decodeCursor(query.cursor, sort);
+    const page = matches.clone();
+    if (query.groupBatches) {
+      // Asked for each row, so that only the page's batches are read.
+      const firstOfBatch = matches
+        .clone()
+        .from({ other: TABLE })
+        .whereRaw('other.batch = ??', [`${TABLE}.batch`])
+        .min('workload_uid');
+      page.where(row =>
+        row.whereNull('batch').orWhere('workload_uid', '=', firstOfBatch),
+      );
+    }
+    if (from) page.whereRaw(...buildCursorCondition(sort, from));
+    const direction = sort.descending ? 'desc' : 'asc';
+    const rows: AttemptRow[] = await page
+      .orderByRaw(`${sortKey(sort.column)} ${direction}`)
+      .orderBy('workload_uid', direction)
+      .limit(query.limit + 1);
+    const items = rows.slice(0, query.limit);
+    const last = items.at(-1);
+    return {
+      items: items.map(parseAttemptRow),
+      ...(await this.count(query)),
+      ...(query.groupBatches && {
+        batches: await countBatches(matches, items),
+      }),
+      ...(last &&
+        rows.length > items.length && {
+          nextCursor: encodeCursor(sort, {
+            value: last[COLUMNS[sort.column]] ?? '',
+            key: last.workload_uid,
+          }),
+        }),
+    };
+  }
+
+  /** The number of workloads that `list` finds on all pages. */
+  async count(
+    query: Omit<HistoryQuery, 'limit'>,
+  ): Promise<Pick<HistoryPage, 'total' | 'totalCapped'>> {
+    const { maxTotal } = query;
+    const matches = this.#selectMatches(query).select('newest');
+    if (maxTotal !== undefined) matches.limit(maxTotal + 1);
+    const row = await this.#db
+      .from(matches.as('matches'))
+      .count({ total: '*' })
+      .first();
+    const total = Number(row?.total ?? 0);
+    return maxTotal !== undefined && total > maxTotal
+      ? { total: maxTotal, totalCapped: true }
+      : { total };
+  }
+
+  #selectMatches(query: Omit<HistoryQuery, 'limit'>): Knex.QueryBuilder {
     const matches = this.#db<AttemptRow>(TABLE).where({ newest: true });
     if (query.filter) applyFilter(matches, query.filter);
     if (query.search) applySearch(matches, query.search);
@@ -190,41 +246,7 @@ export class DatabaseHistory {
       );
     if (isGateless === true) matches.whereNotNull('gateless_finished_at');
     if (isGateless === false) matches.whereNull('gateless_finished_at');
-    const count = await matches.clone().count({ total: '*' }).first();
-    const from = decodeCursor(query.cursor, sort);
-    const page = matches.clone();
-    if (query.groupBatches) {
-      const onePerBatch = matches
-        .clone()
-        .where('batch', '>', '')
-        .groupBy('batch')
-        .min('workload_uid');
-      page.where(row =>
-        row.whereNull('batch').orWhereIn('workload_uid', onePerBatch),
-      );
-    }
-    if (from) page.whereRaw(...buildCursorCondition(sort, from));
-    const direction = sort.descending ? 'desc' : 'asc';
-    const rows: AttemptRow[] = await page
-      .orderByRaw(`${sortKey(sort.column)} ${direction}`)
-      .orderBy('workload_uid', direction)
-      .limit(query.limit + 1);
-    const items = rows.slice(0, query.limit);
-    const last = items.at(-1);
-    return {
-      items: items.map(parseAttemptRow),
-      total: Number(count?.total ?? 0),
-      ...(query.groupBatches && {
-        batches: await countBatches(matches, items),
-      }),
-      ...(last &&
-        rows.length > items.length && {
-          nextCursor: encodeCursor(sort, {
-            value: last[COLUMNS[sort.column]] ?? '',
-            key: last.workload_uid,
-          }),
-        }),
-    };
+    return matches;
   }
 
   /** The newest `limit` matches of each filter, in one query and in no particular order. */

@@ -357,6 +357,37 @@ function describeHistory(open: () => Promise<History>) {
     expect(
       await names({ column: 'shown', values: ['Stopped', 'Expired'] }),
     ).toEqual(['GateTimedOut', 'Stopped']);
+    expect(
+      await names({
+        not: { column: 'shown', values: ['Stopped', 'Rejected'] },
+      }),
+    ).toEqual(['GateTimedOut', 'RunFailed']);
+  });
+
+  it('counts a run without an end among those that have not ended since a time', async () => {
+    await history.upsert(aRecord({ ended: false, finishedAt: undefined }));
+    const filter = { finishedSince: '2026-11-23T12:00:00Z' };
+    expect(await names(filter)).toEqual([]);
+    expect(await names({ not: filter })).toEqual(['competitors']);
+  });
+
+  it('lists a batch by a workload that matches the filter', async () => {
+    for (const name of ['a', 'b', 'c'])
+      await history.upsert(
+        aRecord({
+          name,
+          workloadUid: name,
+          batch: 'b1',
+          phase: name === 'a' ? 'Completed' : 'Failed',
+        }),
+      );
+    const filter = { column: 'state', values: ['Failed'] } as const;
+    expect(
+      await history.list({ filter, groupBatches: true, limit: 5 }),
+    ).toMatchObject({
+      items: [{ name: 'b' }],
+      batches: [{ id: 'b1', state: 'Failed', count: 2 }],
+    });
   });
 
   it('tells where runs ran and for whom, each combination once', async () => {

@@ -6,7 +6,7 @@ import { MIN_EPOCH_MINUTE } from '../../domain/workload/launch/scheduledNames';
 import { isStorable } from './storable';
 
 /** Database column for each column of a filter. */
-const SQL_COLUMNS: Record<HistoryColumn, string> = {
+const SQL_COLUMNS: Record<Exclude<HistoryColumn, 'shown'>, string> = {
   cluster: 'cluster',
   namespace: 'namespace',
   name: 'name',
@@ -15,15 +15,7 @@ const SQL_COLUMNS: Record<HistoryColumn, string> = {
   target: 'target',
   pipeline: 'pipeline',
   state: 'phase',
-  shown: 'coalesce(standing, phase)',
 };
-
-const INDEXED_COLUMNS: readonly HistoryColumn[] = [
-  'cluster',
-  'namespace',
-  'name',
-  'pipeline',
-];
 
 /** Adds a filter to a query. Passes values only as bindings. */
 export function applyFilter(
@@ -53,7 +45,11 @@ export function applyFilter(
   else if ('createdUntil' in filter)
     query.where('created_at', '<=', filter.createdUntil);
   else if ('finishedSince' in filter)
-    query.whereRaw("coalesce(finished_at, '') >= ?", [filter.finishedSince]);
+    query.where(row =>
+      row
+        .whereNotNull('finished_at')
+        .where('finished_at', '>=', filter.finishedSince),
+    );
   else if ('schedule' in filter && !isStorable(filter.schedule))
     whereFalse(query);
   else if ('schedule' in filter)
@@ -115,16 +111,30 @@ function whereOneOf(
   values: readonly string[],
 ): void {
   if (values.length === 0) whereFalse(query);
-  // The same condition as below, but `coalesce` would keep the database from using an index.
-  else if (INDEXED_COLUMNS.includes(column) && !values.includes(''))
-    query.where(row => row.whereNotNull(column).whereIn(column, [...values]));
-  else
+  else if (column === 'shown')
+    query.where(row =>
+      row
+        .where(set => whereHasValue(set, 'standing', values))
+        .orWhere(unset => unset.whereNull('standing').whereIn('phase', values)),
+    );
+  // The index of owners has this expression.
+  else if (column === 'owner' || values.includes(''))
     query.whereRaw(
       `coalesce(${SQL_COLUMNS[column]}, '') in (${values
         .map(() => '?')
         .join(', ')})`,
       [...values],
     );
+  else whereHasValue(query, SQL_COLUMNS[column], values);
+}
+
+/** Never null, so that it can be negated. `coalesce` would hide the column's index and statistics. */
+function whereHasValue(
+  query: Knex.QueryBuilder,
+  column: string,
+  values: readonly string[],
+): void {
+  query.where(row => row.whereNotNull(column).whereIn(column, values));
 }
 
 function whereContainsText(query: Knex.QueryBuilder, text: string): void {

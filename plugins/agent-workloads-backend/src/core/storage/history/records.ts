@@ -154,6 +154,8 @@ export interface HistoryQuery {
   limit: number;
   /** Returns only one workload of each batch. */
   groupBatches?: boolean;
+  /** Stops counting at this number. It doesn't limit paging. */
+  maxTotal?: number;
 }
 
 /** The cluster, namespace, owner and pipeline of archived runs. */
@@ -170,6 +172,8 @@ export interface HistoryPage {
   nextCursor?: string;
   /** Number of matches on all pages. */
   total: number;
+  /** Set if there are more than `maxTotal`. */
+  totalCapped?: true;
   batches?: WorkloadPage['batches'];
 }
 
