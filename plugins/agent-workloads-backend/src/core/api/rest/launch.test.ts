@@ -218,6 +218,14 @@ describe('POST /workloads', () => {
     );
   });
 
+  it("says that a run's readers can see a value that is named like a secret", async () => {
+    const parameters = { api_token: 'x7Qm2Zk9Lw4Rt8Vb', max_token: '500' };
+    const { body } = await launch({ parameters }, as('ada'), '?dryRun=true');
+    expect(body.warnings.filter(text => /like a secret/.test(text))).toEqual([
+      expect.stringMatching(/^api_token .* can read its value/),
+    ]);
+  });
+
   it.each([
     [{}, [expect.stringContaining('only 30 minutes')]],
     [{ timeouts: { suspendGate: 1800 } }, undefined],

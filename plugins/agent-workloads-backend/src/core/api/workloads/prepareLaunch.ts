@@ -8,6 +8,7 @@ import {
 import {
   ANNOTATIONS,
   agentWorkloadCreatePermission,
+  isSecretValue,
   validateObjectName,
   type AgentWorkloadSpec,
   type LaunchRequest,
@@ -103,7 +104,9 @@ export async function prepareLaunch(
     requestedSpec: requested.spec,
     problems: [...validateLaunchName(name), ...check.problems],
     warnings: [
-      ...(connection ? describeIgnoredFields(request, owner) : []),
+      ...(connection
+        ? describeIgnoredFields(request, owner)
+        : describeReadableSecrets(request)),
       ...check.warnings,
       ...(!connection && check.hasGate
         ? listFallbackTimeWarnings(spec, check.terms)
@@ -141,6 +144,16 @@ function describeIgnoredFields(
       ', ',
     )}. In a connected namespace, app-config sets the owner, people decide every gate, and the template sets the time limits`,
   ];
+}
+
+/** The form shows such a value as dots, but only a connected namespace masks it afterwards. */
+function describeReadableSecrets({ parameters = {} }: LaunchRequest): string[] {
+  return Object.entries(parameters)
+    .filter(([name, value]) => isSecretValue(name, String(value)))
+    .map(
+      ([name]) =>
+        `${name} is named like a secret, but everybody who can see this run can read its value. If it is one, let the pipeline read it from a Kubernetes Secret instead`,
+    );
 }
 
 function validateLaunchName(name: string): Problem[] {
