@@ -34,6 +34,11 @@ interface Options {
   clock: Clock;
 }
 
+/** Lets the questions about one gate share a read, so that one version of the policy answers them all. */
+export interface SharedPolicyRead {
+  result?: Awaited<ReturnType<typeof readPolicy>>;
+}
+
 /** A worker thread, and the environment that used it last. */
 interface Engine {
   rego: RegoEngine;
@@ -57,15 +62,16 @@ export class PipelinePolicies {
 
   /**
    * Returns undefined if the pipeline has no policy, and rejects if its policy is unusable. Reads the source each time,
-   * so changes apply immediately.
+   * so changes apply immediately, except for calls with the same `read`.
    */
   async evaluate(
     key: PipelineKey,
     input: PolicyInput,
-    { signal }: { signal: AbortSignal },
+    { signal, read = {} }: { signal: AbortSignal; read?: SharedPolicyRead },
   ): Promise<PipelineVerdict | undefined> {
     const { orphanedPolicies, store, policyUpgrade } = this.#options;
-    const { policies, found } = await readPolicy(store, key);
+    read.result ??= await readPolicy(store, key);
+    const { policies, found } = read.result;
     if (!found) {
       const predecessors = await orphanedPolicies.findPossiblePredecessors(
         store,

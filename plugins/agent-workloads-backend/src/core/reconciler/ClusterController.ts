@@ -12,6 +12,7 @@ import type {
 import { createPodKiller } from './createPodKiller';
 import { failOrphanedAttempts } from './failOrphanedAttempts';
 import { PendingPodInspector } from './PendingPodInspector';
+import { ProgressThrottle } from './ProgressThrottle';
 import { parseQueueKey } from './queueKeys';
 import type { ReconcilerPorts } from './ports';
 import { EvidenceCache } from './EvidenceCache';
@@ -194,6 +195,7 @@ export class ClusterController {
     const { clock, concurrency, logger } = this.#options;
     const store = this.#store;
     const replaced = new ReplacedWorkloads(store.workloads, clock);
+    const progress = new ProgressThrottle(clock);
     return new WorkloadQueue(store, {
       clock,
       concurrency,
@@ -213,14 +215,20 @@ export class ClusterController {
         // The watch's event queues the workload again, and the timer does if that never comes.
         const waitEnd = replaced.getWaitEnd(ref);
         if (waitEnd) return { requeueAt: waitEnd, keepsLane: true };
-        const ports = this.#buildPorts(key);
+        const ports = {
+          ...this.#buildPorts(key),
+          progressWaitsUntil: progress.getWaitEnd(key),
+        };
         const { requeueAt, replacedVersion } = await reconcileWithCache(
           ports,
           this.#evidence,
           ref,
           signal,
         );
-        if (replacedVersion) replaced.add(ref, replacedVersion);
+        if (replacedVersion) {
+          replaced.add(ref, replacedVersion);
+          progress.recordWrite(key);
+        }
         return { requeueAt };
       },
     });

@@ -26,6 +26,7 @@ import { toGateKey } from '../storage/ActionStore';
 import { buildAttemptRecord } from './buildAttemptRecord';
 import { readEarlierReports, type EarlierAttempt } from './earlierAttempts';
 import type { ReconcilerPorts } from './ports';
+import type { ArchiveReader } from './readArchive';
 import { readEarlierReviews } from './readEarlierReviews';
 import { admitWrite } from './admitWrite';
 import type {
@@ -40,6 +41,7 @@ import { rejectSuspendedRun, startSuspendedRun } from './liftSuspension';
 export interface EffectContext {
   observed: ObservedWorkload;
   next: AgentWorkloadStatus;
+  archive: ArchiveReader;
   signal: AbortSignal;
 }
 
@@ -52,7 +54,7 @@ export async function applyEffect(
   effect: Effect,
   context: EffectContext,
 ): Promise<EffectProblem | undefined> {
-  const { observed, next } = context;
+  const { observed } = context;
   const { store, history } = ports;
   switch (effect.type) {
     case 'createWorkflow':
@@ -74,7 +76,7 @@ export async function applyEffect(
         });
       return undefined;
     case 'archive':
-      await archiveAttempt(history, observed, next);
+      await archiveAttempt(history, context);
       return undefined;
     case 'addFinalizer':
       await store.setFinalizers(
@@ -210,10 +212,9 @@ async function createFiles(
 
 async function archiveAttempt(
   history: History,
-  observed: ObservedWorkload,
-  next: AgentWorkloadStatus,
+  { observed, next, archive }: EffectContext,
 ): Promise<void> {
-  const before = await history.get({
+  const before = await archive.get({
     clusterUid: observed.seals.scope.clusterUid,
     workloadUid: observed.workload.metadata.uid,
     attempt: observed.attempt,

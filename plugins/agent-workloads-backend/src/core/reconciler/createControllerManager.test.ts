@@ -96,6 +96,44 @@ describe("until the watch delivers the controller's own status", () => {
   });
 });
 
+it('writes progress at most every two seconds, and anything else at once', async () => {
+  const { clock, store, operator } = anOperator();
+  store.put(aTemplate());
+  store.put(aWorkload());
+  operator.start();
+  await settle(clock);
+  const change = async status => {
+    store.put({ ...store.workflows.get(RUN), status });
+    await settle(clock);
+  };
+  const { status } = aWorkflow('scraping');
+  const withSteps = count => {
+    const steps = Array.from({ length: count }, (_, n) => [
+      `step-${n}`,
+      { id: `step-${n}`, name: `step-${n}`, type: 'Pod', phase: 'Succeeded' },
+    ]);
+    return {
+      ...status,
+      nodes: { ...status.nodes, ...Object.fromEntries(steps) },
+    };
+  };
+  await change(status);
+  const before = store.workloads.get(KEY).status;
+  const writes = jest.spyOn(store, 'replaceStatus');
+  await change(withSteps(1));
+  await change(withSteps(2));
+  expect(writes).not.toHaveBeenCalled();
+  await clock.advance(1_400);
+  await settle(clock);
+  expect(writes).toHaveBeenCalledTimes(1);
+  expect(store.workloads.get(KEY).status.nodes.Succeeded).toBe(
+    before.nodes.Succeeded + 2,
+  );
+  await change(aWorkflow('waiting').status);
+  expect(store.workloads.get(KEY).status.phase).toBe('Suspended');
+  await operator.stop();
+});
+
 it('launches the workload of a schedule at its time, and looks after it', async () => {
   const { clock, store, operator } = anOperator();
   store.put(aTemplate());

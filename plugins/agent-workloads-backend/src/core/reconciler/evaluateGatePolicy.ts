@@ -18,6 +18,7 @@ import { listManualReviewReasons } from '../domain/gate/listManualReviewReasons'
 import { getInitialPolicyRevision } from '../domain/gate/shippedPolicy';
 import { truncate, getErrorMessage } from '../domain/text';
 import type { IsolatedSteps } from '../domain/pipeline/network/isolation';
+import type { SharedPolicyRead } from '../policy/PipelinePolicies';
 import { findIsolatedSteps, withIsolationReason } from './checkIsolation';
 import { findSelectionDenial } from './findSelectionDenial';
 import type { ReconcilerPorts } from './ports';
@@ -70,6 +71,7 @@ export async function evaluateGatePolicy(
     isolated,
   });
   const baseReport = { ...base, inputDigest: computeDigest(input) };
+  const read: SharedPolicyRead = {};
   const evaluate = async (policyInput: PolicyInput) => {
     const signal = AbortSignal.any([
       context.signal,
@@ -77,7 +79,7 @@ export async function evaluateGatePolicy(
     ]);
     const [platform, pipelineVerdict] = await Promise.all([
       policy.evaluate(policyInput, { signal }),
-      pipelinePolicies.evaluate(pipelineKey, policyInput, { signal }),
+      pipelinePolicies.evaluate(pipelineKey, policyInput, { signal, read }),
     ]);
     return {
       platform: withIsolationReason(platform, isolationProblem),

@@ -43,7 +43,11 @@ import {
 } from './findRun';
 import { observeGates } from './observeGates';
 import type { ReconcilerPorts } from './ports';
-import { listFailedWorkflowUids, readGateRecords } from './readArchive';
+import {
+  listFailedWorkflowUids,
+  readGateRecords,
+  type ArchiveReader,
+} from './readArchive';
 import { CATALOG_UNAVAILABLE, resolveTarget } from './resolveTarget';
 import { applyEmergencyStops } from '../domain/workload/emergencyStops';
 import { toStopTarget } from '../domain/workload/storedStops';
@@ -74,8 +78,9 @@ export async function observe(
   ports: ReconcilerPorts,
   key: ObjectRef,
   signal: AbortSignal,
+  archive: ArchiveReader = ports.history,
 ): Promise<ObservedWorkload | undefined> {
-  const { store, history, settings } = ports;
+  const { store, settings } = ports;
   const workload = store.workloads.get(key);
   if (!workload) return undefined;
   const seals = createWorkloadSeals(ports.sealer, store.clusterUid, workload);
@@ -120,7 +125,7 @@ export async function observe(
     workload.status?.attempt === attempt &&
     workload.status.argoWorkflow;
   const archived =
-    hasLostWorkflow && (await history.get({ ...seals.scope, attempt }));
+    hasLostWorkflow && (await archive.get({ ...seals.scope, attempt }));
   const kind = archived
     ? getArchivedKind(archived)
     : getRunKind(workload, { ...found, connection });
@@ -146,7 +151,7 @@ export async function observe(
     target: start?.target,
   });
   const stage = computeStage({ workload, attempt, run });
-  const records = await readGateRecords(history, workload, seals, {
+  const records = await readGateRecords(archive, workload, seals, {
     attempt,
     run,
     kind,

@@ -41,6 +41,8 @@ export interface ReconcilerPorts {
   artifacts: ArtifactStore | undefined;
   /** If set, the reconcile uses it instead of S3, and gives up as soon as it has something to do. */
   cachedEvidence?: CachedEvidence;
+  /** Until then, the reconcile writes no status that differs only in its progress. */
+  progressWaitsUntil?: Date;
   execution: ExecutionServices;
   admit: Admit;
   stops: StopRegistry;

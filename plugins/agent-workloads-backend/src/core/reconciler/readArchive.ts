@@ -16,6 +16,21 @@ import type { ObservedWorkload } from '../domain/workload/observed';
 /** Limits the length of the parameter that lists consecutive failures. */
 const MAX_FAILED_WORKFLOWS = 10;
 
+export type ArchiveReader = Pick<History, 'get'>;
+
+/** Reads each attempt once. Use it for one reconcile, which writes the archive only after its last read. */
+export function createArchiveReader(history: History): ArchiveReader {
+  const reads = new Map<string, ReturnType<History['get']>>();
+  return {
+    get(key) {
+      const id = `${key.workloadUid} ${key.attempt}`;
+      const read = reads.get(id) ?? history.get(key);
+      reads.set(id, read);
+      return read;
+    },
+  };
+}
+
 /** Uids of the Workflows that failed since the last success, newest first. */
 export async function listFailedWorkflowUids(
   history: History,
@@ -33,7 +48,7 @@ export async function listFailedWorkflowUids(
 
 /** Reads gate records from the status. Restores removed decisions, revisions and old outcomes from the archive. */
 export async function readGateRecords(
-  history: History,
+  archive: ArchiveReader,
   { status }: AgentWorkload,
   seals: WorkloadSeals,
   { attempt, run, kind }: Pick<ObservedWorkload, 'attempt' | 'run' | 'kind'>,
@@ -43,7 +58,7 @@ export async function readGateRecords(
     gates.length > 0 || Boolean(run?.gates.length) || !kind.enforcesLimits;
   if (!mayHaveGates || status?.attempt !== attempt)
     return { gates, restored: [], archiveIsBehind: false };
-  const archived = await history.get({ ...seals.scope, attempt });
+  const archived = await archive.get({ ...seals.scope, attempt });
   const before = archived?.status.gates ?? [];
   const known = kind.enforcesLimits ? gates : withArchivedGates(gates, before);
   // A former leader can archive a revision after the gate was approved, and that one never applied.

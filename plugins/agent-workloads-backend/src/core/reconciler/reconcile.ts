@@ -19,6 +19,7 @@ import { ignoreNotFound } from '../runtime/ignoreNotFound';
 import { failOrphanedAttempts } from './failOrphanedAttempts';
 import { applyEffect, withoutFinalizer } from './applyEffect';
 import { observe } from './observe';
+import { createArchiveReader } from './readArchive';
 import {
   recordGateEvaluations,
   recordPolicyInputs,
@@ -34,6 +35,7 @@ import { evaluateGates } from './evaluateGates';
 import { reserveLimits } from './reserveLimits';
 import { withFirstVerdict } from './withFirstVerdict';
 import { assessGate } from '../domain/workload/gates/assessGate';
+import { withoutUndefined } from '../domain/withoutUndefined';
 import { trimEndedGates } from '../domain/gate/gateWindow';
 
 export interface ReconcileResult {
@@ -59,7 +61,8 @@ export async function reconcile(
   key: ObjectRef,
   signal: AbortSignal,
 ): Promise<ReconcileResult> {
-  const seen = await observe(ports, key, signal);
+  const archive = createArchiveReader(ports.history);
+  const seen = await observe(ports, key, signal, archive);
   signal.throwIfAborted();
   await releaseOrphans(ports, key);
   // Deleted, or recreated under the same name.
@@ -82,6 +85,18 @@ export async function reconcile(
     observed.kind.enforcesLimits ? status : trimEndedGates(status);
   const isUnchanged =
     effects.length === 0 && hasStatus(observed.workload, trim(next));
+  const { progressWaitsUntil } = ports;
+  if (
+    progressWaitsUntil &&
+    effects.length === 0 &&
+    hasOnlyProgressed(observed.workload, trim(next))
+  )
+    return {
+      requeueAt: findEarliestTime([
+        progressWaitsUntil,
+        requeueAt ?? progressWaitsUntil,
+      ]),
+    };
   if (!isUnchanged) assertFreshEvidence(ports);
   await recordPolicyInputs(ports, observed, next);
   await recordUnevaluatedGates(ports, observed, next);
@@ -89,7 +104,12 @@ export async function reconcile(
   if (denial) throw new ServiceUnavailableError(denial.message);
   let problem: EffectProblem | undefined;
   for (const effect of effects) {
-    const found = await applyEffect(ports, effect, { observed, next, signal });
+    const found = await applyEffect(ports, effect, {
+      observed,
+      next,
+      archive,
+      signal,
+    });
     problem = found ?? problem;
     // A hold at one gate must not keep another one from being rejected.
     if (found && !found.isHold) break;
@@ -170,6 +190,18 @@ function hasStatus(
   status: AgentWorkloadStatus,
 ): boolean {
   return canonicalJson(status) === canonicalJson(workload.status ?? {});
+}
+
+function hasOnlyProgressed(
+  workload: AgentWorkload,
+  status: AgentWorkloadStatus,
+): boolean {
+  const { progress, nodes, workflowArtifacts } = workload.status ?? {};
+  const unprogressed = { ...status, progress, nodes, workflowArtifacts };
+  return (
+    !hasStatus(workload, status) &&
+    hasStatus(workload, withoutUndefined(unprogressed))
+  );
 }
 
 /** Returns whether the workload has changed. */

@@ -1,9 +1,11 @@
 import {
+  ARCHIVE_FINALIZER,
   LABELS,
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ServiceUnavailableError, stringifyError } from '@backstage/errors';
 import {
+  computeDigest,
   Controller,
   parseQueueKey,
   raceWithSignal,
@@ -89,10 +91,20 @@ export class Notifier {
       if (listAttemptsToNotify(workload, [], clock.now()).length > 0)
         enqueue(workload, 'low');
     }
+    // Removing the finalizer from a workload that has just ended is no news.
+    const ends = new Map<string, string>();
     return workloads.onChange((workload, isDeleted) => {
-      const key = toQueueKey(workload.metadata);
+      const { metadata, status } = workload;
+      const key = toQueueKey(metadata);
+      const end = ends.get(key);
+      ends.delete(key);
+      if (!isDeleted && status?.finishedAt) {
+        if (metadata.finalizers?.includes(ARCHIVE_FINALIZER))
+          ends.set(key, computeDigest(status));
+        else if (end && end === computeDigest(status)) return;
+      }
       const wasUnfinished = unfinished.delete(key);
-      if (!isDeleted && !workload.status?.finishedAt) unfinished.add(key);
+      if (!isDeleted && !status?.finishedAt) unfinished.add(key);
       if (isDeleted || wasUnfinished || !isLongFinished(workload, clock.now()))
         enqueue(
           workload,
