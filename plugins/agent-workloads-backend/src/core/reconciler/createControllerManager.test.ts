@@ -118,7 +118,6 @@ it('writes progress at most every two seconds, and anything else at once', async
     };
   };
   await change(status);
-  const before = store.workloads.get(KEY).status;
   const writes = jest.spyOn(store, 'replaceStatus');
   await change(withSteps(1));
   await change(withSteps(2));
@@ -126,9 +125,7 @@ it('writes progress at most every two seconds, and anything else at once', async
   await clock.advance(1_400);
   await settle(clock);
   expect(writes).toHaveBeenCalledTimes(1);
-  expect(store.workloads.get(KEY).status.nodes.Succeeded).toBe(
-    before.nodes.Succeeded + 2,
-  );
+  expect(store.workloads.get(KEY).status.nodes.Succeeded).toBe(2);
   await change(aWorkflow('waiting').status);
   expect(store.workloads.get(KEY).status.phase).toBe('Suspended');
   await operator.stop();

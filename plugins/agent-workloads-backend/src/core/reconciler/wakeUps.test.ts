@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import {
@@ -134,6 +135,8 @@ describe('a waiting gate', () => {
 
   it('asks the policy every five minutes, and reads its evidence once an hour', async () => {
     await openGate();
+    // The notifier reads the proposal too, in a queue of its own.
+    while ((await fixture.db('notices')).length === 0) await sleep(1);
     const { s3, policy } = fixture.calls;
     replaceEvidence();
     await fixture.wait(3_599);
