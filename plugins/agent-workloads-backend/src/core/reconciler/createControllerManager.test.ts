@@ -102,32 +102,28 @@ it('writes progress at most every two seconds, and anything else at once', async
   store.put(aWorkload());
   operator.start();
   await settle(clock);
-  const change = async status => {
-    store.put({ ...store.workflows.get(RUN), status });
+  const change = async (stage: 'scraping' | 'waiting', steps = 0) => {
+    const { status } = aWorkflow(stage);
+    const nodes = { ...status?.nodes };
+    for (let step = 0; step < steps; step += 1) {
+      const id = `step-${step}`;
+      nodes[id] = { id, name: id, type: 'Pod', phase: 'Succeeded' };
+    }
+    const run = store.workflows.get(RUN) ?? aWorkflow(stage);
+    store.put({ ...run, status: { ...status, nodes } });
     await settle(clock);
   };
-  const { status } = aWorkflow('scraping');
-  const withSteps = count => {
-    const steps = Array.from({ length: count }, (_, n) => [
-      `step-${n}`,
-      { id: `step-${n}`, name: `step-${n}`, type: 'Pod', phase: 'Succeeded' },
-    ]);
-    return {
-      ...status,
-      nodes: { ...status.nodes, ...Object.fromEntries(steps) },
-    };
-  };
-  await change(status);
+  await change('scraping');
   const writes = jest.spyOn(store, 'replaceStatus');
-  await change(withSteps(1));
-  await change(withSteps(2));
+  await change('scraping', 1);
+  await change('scraping', 2);
   expect(writes).not.toHaveBeenCalled();
   await clock.advance(1_400);
   await settle(clock);
   expect(writes).toHaveBeenCalledTimes(1);
-  expect(store.workloads.get(KEY).status.nodes.Succeeded).toBe(2);
-  await change(aWorkflow('waiting').status);
-  expect(store.workloads.get(KEY).status.phase).toBe('Suspended');
+  expect(store.workloads.get(KEY)?.status?.nodes?.Succeeded).toBe(2);
+  await change('waiting');
+  expect(store.workloads.get(KEY)?.status?.phase).toBe('Suspended');
   await operator.stop();
 });
 

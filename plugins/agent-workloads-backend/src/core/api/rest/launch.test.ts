@@ -221,9 +221,10 @@ describe('POST /workloads', () => {
   it("says that a run's readers can see a value that is named like a secret", async () => {
     const parameters = { api_token: 'x7Qm2Zk9Lw4Rt8Vb', max_token: '500' };
     const { body } = await launch({ parameters }, as('ada'), '?dryRun=true');
-    expect(body.warnings.filter(text => /like a secret/.test(text))).toEqual([
+    expect(body.warnings).toContainEqual(
       expect.stringMatching(/^api_token .* can read its value/),
-    ]);
+    );
+    expect(body.warnings.join()).not.toContain('max_token is named');
   });
 
   it.each([
