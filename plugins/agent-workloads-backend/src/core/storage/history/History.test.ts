@@ -662,10 +662,9 @@ describe.each(databases.eachSupportedId())('DatabaseHistory on %p', id => {
         .select('workload_uid', 'standing')
         .orderBy('workload_uid');
     const before = await words();
-    await knex.migrate.down({
-      directory: MIGRATIONS,
-      name: '20261222_standing.js',
-    });
+    // An index has the column.
+    for (const name of ['20270130_history_indexes.js', '20261222_standing.js'])
+      await knex.migrate.down({ directory: MIGRATIONS, name });
     await knex.migrate.latest({ directory: MIGRATIONS });
     expect(await words()).toEqual(before);
     expect(before).toContainEqual({

@@ -6,7 +6,7 @@ import { MIN_EPOCH_MINUTE } from '../../domain/workload/launch/scheduledNames';
 import { isStorable } from './storable';
 
 /** Database column for each column of a filter. */
-const SQL_COLUMNS: Record<Exclude<HistoryColumn, 'shown'>, string> = {
+const SQL_COLUMNS: Record<HistoryColumn, string> = {
   cluster: 'cluster',
   namespace: 'namespace',
   name: 'name',
@@ -15,6 +15,7 @@ const SQL_COLUMNS: Record<Exclude<HistoryColumn, 'shown'>, string> = {
   target: 'target',
   pipeline: 'pipeline',
   state: 'phase',
+  shown: 'coalesce(standing, phase)',
 };
 
 /** Adds a filter to a query. Passes values only as bindings. */
@@ -110,31 +111,15 @@ function whereOneOf(
   column: HistoryColumn,
   values: readonly string[],
 ): void {
+  const sql = SQL_COLUMNS[column];
+  const list = values.map(() => '?').join(', ');
   if (values.length === 0) whereFalse(query);
-  else if (column === 'shown')
-    query.where(row =>
-      row
-        .where(set => whereHasValue(set, 'standing', values))
-        .orWhere(unset => unset.whereNull('standing').whereIn('phase', values)),
-    );
-  // The index of owners has this expression.
+  // No condition may be null, because it can be negated. The index of owners has this expression.
   else if (column === 'owner' || values.includes(''))
-    query.whereRaw(
-      `coalesce(${SQL_COLUMNS[column]}, '') in (${values
-        .map(() => '?')
-        .join(', ')})`,
-      [...values],
-    );
-  else whereHasValue(query, SQL_COLUMNS[column], values);
-}
-
-/** Never null, so that it can be negated. `coalesce` would hide the column's index and statistics. */
-function whereHasValue(
-  query: Knex.QueryBuilder,
-  column: string,
-  values: readonly string[],
-): void {
-  query.where(row => row.whereNotNull(column).whereIn(column, values));
+    query.whereRaw(`coalesce(${sql}, '') in (${list})`, [...values]);
+  // Here, `coalesce` would hide the column's index and statistics.
+  else
+    query.whereRaw(`(${sql} is not null and ${sql} in (${list}))`, [...values]);
 }
 
 function whereContainsText(query: Knex.QueryBuilder, text: string): void {
