@@ -133,29 +133,34 @@ describe('S3ArtifactStore', () => {
     expect((await readAll(body, 100)).toString()).toBe('text');
   });
 
-  it("changes a configured endpoint of AWS to that of the bucket's region", async () => {
-    const hosts: Array<string | undefined> = [];
-    const headers = { 'x-amz-bucket-region': 'eu-west-1' };
-    jest
-      .spyOn(S3Client.prototype, 'send')
-      .mockImplementation(async function send(this: S3Client) {
-        hosts.push((await this.config.endpoint?.())?.hostname);
-        if ((await this.config.region()) === 'eu-west-1') return {};
-        throw Object.assign(new Error(), {
-          $response: { statusCode: 301, headers },
+  const headers = { 'x-amz-bucket-region': 'eu-west-1' };
+  it.each([
+    [301, { $response: { statusCode: 301, headers } }],
+    [307, { $response: { statusCode: 307, headers } }],
+    [400, { $response: { statusCode: 400 }, Region: 'eu-west-1' }],
+  ])(
+    "changes a configured endpoint of AWS to that of the bucket's region after %i",
+    async (_, refusal) => {
+      const hosts: Array<string | undefined> = [];
+      jest
+        .spyOn(S3Client.prototype, 'send')
+        .mockImplementation(async function send(this: S3Client) {
+          hosts.push((await this.config.endpoint?.())?.hostname);
+          if ((await this.config.region()) === 'eu-west-1') return {};
+          throw Object.assign(new Error(), refusal);
         });
+      store = new S3ArtifactStore({
+        endpoint: 'https://s3.us-east-1.amazonaws.com',
+        region: 'us-east-1',
+        forcePathStyle: false,
       });
-    store = new S3ArtifactStore({
-      endpoint: 'https://s3.us-east-1.amazonaws.com',
-      region: 'us-east-1',
-      forcePathStyle: false,
-    });
-    await store.read(LOCATION, { signal });
-    expect(hosts).toEqual([
-      's3.us-east-1.amazonaws.com',
-      's3.eu-west-1.amazonaws.com',
-    ]);
-  });
+      await store.read(LOCATION, { signal });
+      expect(hosts).toEqual([
+        's3.us-east-1.amazonaws.com',
+        's3.eu-west-1.amazonaws.com',
+      ]);
+    },
+  );
 
   it('lists the files of an artifact, page by page', async () => {
     const asked: string[] = [];

@@ -192,15 +192,14 @@ export class S3ArtifactStore implements ArtifactStore {
 
 /** The bucket's region, if AWS refused a request because it went to another one. */
 function findRedirectRegion(error: unknown): string | undefined {
-  const { statusCode, headers } =
-    (
-      error as {
-        $response?: { statusCode?: number; headers?: Record<string, string> };
-      }
-    ).$response ?? {};
-  return statusCode === 301 || statusCode === 400
-    ? headers?.['x-amz-bucket-region']
-    : undefined;
+  const { $response: { statusCode = 0, headers } = {}, Region } = error as {
+    $response?: { statusCode?: number; headers?: Record<string, string> };
+    Region?: unknown;
+  };
+  if (![301, 307, 400].includes(statusCode)) return undefined;
+  // `AuthorizationHeaderMalformed` can name it only in its body.
+  const named = typeof Region === 'string' ? Region : undefined;
+  return headers?.['x-amz-bucket-region'] ?? named;
 }
 
 /** Some tools create an empty object for a folder. That is not a file. */
