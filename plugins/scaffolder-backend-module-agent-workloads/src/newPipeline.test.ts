@@ -328,6 +328,7 @@ describe('what templates/new-pipeline makes', () => {
       '/api/paas/v4': '/api/paas/v4',
       '/v1beta/openai': '/v1beta/openai',
       '/llm/chat/completions': '/llm',
+      '/openai/v1?api-version=preview': '/openai/v1?api-version=preview',
     }))
       expect(run(path)).toBe(`https://v1.example${expected}`);
   });
@@ -397,7 +398,7 @@ describe('a pipeline that the template made', () => {
         monthUsd: 1,
       });
       expect(JSON.stringify(pipeline)).toContain('/agent/out/usage.json');
-      // Write the digests of a changed skeleton into `MADE`.
+      // Write the digests of a changed skeleton into `SKELETON_DIGESTS`.
       expect(splitPipelineSpec(pipeline).others).toEqual([]);
     },
   );

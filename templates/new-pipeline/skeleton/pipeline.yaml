@@ -19,12 +19,13 @@
       container:
         image: ${{ (step.image or values.propose.image) | dump }}
 {% if step.model %}
-        command: # Appends /v1 to the model's URL unless it ends with a version, and then runs `args`.
+        command: # Appends /v1 to the model's URL unless it has a query or ends with a version, and then runs `args`.
           - sh
           - -c
           - |
             OPENAI_BASE_URL=${OPENAI_BASE_URL%/}
             case ${OPENAI_BASE_URL%/openai} in
+              *[?]*) ;;
               */chat/completions) OPENAI_BASE_URL=${OPENAI_BASE_URL%/chat/completions} ;;
               */v[0-9] | */v[0-9][0-9] | */v[0-9]alpha | */v[0-9]alpha[0-9] | */v[0-9]beta | */v[0-9]beta[0-9]) ;;
               *) OPENAI_BASE_URL=$OPENAI_BASE_URL/v1 ;;

@@ -55,7 +55,7 @@ const SKELETON_DIGESTS: readonly string[] = [
   '61ab533e',
   'a48d2acc',
   '157e3da2',
-  '58f84e4b',
+  '4508e60d',
 ];
 
 /** The form shows them, or kubectl or the backend writes them. */
