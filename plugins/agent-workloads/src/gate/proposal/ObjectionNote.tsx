@@ -22,7 +22,15 @@ const useStyles = makeStyles(theme => ({
     fontSize: '0.875rem',
     overflowWrap: 'anywhere',
   },
-  comment: { margin: 0, whiteSpace: 'pre-wrap' },
+  // Each action of a proposal that was sent back has the same review. The earlier gate shows all of it.
+  comment: {
+    margin: 0,
+    whiteSpace: 'pre-wrap',
+    display: '-webkit-box',
+    WebkitBoxOrient: 'vertical',
+    WebkitLineClamp: 3,
+    overflow: 'hidden',
+  },
 }));
 
 /** An earlier objection to the same action. It has details only if the user may read that run. */
