@@ -244,7 +244,7 @@ describe('WorkloadsPage', () => {
         }),
       }));
     await userEvent.click(await screen.findByText('History'));
-    expect(await screen.findByText('More than 1000 workloads')).toBeVisible();
+    expect(await screen.findByText('More than 1,000 workloads')).toBeVisible();
     expect(screen.getByLabelText('Next page')).toBeEnabled();
   });
 

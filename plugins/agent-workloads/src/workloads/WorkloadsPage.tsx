@@ -106,7 +106,9 @@ function PageOfWorkloads(props: {
       <Pager
         total={
           page.totalCapped
-            ? t('list.totalCapped', { number: String(page.total) })
+            ? t('list.totalCapped', {
+                number: page.total.toLocaleString(t('common.locale')),
+              })
             : t('list.total', { count: page.total })
         }
         pagination={pagination}
