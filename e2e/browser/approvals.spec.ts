@@ -43,7 +43,7 @@ test('a template waits for a decision, and goes on with the answer of the approv
   await petra.getByRole('button', { name: /^Approve/ }).click();
   await expect(petra.getByText('You approved.')).toBeVisible();
   await expect(
-    petra.getByText('Approved. Select Retry to finish'),
+    petra.getByText('Approved. Retry finishes the task'),
   ).toBeVisible();
   await expect(petra.getByRole('button', { name: 'Retry' })).toBeHidden();
 

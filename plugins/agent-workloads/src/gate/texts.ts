@@ -435,12 +435,12 @@ export const gateMessages = {
     continueFailed: 'Couldn’t continue',
   },
   retry: {
-    title: 'Approved. Select Retry to finish',
+    title: 'Approved. Retry finishes the task',
     failed: 'Couldn’t resume the task',
     text: 'The template resumes when {{person}} selects Retry.',
     own: 'Retry checks the approval, and then runs the rest of your task with your permissions.',
     repeats:
-      'Unless this Backstage has task recovery, it also repeats the steps before the approval.',
+      'Unless this Backstage has task recovery, it also repeats any steps that have already run.',
     button: 'Retry',
     question: 'Continue “{{template}}”?',
     cleanupTitle: 'The template has cleanup steps',

@@ -55,17 +55,21 @@ it('hides the cancellation with which the approval step holds later steps, but n
   expect(map(cancelled)).toEqual({ type: 'log', body: { message: '' } });
 });
 
+const WITH_RETRY = { links: [expect.objectContaining({ url: '/retry' })] };
+
 it.each([
-  ['completed', { links: [expect.objectContaining({ url: '/retry' })] }],
-  ['failed', undefined],
+  ['completed', 'UndecidedError: It waits', WITH_RETRY],
+  ['completed', 'info: The task has passed its approval gate', WITH_RETRY],
+  ['completed', 'info: Approved by another action', undefined],
+  ['failed', 'UndecidedError: It waits', undefined],
 ])(
-  'offers Retry after a failure only if the approval step has passed: %s',
-  (status, output) => {
+  'offers Retry after a failure only if the approval step has passed: %s after "%s"',
+  (status, message, output) => {
     const error = { name: 'Error', message: 'It failed' };
     const events = [
       {
         type: 'log',
-        body: { message: 'UndecidedError: It waits', stepId: 'a' },
+        body: { message, stepId: 'a' },
       },
       { type: 'recovered', body: {} },
       { type: 'log', body: { message: '', stepId: 'a', status } },

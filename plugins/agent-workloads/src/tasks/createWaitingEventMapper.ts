@@ -4,6 +4,8 @@ import type { LogEvent } from '@backstage/plugin-scaffolder-common';
 const UNDECIDED = 'UndecidedError';
 /** What that step logs before it cancels its own task. */
 const HOLDING = 'Cancelling this task, so that steps with always()';
+/** What it logs once it lets the task go on, also if nobody had to wait for that. */
+const PASSED = 'The task has passed its approval gate';
 /** Its message links to a page that asks first. The output's link needs only one click. */
 const RETRY_LINK = /\[select Retry]\([^)]*\)/;
 
@@ -22,6 +24,8 @@ export function createWaitingEventMapper(
     const { type, body } = event;
     if (type === 'recovered') state = 'running';
     if (type === 'log' && body.message.includes(HOLDING)) state = 'holding';
+    if (type === 'log' && body.message.includes(PASSED))
+      approvalStep = body.stepId;
     // Without that flag, the page would stop reading here, and miss why the task ends.
     if (type === 'cancelled' && state === 'holding')
       return { ...event, type: 'log', body: { message: body.message } };

@@ -60,7 +60,7 @@ describe('an approved gate', () => {
   it('retries the task of its requester, and opens it', async () => {
     const { retry } = await render(approved, aTask());
     const button = await findRetry();
-    expect(screen.queryByText(/repeats the steps/)).toBeNull();
+    expect(screen.queryByText(/also repeats/)).toBeNull();
     await userEvent.click(button);
     await untilLeft();
     expect(retry.mock.calls).toEqual([['t1']]);
@@ -78,12 +78,19 @@ describe('an approved gate', () => {
     },
   );
 
-  it('warns of repeated steps, and says why a Retry was refused', async () => {
-    const { retry } = await render(approved, aTask([CREATE, APPROVAL]));
+  it.each([
+    ['before the approval', [CREATE, APPROVAL]],
+    ['before one that can fail', [APPROVAL, CREATE, CREATE]],
+  ])('warns of repeating a step %s', async (_, steps) => {
+    await render(approved, aTask(steps));
+    expect(await screen.findByText(/also repeats/)).toBeVisible();
+  });
+
+  it('says why a Retry was refused', async () => {
+    const { retry } = await render(approved, aTask());
     retry.mockRejectedValue(new Error('Not allowed'));
     await userEvent.click(await findRetry());
     expect(await screen.findByText('Not allowed')).toBeVisible();
-    expect(screen.getByText(/repeats the steps before/)).toBeVisible();
   });
 
   it.each([

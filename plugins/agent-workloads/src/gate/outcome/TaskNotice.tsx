@@ -10,7 +10,7 @@ import { Notice } from '../../shared/components/Notice';
 import { RefText } from '../../shared/components/RefText';
 import { useUserEntityRef } from '../../shared/hooks/usePeople';
 import { useText } from '../../shared/hooks/useText';
-import { hasStepsBeforeApproval } from './taskFacts';
+import { mayRepeatSteps } from './taskFacts';
 import { useRetryTask } from './useRetryTask';
 
 /** Offers Retry to the person who started a paused task, and tells others who can continue it. */
@@ -40,7 +40,7 @@ export const TaskNotice = (props: {
       {task && isOwn ? (
         <>
           {effect ?? t('gate.retry.own')}{' '}
-          {hasStepsBeforeApproval(task) && t('gate.retry.repeats')}
+          {mayRepeatSteps(task) && t('gate.retry.repeats')}
           <RetryButton id={id} link={link} />
         </>
       ) : (

@@ -19,10 +19,9 @@ export function canResume({ status, spec }: Task): boolean {
   );
 }
 
-/** Without task recovery, Retry repeats such steps. */
-export function hasStepsBeforeApproval({ spec }: Task): boolean {
-  const first = spec.steps.findIndex(step => !isApprovalStep(step));
-  return first >= 0 && spec.steps.slice(first).some(isApprovalStep);
+/** Without task recovery, Retry repeats the steps before the approval, and those before a later step that failed. */
+export function mayRepeatSteps({ spec }: Task): boolean {
+  return spec.steps.slice(0, -1).some(step => !isApprovalStep(step));
 }
 
 /** The approval step holds these steps back until a Retry finds the request decided. */
