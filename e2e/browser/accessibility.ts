@@ -32,6 +32,10 @@ export async function findViolations(
   );
 }
 
+/** Parts that load, and the pixel in the place of a picture that loads. */
+export const LOADING =
+  '[aria-busy=true], .MuiSkeleton-root, img[src^="data:image/gif"]';
+
 /** Lets the page adapt to its size, and ends transitions, during which axe would measure the wrong colors. */
 export async function settle(page: Page): Promise<void> {
   await page.evaluate(async () => {

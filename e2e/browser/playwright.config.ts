@@ -1,22 +1,33 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 
+// The pages need the examples, so these start first, beside the journeys.
+const TESTS = [
+  { name: 'examples', testDir: '../pages', testMatch: 'examples.spec.ts' },
+  { name: 'journeys', testDir: '.' },
+  {
+    name: 'pages',
+    testDir: '../pages',
+    testMatch: 'pages.spec.ts',
+    dependencies: ['examples'],
+  },
+];
+
+/** `npm run screenshots` runs no tests beside these, because their data would appear in the images. */
+const SCREENSHOTS = [
+  {
+    name: 'screenshots',
+    testDir: '../pages',
+    testMatch: 'screenshots.spec.ts',
+  },
+];
+
 /**
  * Journeys in a real browser against a running product. `scripts/test.js` starts the product on its own ports and sets
  * PORTAL_URL and CHROME_PATH. If you started it with `npm start`, set them yourself.
  */
 export default defineConfig({
-  // The pages need the examples, so these start first, beside the journeys.
-  projects: [
-    { name: 'examples', testDir: '../pages', testMatch: 'examples.spec.ts' },
-    { name: 'journeys', testDir: '.' },
-    {
-      name: 'pages',
-      testDir: '../pages',
-      testMatch: 'pages.spec.ts',
-      dependencies: ['examples'],
-    },
-  ],
+  projects: process.env.DOCS_IMAGES ? SCREENSHOTS : TESTS,
   fullyParallel: true,
   timeout: 180_000,
   expect: { timeout: 30_000 },

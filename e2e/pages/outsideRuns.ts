@@ -32,7 +32,6 @@ export const OUTSIDE_RUN_PAGES = [
     name: 'gate-plan',
     ...showRun('gate'),
     says: '9 to destroy',
-    inDocs: 'connected-gate.png',
   },
   {
     name: 'gate-questions',

@@ -1,15 +1,12 @@
 import { join } from 'node:path';
 import { expect, test, type Page, type Route } from '@playwright/test';
-import { findViolations, settle } from '../browser/accessibility';
+import { findViolations, LOADING, settle } from '../browser/accessibility';
 import { USERS, open, windowOf } from '../browser/portal';
-import { DOCS_PAGES, PAGES, type Shown } from './pages';
+import { PAGES, type Shown } from './pages';
 
 const PICTURES = '.agent-workloads/screenshots';
-/**
- * `npm run screenshots` sets DOCS_IMAGES, and takes only the guides' screenshots. SCREENSHOTS=1 saves every checked
- * page. Without either, only failed tests take screenshots.
- */
-const { DOCS_IMAGES, SCREENSHOTS } = process.env;
+/** SCREENSHOTS=1 saves every checked page. Without it, only failed tests take screenshots. */
+const { SCREENSHOTS } = process.env;
 const THEMES = ['light', 'dark'] as const;
 type Theme = (typeof THEMES)[number];
 const SCREENS = {
@@ -21,10 +18,6 @@ const SCREENS_BY_THEME = process.env.AGENT_WORKLOADS_FEWER_VARIANTS
   ? { light: { desktop: SCREENS.desktop }, dark: { phone: SCREENS.phone } }
   : { light: SCREENS, dark: SCREENS };
 
-/** Parts that load, and the pixel in the place of a picture that loads. */
-const LOADING =
-  '[aria-busy=true], .MuiSkeleton-root, img[src^="data:image/gif"]';
-const WARNINGS = 'main .MuiAlert-root:is([class*=Warning], [class*=Error])';
 const LISTS = /\/api\/agent-workloads\/(workloads|schedules)\?/;
 
 /** Chooses a theme as the settings do. */
@@ -87,22 +80,12 @@ async function check(page: Page, shown: Shown, theme: Theme): Promise<void> {
   }
 }
 
-async function saveForDocs(page: Page, path: string): Promise<void> {
-  await page.setViewportSize({ width: 1280, height: 900 });
-  await page.evaluate(() => window.scrollTo(0, 0));
-  await settle(page);
-  await page.screenshot({ path, animations: 'disabled' });
-}
-
-const themes: readonly Theme[] = DOCS_IMAGES ? ['light'] : THEMES;
-const pages = DOCS_IMAGES ? DOCS_PAGES : PAGES;
-
 // One worker takes all pages of a user in a theme. So it signs in once, and does not change the theme.
-for (const theme of themes) {
+for (const theme of THEMES) {
   for (const user of Object.values(USERS)) {
     test.describe(`${user}, ${theme}`, () => {
       test.describe.configure({ mode: 'default' });
-      for (const shown of pages.filter(each => each.user === user)) {
+      for (const shown of PAGES.filter(each => each.user === user)) {
         test(shown.name, async ({ browser }) => {
           const page = await windowOf(browser, user);
           await page.setViewportSize(SCREENS.desktop);
@@ -115,12 +98,7 @@ for (const theme of themes) {
             );
           await open(page, shown.path);
           await untilShown(page, shown);
-          if (DOCS_IMAGES && shown.inDocs) {
-            await saveForDocs(page, join(DOCS_IMAGES, shown.inDocs));
-            // Readers would take an unexpected warning for a fault of the product.
-            if (!shown.warns)
-              await expect(page.locator(WARNINGS)).toHaveCount(0);
-          } else await check(page, shown, theme);
+          await check(page, shown, theme);
           await page.unrouteAll({ behavior: 'wait' });
         });
       }

@@ -19,10 +19,6 @@ export interface Shown {
   part?: 'main' | 'dialog' | 'article';
   /** The page shows this text when it has loaded. */
   says: string | RegExp;
-  /** The file name of its screenshot in docs/images. */
-  inDocs?: string;
-  /** Its screenshot is meant to show a warning or an error. */
-  warns?: true;
   /** The lists have no entries, as before the first launch. */
   empty?: true;
   /** Replaces the backend's answer for a path of its API. */
@@ -133,7 +129,6 @@ export const PAGES: Shown[] = [
     ...asAdam,
     path: own('/approvals'),
     says: /^Open to /,
-    inDocs: 'approvals.png',
   },
   {
     name: 'approvals-decided',
@@ -146,7 +141,6 @@ export const PAGES: Shown[] = [
     ...asRita,
     path: own('/insights'),
     says: 'By pipeline',
-    inDocs: 'insights.png',
   },
   {
     name: 'insights-large',
@@ -200,21 +194,18 @@ export const PAGES: Shown[] = [
     user: USERS.platform,
     path: own(`/pipelines${pathOf('price-watch')}/budget`),
     says: '$2.00 a run',
-    inDocs: 'budget.png',
   },
   {
     name: 'setup',
     user: USERS.platform,
     path: own('/setup'),
     says: 'The cluster answers',
-    inDocs: 'setup.png',
   },
   {
     name: 'schedule',
     ...asRita,
     path: scheduleOf(SCHEDULES.active),
     says: 'Next runs',
-    inDocs: 'schedule.png',
   },
   {
     name: 'schedule-suspended',
@@ -267,7 +258,6 @@ export const PAGES: Shown[] = [
     ...asAdam,
     path: own(`${pathOf(RUNS.waiting)}/overview`),
     says: 'Read the sites',
-    inDocs: 'run.png',
   },
   {
     name: 'run-completed',
@@ -286,8 +276,6 @@ export const PAGES: Shown[] = [
     ...asRita,
     path: own(pathOf(RUNS.failed)),
     says: /read-prices/,
-    inDocs: 'failed-run.png',
-    warns: true,
   },
   {
     name: 'job-failed',
@@ -336,7 +324,6 @@ export const PAGES: Shown[] = [
     ...asAdam,
     path: own(pathOf(RUNS.refunds)),
     says: 'T-5',
-    inDocs: 'gate.png',
   },
   {
     name: 'gate-requester',
@@ -451,7 +438,6 @@ export const PAGES: Shown[] = [
     path: own('/launch'),
     act: choosePipeline,
     says: /^Needs \d approval/,
-    inDocs: 'launch.png',
   },
   {
     name: 'launch-components',
@@ -466,7 +452,6 @@ export const PAGES: Shown[] = [
     path: own(`/batches/${BATCH.id}`),
     answer: { path: `/batches/${BATCH.id}`, json: BATCH },
     says: '2 of 10 merged',
-    inDocs: 'batch.png',
   },
   {
     name: 'batches',
@@ -502,7 +487,6 @@ export const PAGES: Shown[] = [
     act: openRuleForm,
     part: 'dialog',
     says: 'Add auto-approval rule',
-    inDocs: 'rule-form.png',
   },
   {
     name: 'emergency-stop',
@@ -511,7 +495,6 @@ export const PAGES: Shown[] = [
     act: prepareEmergencyStop,
     part: 'dialog',
     says: 'Stop pipeline',
-    inDocs: 'emergency-stop.png',
   },
   {
     name: 'policy-empty',
@@ -523,19 +506,5 @@ export const PAGES: Shown[] = [
     ...POLICY,
     act: tryExample,
     says: 'All 7 tests passed.',
-    inDocs: 'policy.png',
-  },
-];
-
-/** The pages that the guides show. The scaffolder's form is Backstage's own, so it isn't among the checked pages. */
-export const DOCS_PAGES: Shown[] = [
-  ...PAGES.filter(page => page.inDocs),
-  {
-    name: 'new-environment',
-    user: USERS.platform,
-    path: '/create/templates/default/pipeline-environment',
-    part: 'article',
-    says: 'What will run here?',
-    inDocs: 'new-environment.png',
   },
 ];

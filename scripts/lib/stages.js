@@ -127,8 +127,11 @@ async function runPlaywright(name, filters, context) {
   const product = await startProduct({
     tools: context.tools,
     settings,
-    example: false,
-    configs: [inRoot('e2e/browser/app-config.yaml')],
+    // `npm run screenshots` shows what `npm start` has.
+    ...(!process.env.DOCS_IMAGES && {
+      example: false,
+      configs: [inRoot('e2e/browser/app-config.yaml')],
+    }),
     signal: context.signal,
     onDeath: failure => console.error(failure.message),
   });
@@ -173,9 +176,7 @@ const journey = context =>
 function browser(context) {
   const { leftOut, isRest } = context;
   const filters = [];
-  // `npm run screenshots` needs only the pages.
-  if (process.env.DOCS_IMAGES || leftOut.includes('journeys'))
-    filters.push('--project=pages');
+  if (leftOut.includes('journeys')) filters.push('--project=pages');
   if (leftOut.includes('pages')) filters.push('--project=journeys');
   if (isRest) filters.push(`--grep-invert=${JOURNEY_TAG}`);
   return runPlaywright('browser', filters, context);
