@@ -107,7 +107,13 @@ it('writes progress at most every two seconds, and anything else at once', async
     const nodes = { ...status?.nodes };
     for (let step = 0; step < steps; step += 1) {
       const id = `step-${step}`;
-      nodes[id] = { id, name: id, type: 'Pod', phase: 'Succeeded' };
+      nodes[id] = {
+        id,
+        name: id,
+        displayName: id,
+        type: 'Pod',
+        phase: 'Succeeded',
+      };
     }
     const run = store.workflows.get(RUN) ?? aWorkflow(stage);
     store.put({ ...run, status: { ...status, nodes } });
