@@ -197,8 +197,11 @@ it('keeps 100 requests through three restarts, while other templates have all sl
   );
 });
 
-it.each(['asks', 'asks-flagged'])(
-  'continues %s after a kill at any point, and repeats only a step that the kill interrupted',
+it.each([
+  ['asks', ''],
+  ['asks-flagged', ' @exhaustive'],
+])(
+  'continues %s after a kill at any point, and repeats only a step that the kill interrupted%s',
   async template => {
     const database = await databases.init('SQLITE_3');
     world.approved = true;

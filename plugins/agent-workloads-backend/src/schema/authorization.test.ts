@@ -103,11 +103,7 @@ describe.each(OPERATIONS)('$id', operation => {
   });
 
   // Most of these change the portal, which must then be built again. `npm test` still has every refusal.
-  const allowed = callers.map((kind, index): [CallerKind, string] => [
-    kind,
-    index > 0 ? ' @exhaustive' : '',
-  ]);
-  it.each(allowed)('allows %s%s', async kind => {
+  it.each(callers)('allows %s @exhaustive', async kind => {
     const permissions =
       'isOwnerOnly' in rule ? allBut([]) : only([...needs, ...reveals]);
     expect(await send(kind, permissions)).toEqual({

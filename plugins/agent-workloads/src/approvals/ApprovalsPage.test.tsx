@@ -197,7 +197,7 @@ describe('ApprovalsPage', () => {
     );
   });
 
-  it('has its filters in the address, and keeps them in the other view', async () => {
+  it('has its filters in the address, and keeps them in the other view @exhaustive', async () => {
     const { api } = await renderPages(`${PATH}?pipeline=refunds&q=x`, {
       workloads: [],
     });
@@ -221,7 +221,7 @@ describe('ApprovalsPage', () => {
     await waitFor(() => expect(api.queries.at(-1)).not.toHaveProperty('q'));
   });
 
-  it('works with the keyboard while the list has the focus', async () => {
+  it('works with the keyboard while the list has the focus @exhaustive', async () => {
     const { api, container } = await renderPages(PATH, {
       workloads: TWO,
       ...SIMPLE,
@@ -313,7 +313,7 @@ describe('ApprovalsPage', () => {
     );
   });
 
-  it('keeps the lines of a comment, and says if it is too long', async () => {
+  it('keeps the lines of a comment, and says if it is too long @exhaustive', async () => {
     const { api } = await renderPages(PATH, {
       workloads: TWO,
       ...SIMPLE,

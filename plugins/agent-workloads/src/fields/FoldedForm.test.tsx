@@ -200,7 +200,7 @@ describe('the environment template', () => {
     await waitFor(() => expect(listOpenFolds()).toEqual(['Limits']));
   });
 
-  it('does not turn into a change when a title leads to an existing name', async () => {
+  it('does not turn into a change when a title leads to an existing name @exhaustive', async () => {
     await renderTemplate('pipeline-environment', WITH_PRICES);
     await fill(/^Title/, 'Prices');
     await screen.findByText(/already has this name/);
@@ -288,7 +288,7 @@ describe('changing a pipeline', () => {
       initial: { ...answers, basis: form.basis, ...changes },
     });
 
-  it('marks what needs a governor, and goes on once that is reverted', async () => {
+  it('marks what needs a governor, and goes on once that is reverted @exhaustive', async () => {
     const { created } = await renderChange(
       {
         lockedFields: ['requiredApprovals', 'owner'],

@@ -71,7 +71,7 @@ describe('the fields of a launching template', () => {
     });
   });
 
-  it('name the values that another pipeline lacks, and bring them back', async () => {
+  it('name the values that another pipeline lacks, and bring them back @exhaustive', async () => {
     const initial = {
       cluster: 'embedded',
       namespace: 'agent-workloads-demo',

@@ -85,7 +85,7 @@ describe('the launch page for a pipeline with a target', () => {
     expect(request).not.toHaveProperty('approval');
   });
 
-  it('adds components by type, and tries the chosen one first', async () => {
+  it('adds components by type, and tries the chosen one first @exhaustive', async () => {
     const { api } = await renderForm(
       `objective=Upgrade&parameters.component=Web,:/`,
     );
@@ -108,7 +108,7 @@ describe('the launch page for a pipeline with a target', () => {
     ]);
   });
 
-  it('says when too many components match', async () => {
+  it('says when too many components match @exhaustive', async () => {
     await renderForm('');
     await choose(/^Type/, 'library');
     expect(
@@ -119,7 +119,7 @@ describe('the launch page for a pipeline with a target', () => {
     expect(screen.queryByRole('button', { name: /^Add/ })).toBeNull();
   });
 
-  it('starts from an earlier batch, and launches all', async () => {
+  it('starts from an earlier batch, and launches all @exhaustive', async () => {
     const { api } = await renderForm('batch=b1');
     await press('Launch all 2');
     await waitFor(() =>

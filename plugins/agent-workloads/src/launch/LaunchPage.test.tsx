@@ -137,7 +137,7 @@ describe('LaunchPage', () => {
     expect(screen.getByLabelText('Limit')).not.toBeVisible();
   });
 
-  it('takes typed pages apart, but only after the user has left the field', async () => {
+  it('takes typed pages apart, but only after the user has left the field @exhaustive', async () => {
     await renderPages(VISUAL);
     const first = await field(/^URL 1/);
     await userEvent.type(first, 'a.example,b.example');
@@ -147,7 +147,7 @@ describe('LaunchPage', () => {
     expect(await field(/^URL 2/)).toHaveValue('b.example');
   });
 
-  it('launches another pipeline once, although the one before should repeat', async () => {
+  it('launches another pipeline once, although the one before should repeat @exhaustive', async () => {
     const refunds = aPipeline({ name: 'refunds', title: 'Refunds' });
     await renderPages(VISUAL, { pipelines: [aPipeline(), refunds] });
     const repeat = () => screen.findByRole('checkbox', { name: /^Repeat/ });
@@ -157,7 +157,7 @@ describe('LaunchPage', () => {
     expect(await repeat()).not.toBeChecked();
   });
 
-  it('does not carry a value over to a parameter of another pipeline', async () => {
+  it('does not carry a value over to a parameter of another pipeline @exhaustive', async () => {
     const parameters = [{ name: 'customer', required: true }];
     const refunds = aPipeline({
       name: 'refunds',
@@ -244,7 +244,7 @@ describe('LaunchPage', () => {
     expect(launch).not.toHaveBeenCalled();
   });
 
-  it('asks for a pipeline, and finds one among many with the keyboard', async () => {
+  it('asks for a pipeline, and finds one among many with the keyboard @exhaustive', async () => {
     const pipelines = Array.from({ length: 9 }, (_, i) =>
       aPipeline({ name: `p-${i}`, title: `Pipeline ${i}` }),
     );
@@ -256,7 +256,7 @@ describe('LaunchPage', () => {
     expect(await field(/^Pipeline/)).toHaveDisplayValue(/^Pipeline 7/);
   });
 
-  it('keeps the input over a reload, and clears it when asked', async () => {
+  it('keeps the input over a reload, and clears it when asked @exhaustive', async () => {
     const first = await renderPages(VISUAL);
     await userEvent.type(await field(/^Objective/), 'Compare');
     first.unmount();
@@ -267,7 +267,7 @@ describe('LaunchPage', () => {
     expect(screen.queryByRole('button', { name: 'Reset form' })).toBeNull();
   });
 
-  it('starts a new form for a link, also after input', async () => {
+  it('starts a new form for a link, also after input @exhaustive', async () => {
     const link = `/agent-workloads${VISUAL}&objective=`;
     const pages = (
       <>
@@ -298,7 +298,7 @@ describe('LaunchPage', () => {
     expect(screen.getByLabelText('Name')).toHaveValue('');
   });
 
-  it('copies who may approve, and a text that is empty on purpose', async () => {
+  it('copies who may approve, and a text that is empty on purpose @exhaustive', async () => {
     const workload = aWorkload(Date.now());
     const spec = {
       ...workload.spec,

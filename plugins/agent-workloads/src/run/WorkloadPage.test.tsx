@@ -68,7 +68,7 @@ describe('WorkloadPage', () => {
     );
   });
 
-  it('leads back to the list with its search and page', async () => {
+  it('leads back to the list with its search and page @exhaustive', async () => {
     const { api } = await renderPages('?q=shoes&cursor=1');
     const [run] = await screen.findAllByRole('link', {
       name: /^Compare the prices/,

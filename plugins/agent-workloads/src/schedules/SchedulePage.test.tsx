@@ -104,7 +104,7 @@ describe('SchedulePage', () => {
     expect(preview.mock.lastCall?.[0].parameters).toEqual({ limit: '7' });
   });
 
-  it('can launch something else, with the old values in the form', async () => {
+  it('can launch something else, with the old values in the form @exhaustive', async () => {
     const { api } = await renderPages(getPath('weekly-prices'));
     const old = aSchedule(0);
     await userEvent.click(

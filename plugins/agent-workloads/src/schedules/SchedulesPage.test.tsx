@@ -38,7 +38,7 @@ describe('SchedulesPage', () => {
     );
   });
 
-  it('asks the server for one page of many', async () => {
+  it('asks the server for one page of many @exhaustive', async () => {
     const schedules = Array.from({ length: 1000 }, (_, i) =>
       aSchedule(NOW, { name: `prices-${i}` }),
     );

@@ -122,7 +122,7 @@ describe('WorkloadsPage', () => {
     expect(api.queries.at(-1)?.cursor).toBeUndefined();
   });
 
-  it('offers the order where there are no columns', async () => {
+  it('offers the order where there are no columns @exhaustive', async () => {
     mockBreakpoint({ matches: true });
     const { api, container } = await renderPages('?cursor=0');
     await screen.findAllByText('Compare the prices of both outdoor shops.');
@@ -162,7 +162,7 @@ describe('WorkloadsPage', () => {
     await expectNoA11yProblems(container);
   });
 
-  it('goes through pages and back', async () => {
+  it('goes through pages and back @exhaustive', async () => {
     const workloads = Array.from({ length: 60 }, (_, i) =>
       aWorkload(NOW, { name: `run-${i}`, uid: `u${i}` }),
     );

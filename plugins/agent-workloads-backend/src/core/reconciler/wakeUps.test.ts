@@ -133,7 +133,7 @@ describe('a waiting gate', () => {
     return leader;
   }
 
-  it('asks the policy every five minutes, and reads its evidence once an hour', async () => {
+  it('asks the policy every five minutes, and reads its evidence once an hour @exhaustive', async () => {
     await openGate();
     // The notifier reads the proposal too, in a queue of its own.
     while ((await fixture.db('notices')).length === 0) await sleep(1);

@@ -386,7 +386,7 @@ it('records the true result of a run that ended unseen, although no list has it'
   expect(run.status()).toMatchObject({ phase: 'Completed', finishedAt: LATER });
 });
 
-it('decides a loop with more gates and decisions than the status can hold', async () => {
+it('decides a loop with more gates and decisions than the status can hold @exhaustive', async () => {
   const run = await start({ count: 17, connection: { requiredApprovals: 2 } });
   for (let index = 0; index < 17; index += 1) {
     expect(run.status()?.gates?.length).toBeLessThanOrEqual(8);

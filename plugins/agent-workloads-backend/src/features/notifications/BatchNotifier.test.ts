@@ -27,7 +27,7 @@ async function wait(ms: number) {
   await portal.settle();
 }
 
-it('notifies an owner once while any of their gates waits, and reminds them once', async () => {
+it('notifies an owner once while any of their gates waits, and reminds them once @exhaustive', async () => {
   const targets = listRefs(3);
   const { id } = await portal.create({ targets });
   await portal.finish(targets.slice(0, 2), 'change');

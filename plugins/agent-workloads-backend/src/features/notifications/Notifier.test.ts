@@ -389,7 +389,7 @@ it('forgets an open gate that is in neither the cluster nor the archive', async 
   );
 });
 
-it('tries again while Backstage takes no notifications, and complains once', async () => {
+it('tries again while Backstage takes no notifications, and complains once @exhaustive', async () => {
   const cluster = await waitingCluster();
   const logger = mockServices.logger.mock();
   const send = jest.fn().mockRejectedValue(new Error('status 404'));

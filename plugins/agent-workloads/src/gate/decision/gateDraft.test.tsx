@@ -80,7 +80,7 @@ describe('the draft of a decision', () => {
   });
 
   it.each(['TimedOut', 'Rejected'] as const)(
-    'can be copied from a gate that is %s meanwhile, until it is discarded',
+    'can be copied from a gate that is %s meanwhile, until it is discarded @exhaustive',
     async state => {
       const viewer = { mayDecide: false };
       const closed = { state, viewer, resolvedAt: new Date().toISOString() };

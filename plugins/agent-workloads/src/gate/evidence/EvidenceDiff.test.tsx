@@ -36,27 +36,33 @@ const mockFile = () =>
 
 afterEach(() => jest.restoreAllMocks());
 
-it('shows a diff without a click, even after many other files, and hides nothing in it', async () => {
-  mockFile();
-  const logs = Array.from({ length: 21 }, (_, n) => aFile(`${n}.txt`));
-  const { container } = await renderPages(GATE, {
-    artifacts: [...logs, aFile('change.diff')],
-  });
-  expect(await screen.findByText('2 files changed')).toBeVisible();
-  expect(await screen.findByText('<U+202E><CR>')).toBeVisible();
-  expect(await screen.findByText('<0xE9>')).toBeVisible();
-  await waitFor(async () => expect(await approve()).toBeEnabled());
-  await expectNoA11yProblems(container);
+it.each([
+  ['as the only file', 0],
+  ['after many other files @exhaustive', 21],
+])(
+  'shows a diff without a click, and hides nothing in it, %s',
+  async (_where, others) => {
+    mockFile();
+    const logs = Array.from({ length: others }, (_, n) => aFile(`${n}.txt`));
+    const { container } = await renderPages(GATE, {
+      artifacts: [...logs, aFile('change.diff')],
+    });
+    expect(await screen.findByText('2 files changed')).toBeVisible();
+    expect(await screen.findByText('<U+202E><CR>')).toBeVisible();
+    expect(await screen.findByText('<0xE9>')).toBeVisible();
+    await waitFor(async () => expect(await approve()).toBeEnabled());
+    await expectNoA11yProblems(container);
 
-  await userEvent.click(screen.getByText('Collapse all'));
-  expect(screen.getByText('<U+202E><CR>')).not.toBeVisible();
-  await userEvent.click(
-    screen.getByText('.gitlab-ci.yml', {
-      selector: 'button:nth-child(2):last-child *',
-    }),
-  );
-  expect(screen.getByText('<U+202E><CR>')).toBeVisible();
-});
+    await userEvent.click(screen.getByText('Collapse all'));
+    expect(screen.getByText('<U+202E><CR>')).not.toBeVisible();
+    await userEvent.click(
+      screen.getByText('.gitlab-ci.yml', {
+        selector: 'button:nth-child(2):last-child *',
+      }),
+    );
+    expect(screen.getByText('<U+202E><CR>')).toBeVisible();
+  },
+);
 
 it.each([
   [{ bytes: 9_000_000 }, /change.diff is larger than 8 MiB/],

@@ -195,7 +195,7 @@ it('shows the end of a huge log without numbers, because they would be wrong', a
   expect(link.parentElement).toHaveTextContent('the end');
 });
 
-it('says which lines a search covered, and leads through the rest', async () => {
+it('says which lines a search covered, and leads through the rest @exhaustive', async () => {
   // Renders no block but the one with the match.
   window.IntersectionObserver = class {
     observe() {}
