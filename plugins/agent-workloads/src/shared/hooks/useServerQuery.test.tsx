@@ -112,18 +112,20 @@ describe('useLiveQuery', () => {
     expect(calls).toHaveLength(2);
   });
 
-  it('asks at the first signal, then four times a second, and after the last one', async () => {
+  it('asks at the first three signals, then four times a second, and after the last one', async () => {
     const { signals, calls } = await start();
-    signals.send(SIGNAL);
-    await advanceTime(1);
-    expect(calls).toHaveLength(2);
+    for (const count of [2, 3, 4]) {
+      signals.send(SIGNAL);
+      await advanceTime(1);
+      expect(calls).toHaveLength(count);
+    }
     for (let i = 0; i < 90; i++) {
       signals.send(SIGNAL);
       await advanceTime(10);
     }
-    expect(calls).toHaveLength(5);
+    expect(calls).toHaveLength(7);
     await advanceTime(5_000);
-    expect(calls).toHaveLength(6);
+    expect(calls).toHaveLength(8);
   });
 
   it('asks for a list twice after a quiet time, and every 2 seconds in a busy portal', async () => {

@@ -23,6 +23,8 @@ const POLL_MS = 15_000;
 const WAITING_POLL_MS = 5_000;
 /** Signals come in bursts. The first refetches at once, and the others share one request for each interval. */
 const SIGNAL_INTERVAL_MS = 250;
+/** A decision changes its run a few times in a row, so a quiet workload saves up intervals for that. */
+const MAX_SAVED_MS = 2 * SIGNAL_INTERVAL_MS;
 /** Limits how often signals refetch a list, which changes constantly in a large installation. */
 const LIST_THROTTLE_MS = 2_000;
 /** Requests are aborted after this time. */
@@ -201,8 +203,17 @@ export function useLiveQuery<T>(
 
 /** Queries for which a refetch is already scheduled. */
 const pendingRefetches = new WeakSet<Query>();
-/** When a signal last refetched a query, and whether that was the first of a burst. */
-const lastRefetches = new WeakMap<Query, { at: number; isFirst: boolean }>();
+
+interface Refetch {
+  at: number;
+  /** When its interval began. Earlier than `at` while saved intervals are left. */
+  intervalStart: number;
+  /** Whether it was the first of a burst. */
+  isFirst: boolean;
+}
+
+/** The last refetch of each query that a signal caused. */
+const lastRefetches = new WeakMap<Query, Refetch>();
 
 /**
  * Schedules one refetch, shared by all components, at least `throttleMs` after
@@ -218,7 +229,11 @@ async function refetchSoon(
   const query = client.getQueryCache().find(filters);
   if (!query || pendingRefetches.has(query)) return;
   pendingRefetches.add(query);
-  const last = lastRefetches.get(query) ?? { at: 0, isFirst: false };
+  const last = lastRefetches.get(query) ?? {
+    at: 0,
+    intervalStart: 0,
+    isFirst: false,
+  };
   // Somebody may have set the clock back.
   const waitFrom = (time: number, ms: number) =>
     Math.min(time + ms - Date.now(), ms);
@@ -228,12 +243,19 @@ async function refetchSoon(
   );
   const delayMs = Math.max(
     0,
-    waitFrom(last.at, SIGNAL_INTERVAL_MS),
+    waitFrom(last.intervalStart, SIGNAL_INTERVAL_MS),
     last.isFirst ? 0 : throttledMs,
   );
   await new Promise(resolve => setTimeout(resolve, delayMs));
   pendingRefetches.delete(query);
-  lastRefetches.set(query, { at: Date.now(), isFirst: throttledMs <= 0 });
+  const at = Date.now();
+  const earliest = throttleMs > 0 ? at : at - MAX_SAVED_MS;
+  const next = Math.min(last.intervalStart + SIGNAL_INTERVAL_MS, at);
+  lastRefetches.set(query, {
+    at,
+    intervalStart: Math.max(earliest, next),
+    isFirst: throttledMs <= 0,
+  });
   // The answer of a running request may be older than the change.
   await query.promise?.catch(() => {});
   await client.refetchQueries(

@@ -110,6 +110,23 @@ it('signals the first change at once, and the last one after the interval', asyn
   expect(await countAfter(0)).toBe(4);
 });
 
+it('signals a new phase without waiting for the interval', async () => {
+  const { clock, store, publish, look } = start();
+  look('ada');
+  for (const phase of [
+    'Suspended',
+    'Suspended',
+    'Running',
+    'Running',
+  ] as const) {
+    store.put({ ...aWorkload(), status: { phase } });
+    await clock.advance(10);
+  }
+  expect(publish).toHaveBeenCalledTimes(2);
+  await clock.advance(1_000);
+  expect(publish).toHaveBeenCalledTimes(3);
+});
+
 it('tells all pages once more than 100 people look', async () => {
   const { look, heard } = start();
   for (let i = 0; i < 101; i++) look(`person-${i}`);

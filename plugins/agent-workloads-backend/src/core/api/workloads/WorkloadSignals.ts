@@ -18,7 +18,18 @@ const THROTTLE_MS = 300;
 /** Backstage compares each recipient with each open page. For more people, a message to all pages is less work. */
 const MAX_RECIPIENTS = 100;
 
-type Change = () => { resource: WorkloadResource };
+interface Change {
+  phase: string | undefined;
+  getSnapshot(): { resource: WorkloadResource };
+}
+
+interface Throttle {
+  cancel(): void;
+  /** The phase at the last signal. */
+  phase: string | undefined;
+  /** The latest change that no signal has announced yet. */
+  change?: Change;
+}
 
 interface Options {
   clusters: Clusters;
@@ -35,8 +46,8 @@ interface Options {
  */
 export class WorkloadSignals {
   readonly #options: Options;
-  /** The workloads that have a timer, and the latest change that no signal has announced yet. */
-  readonly #throttled = new Map<string, { cancel(): void; change?: Change }>();
+  /** By uid, the workloads that have a timer. */
+  readonly #throttled = new Map<string, Throttle>();
   #unsubscribe: Array<() => void> = [];
 
   constructor(options: Options) {
@@ -48,9 +59,10 @@ export class WorkloadSignals {
     this.#unsubscribe = [...clusters.values()].flatMap(store => {
       const { workloads, workflows } = store;
       const notify = (workload: AgentWorkload) =>
-        this.#scheduleSignal(workload.metadata.uid, () =>
-          liveWorkloads.getSnapshot(store, workload),
-        );
+        this.#scheduleSignal(workload.metadata.uid, {
+          phase: workload.status?.phase,
+          getSnapshot: () => liveWorkloads.getSnapshot(store, workload),
+        });
       return [
         // The initial list of a namespace is not a change.
         workloads.onChange(workload => {
@@ -74,29 +86,38 @@ export class WorkloadSignals {
     this.#throttled.clear();
   }
 
-  /** Signals the first change at once. Later ones share one signal at the end of each interval. */
+  /** Signals the first change and each new phase at once. Other changes share one signal at the end of each interval. */
   #scheduleSignal(uid: string, change: Change): void {
     const throttled = this.#throttled.get(uid);
-    if (throttled) throttled.change = change;
+    if (throttled && throttled.phase === change.phase) {
+      throttled.change = change;
+      return;
+    }
+    if (this.#options.audience.isEmpty) return;
+    throttled?.cancel();
     // The timer lets the caches' other listeners finish first.
-    else if (!this.#options.audience.isEmpty) this.#startTimer(uid, 0, change);
+    this.#startTimer(uid, 0, { phase: change.phase, change });
   }
 
-  #startTimer(uid: string, delayMs: number, change?: Change): void {
+  #startTimer(
+    uid: string,
+    delayMs: number,
+    state: Omit<Throttle, 'cancel'>,
+  ): void {
     const { clock, logger } = this.#options;
     const cancel = clock.schedule(() => {
       const latest = this.#throttled.get(uid)?.change;
       this.#throttled.delete(uid);
       if (!latest) return;
-      this.#startTimer(uid, THROTTLE_MS);
+      this.#startTimer(uid, THROTTLE_MS, { phase: latest.phase });
       this.#publish(uid, latest).catch(error =>
         logger.debug('Failed to publish signal', { error }),
       );
     }, delayMs);
-    this.#throttled.set(uid, { cancel, change });
+    this.#throttled.set(uid, { ...state, cancel });
   }
 
-  async #publish(uid: string, getSnapshot: Change): Promise<void> {
+  async #publish(uid: string, { getSnapshot }: Change): Promise<void> {
     const { audience, signals } = this.#options;
     const people = audience.listReaders(getSnapshot().resource);
     if (people.length === 0) return;
