@@ -55,10 +55,10 @@ export async function evaluateGatePolicy(
     engine: truncate(policy.engine, 32),
     evaluatedAt: toKubeTimestamp(observed.now),
     inputDigest: computeDigest(null),
-    ...getShippedRevision(gate.record.policy),
   };
+  const kept = getShippedRevision(gate.record.policy);
   if (check?.kind !== 'same')
-    return toFailedOutcome(base, getSkipReason(check));
+    return toFailedOutcome({ ...base, ...kept }, getSkipReason(check));
   const pipelineKey = {
     namespace: observed.seals.scope.namespace,
     pipeline: observed.spec.orchestration.workflowTemplateRef.name,
@@ -132,7 +132,7 @@ export async function evaluateGatePolicy(
       },
     };
   } catch (error) {
-    return toUnanswered(ports, gate, baseReport, error);
+    return toUnanswered(ports, gate, { ...baseReport, ...kept }, error);
   }
 }
 

@@ -139,6 +139,13 @@ describe('after an update with another policy', () => {
     expect((await updated(first, now))?.state).toBe(state);
   });
 
+  it('records no shipped revision for the platform’s own policy', async () => {
+    const own = { ...says('review'), revision: 'a' };
+    const gate = await updated(own, own);
+    expect(gate?.policy).toHaveProperty('revision', 'a');
+    expect(gate?.policy).not.toHaveProperty('shipped');
+  });
+
   it('still decides where people have no vote', async () => {
     const gate = await updated(
       says('review', 'a'),
