@@ -311,7 +311,8 @@ it(
       async () =>
         Date.now() - Date.parse(pod.metadata.creationTimestamp) > 11_000,
     );
-    await admin.delete(`${PODS}/${pod.metadata.name}?gracePeriodSeconds=0`);
+    // It does that too if the pod is gone before Argo's executor has reported, so the pod keeps its grace period.
+    await admin.delete(`${PODS}/${pod.metadata.name}`);
     await untilPhase(admin, at, 'Completed', TIMEOUT_MS);
     expect(
       (await nodesOf(admin, at)).map(({ displayName }) => displayName),
