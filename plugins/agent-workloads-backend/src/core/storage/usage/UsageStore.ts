@@ -54,6 +54,20 @@ const parseRecord = (json: string): StepRecord => JSON.parse(json);
 const countLowerBound = (step: Partial<StepRecord>) =>
   step.usage?.problem === undefined ? 0 : 1;
 
+/** Names each field: with a rest and a spread, V8 gives every row its own shape, and Insights takes twice as long. */
+const toUsageOfDay = (row: DayRow): UsageOfDay => ({
+  day: row.day,
+  cluster: row.cluster,
+  namespace: row.namespace,
+  pipeline: row.pipeline,
+  owner: row.owner,
+  calls: row.calls,
+  inputTokens: row.inputTokens,
+  outputTokens: row.outputTokens,
+  costUsd: row.costUsd,
+  isLowerBound: Number(row.lowerBounds) > 0,
+});
+
 /** Stores the usage of each pod once, and adds it to the sums of its day in the same transaction. */
 export class UsageStore {
   readonly #db: Knex;
@@ -146,10 +160,7 @@ export class UsageStore {
       .filter(row =>
         [row.reports, row.calls, row.costUsd, row.lowerBounds].some(Number),
       )
-      .map(({ lowerBounds, reports: _, ...row }) => ({
-        ...row,
-        isLowerBound: Number(lowerBounds) > 0,
-      }));
+      .map(toUsageOfDay);
   }
 
   /** `month` is YYYY-MM. */
