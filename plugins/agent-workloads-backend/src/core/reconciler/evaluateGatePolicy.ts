@@ -56,9 +56,8 @@ export async function evaluateGatePolicy(
     evaluatedAt: toKubeTimestamp(observed.now),
     inputDigest: computeDigest(null),
   };
-  const kept = getShippedRevision(gate.record.policy);
   if (check?.kind !== 'same')
-    return toFailedOutcome({ ...base, ...kept }, getSkipReason(check));
+    return toFailedOutcome(gate, base, getSkipReason(check));
   const pipelineKey = {
     namespace: observed.seals.scope.namespace,
     pipeline: observed.spec.orchestration.workflowTemplateRef.name,
@@ -132,33 +131,25 @@ export async function evaluateGatePolicy(
       },
     };
   } catch (error) {
-    return toUnanswered(ports, gate, { ...baseReport, ...kept }, error);
+    return toUnanswered(ports, gate, baseReport, error);
   }
 }
 
 /** Logs the error, and leaves the gate without a verdict. */
 export function toUnanswered(
   { logger }: ReconcilerPorts,
-  { nodeId }: WaitingGate,
+  gate: WaitingGate,
   base: ReportBase,
   error: unknown,
 ): FailedEvaluation {
   logger.warn('Failed to evaluate policy', {
-    gate: nodeId,
+    gate: gate.nodeId,
     error: stringifyError(error),
   });
-  return toFailedOutcome(base, {
+  return toFailedOutcome(gate, base, {
     code: ENGINE_UNAVAILABLE_CODE,
     message: `The policy didn't answer: ${getErrorMessage(error)}`,
   });
-}
-
-/** Carries the recorded revision of the shipped policy over, so that a failed evaluation does not erase it. */
-function getShippedRevision(
-  before: GatePolicyReport | undefined,
-): Pick<GatePolicyReport, 'shipped'> {
-  const shipped = getInitialPolicyRevision(before);
-  return shipped === undefined ? {} : { shipped };
 }
 
 /** True if the last proposal that people decided on was sent back. Later attempts may have failed before a decision. */
@@ -193,10 +184,17 @@ function getSkipReason(check: EvidenceCheck | undefined) {
       };
 }
 
+/** Carries the recorded revision of the shipped policy over, so that a failed evaluation does not erase it. */
 function toFailedOutcome(
+  gate: WaitingGate,
   base: ReportBase,
   { code, message }: { code: string; message: string },
 ): FailedEvaluation {
   const reasons = [{ code, message: truncate(message, 256) }];
-  return { kind: 'failed', report: { ...base, verdict: 'review', reasons } };
+  const shipped = getInitialPolicyRevision(gate.record.policy);
+  const kept = shipped === undefined ? {} : { shipped };
+  return {
+    kind: 'failed',
+    report: { ...kept, ...base, verdict: 'review', reasons },
+  };
 }

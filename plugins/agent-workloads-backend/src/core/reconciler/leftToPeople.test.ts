@@ -146,6 +146,30 @@ describe('after an update with another policy', () => {
     expect(gate?.policy).not.toHaveProperty('shipped');
   });
 
+  it('allows nothing after a verdict that could not be counted', async () => {
+    const actions = [{ id: 'a', title: 'Refund' }];
+    const cluster = await proposing(JSON.stringify({ actions }), DOM, 1, {
+      mode: 'PolicyThenManual',
+    });
+    const evaluate = jest.spyOn(cluster.ports.policy, 'evaluate');
+    const answer = async (verdict: PolicyVerdict) => {
+      evaluate.mockResolvedValue(verdict);
+      await cluster.clock.advance(10 * 60_000);
+      await cluster.settle();
+    };
+    await answer({ ...says('review'), revision: 'own' });
+
+    const record = jest
+      .spyOn(cluster.ports.autoApprovals, 'record')
+      .mockRejectedValue(new Error('The database is down'));
+    await answer({ ...says('allow'), revision: 'own' });
+    expect(cluster.gate()?.policy?.reasons[0]?.message).toMatch(/is down/);
+
+    record.mockRestore();
+    await answer(says('allow', 'b'));
+    expect(cluster.gate()?.state).toBe('Waiting');
+  });
+
   it('still decides where people have no vote', async () => {
     const gate = await updated(
       says('review', 'a'),
