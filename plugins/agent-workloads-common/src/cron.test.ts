@@ -14,6 +14,8 @@ describe('validateCronExpression', () => {
     '*/15 * * * *',
     '5/15 * * * *',
     '0 0 29 2 *',
+    '0 6 L * *',
+    '0 6 * * MON#2',
     '@daily',
     '@Hourly',
   ])('accepts %j', value =>
@@ -74,6 +76,18 @@ describe('listTimes', () => {
       times: { schedule: '0 0 29 2 *' },
       after: '2026-01-01T00:00:00Z',
       want: ['2028-02-29T00:00:00Z', '2032-02-29T00:00:00Z'],
+    },
+    {
+      why: 'L is the last day of the month',
+      times: { schedule: '0 6 L * *' },
+      after: '2026-01-01T00:00:00Z',
+      want: ['2026-01-31T06:00:00Z', '2026-02-28T06:00:00Z'],
+    },
+    {
+      why: 'MON#2 is the second Monday of the month',
+      times: { schedule: '0 6 * * MON#2' },
+      after: '2026-01-01T00:00:00Z',
+      want: ['2026-01-12T06:00:00Z', '2026-02-09T06:00:00Z'],
     },
     {
       why: 'the moment itself does not count',
