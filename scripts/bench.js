@@ -1,7 +1,7 @@
 'use strict';
 /**
  * `npm run bench [-- NAME…]`: runs the benchmarks of `e2e/bench`, one after the other. Each compares its numbers with a
- * reference from the same run, because machines differ. It takes some minutes and is not part of `npm test`.
+ * reference from the same run, because machines differ. It takes about an hour and is not part of `npm test`.
  * `npm run bench -- pages FOLDER` scores the extraction on saved shop pages.
  * `npm run bench -- rules FILE` plays a history of decisions with the suggested team rules.
  */

@@ -67,13 +67,15 @@ async function playSimulated(rego: RegoEngine) {
   const rows: Record<string, object> = {};
   for (const agent of ['refunds', 'shell'] as const)
     for (const chance of CHANCES) {
+      const name = `${agent}, ${chance * 100}% by chance`;
+      console.log(`Playing ${SEEDS} histories: ${name}`);
       const results: PlayResult[] = [];
       for (let seed = 1; seed <= SEEDS; seed += 1) {
         const history = simulateHistory(agent, chance, seed);
         results.push(await playHistory(rego, history, `${seed}`));
       }
       const row = summarize(results);
-      rows[`${agent}, ${chance * 100}% by chance`] = row;
+      rows[name] = row;
       if (!(parseFloat(row.spared) >= 100 * TARGETS[agent]))
         process.exitCode = 1;
     }
