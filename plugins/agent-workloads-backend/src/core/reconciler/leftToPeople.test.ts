@@ -163,7 +163,7 @@ describe('after an update with another policy', () => {
       .spyOn(cluster.ports.autoApprovals, 'record')
       .mockRejectedValue(new Error('The database is down'));
     await answer({ ...says('allow'), revision: 'own' });
-    expect(cluster.gate()?.policy?.reasons[0]?.message).toMatch(/is down/);
+    expect(cluster.gate()?.policy?.reasons?.[0]?.message).toMatch(/is down/);
 
     record.mockRestore();
     await answer(says('allow', 'b'));
