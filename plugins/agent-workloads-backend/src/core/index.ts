@@ -559,6 +559,7 @@ export { RUN_RETRIED } from './domain/workload/observed';
 export { decodeCursor, encodeCursor } from './storage/history/cursor';
 export { narrowFilter, SCOPE_COLUMNS } from './storage/history/narrowFilter';
 export { applyFilter } from './storage/history/filterSql';
+export { selectTuples } from './storage/selectTuples';
 export type {
   AttemptKey,
   AttemptRecord,

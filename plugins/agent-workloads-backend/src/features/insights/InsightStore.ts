@@ -5,6 +5,7 @@ import {
   addDays,
   narrowFilter,
   SCOPE_COLUMNS,
+  selectTuples,
   toLocalDay,
   applyFilter,
   type HistoryFilter,
@@ -19,6 +20,15 @@ const ALL_REQUESTERS = '*';
 const BATCH_SIZE = 200;
 
 export type DayKey = Record<'day' | (typeof TEAM_COLUMNS)[number], string>;
+
+type DayRow = [
+  day: string,
+  cluster: string,
+  namespace: string,
+  pipeline: string,
+  owner: string,
+  sums: string,
+];
 
 /** Sums of the archive by day, and by everything that the shipped permission rules can check. */
 export class InsightStore {
@@ -96,8 +106,17 @@ export class InsightStore {
       const own = { allOf: [{ not: total }, { not: team }, readable] };
       applyFilter(query, { anyOf: [{ allOf: [total, team] }, own] });
     } else query.where({ requester: ALL_REQUESTERS });
-    const rows = await query.select('day', ...TEAM_COLUMNS, 'sums');
-    return rows.map(row => Object.assign(row, JSON.parse(row.sums)));
+    const rows = await selectTuples<DayRow>(
+      query.select('day', ...TEAM_COLUMNS, 'sums'),
+    );
+    return rows.map(([day, cluster, namespace, pipeline, owner, sums]) => ({
+      day,
+      cluster,
+      namespace,
+      pipeline,
+      owner,
+      ...JSON.parse(sums),
+    }));
   }
 
   /** The first day that retention has left complete. Empty if nothing was pruned. */

@@ -1,9 +1,9 @@
 import type { Knex } from 'knex';
 import { applyFilter } from '../history/filterSql';
 import type { HistoryFilter } from '../history/History';
+import { selectTuples } from '../selectTuples';
 import {
   addUp,
-  type Amounts,
   type PipelineScope,
   type StepUsage,
   type UsageSum,
@@ -45,28 +45,56 @@ export interface UsageLoss {
 }
 
 /** PostgreSQL returns the sum of integers as a string. */
-type DayRow = DayKey &
-  Amounts &
-  Record<'lowerBounds' | 'reports', number | string>;
+type DayRow = [
+  day: string,
+  cluster: string,
+  namespace: string,
+  pipeline: string,
+  owner: string,
+  reports: number | string,
+  calls: number,
+  lowerBounds: number | string,
+  inputTokens: number,
+  outputTokens: number,
+  costUsd: number,
+];
 
 const DAY_KEY = ['day', 'cluster', 'namespace', 'pipeline', 'owner'];
 const parseRecord = (json: string): StepRecord => JSON.parse(json);
 const countLowerBound = (step: Partial<StepRecord>) =>
   step.usage?.problem === undefined ? 0 : 1;
 
-/** Names each field: with a rest and a spread, V8 gives every row its own shape, and Insights takes twice as long. */
-const toUsageOfDay = (row: DayRow): UsageOfDay => ({
-  day: row.day,
-  cluster: row.cluster,
-  namespace: row.namespace,
-  pipeline: row.pipeline,
-  owner: row.owner,
-  calls: row.calls,
-  inputTokens: row.inputTokens,
-  outputTokens: row.outputTokens,
-  costUsd: row.costUsd,
-  isLowerBound: Number(row.lowerBounds) > 0,
-});
+/** Leaves out a day on which nothing was reported. */
+function toUsageOfDay([
+  day,
+  cluster,
+  namespace,
+  pipeline,
+  owner,
+  reports,
+  calls,
+  lowerBounds,
+  inputTokens,
+  outputTokens,
+  costUsd,
+]: DayRow): UsageOfDay[] {
+  if (![reports, calls, costUsd, lowerBounds].some(Number)) return [];
+  const isLowerBound = Number(lowerBounds) > 0;
+  return [
+    {
+      day,
+      cluster,
+      namespace,
+      pipeline,
+      owner,
+      calls,
+      inputTokens,
+      outputTokens,
+      costUsd,
+      isLowerBound,
+    },
+  ];
+}
 
 /** Stores the usage of each pod once, and adds it to the sums of its day in the same transaction. */
 export class UsageStore {
@@ -142,7 +170,7 @@ export class UsageStore {
     scope: Partial<PipelineScope> = {},
     filter: HistoryFilter = { allOf: [] },
   ): Promise<UsageOfDay[]> {
-    const rows: DayRow[] = await this.#db('usage_days')
+    const sums = this.#db('usage_days')
       .where(scope)
       .whereBetween('day', [from, to])
       .where(query => applyFilter(query, filter))
@@ -156,11 +184,7 @@ export class UsageStore {
         outputTokens: 'output_tokens',
         costUsd: 'cost_usd',
       });
-    return rows
-      .filter(row =>
-        [row.reports, row.calls, row.costUsd, row.lowerBounds].some(Number),
-      )
-      .map(toUsageOfDay);
+    return (await selectTuples<DayRow>(sums)).flatMap(toUsageOfDay);
   }
 
   /** `month` is YYYY-MM. */
