@@ -8,7 +8,7 @@ const { inRoot } = require('./settings');
 const { contextFor } = require('./stages');
 const { clusterDir, kubeconfigOf } = require('./testCluster');
 
-/** The folder of each suite's Vitest config, and its test files. CI runs only those in `core`. */
+/** The folder of each suite's Vitest config, and its test files. A pull request runs only those in `core`. */
 const SUITES = {
   scenarios: {
     folder: 'e2e/cluster',

@@ -14,7 +14,6 @@ const LINUX_ONLY = [
   'scripts/test/machineState.test.js',
   'e2e/cluster/',
   'CONTRIBUTING.md', // only where it sets up a minimal Debian
-  '.ci/run', // only where it builds the real cluster
 ];
 
 test(
