@@ -27,7 +27,7 @@ export class Jobs {
   recordLift({ metadata, spec }: Workflow, run: string): void {
     const world = this.#world;
     if (spec.suspend) this.#suspended.add(metadata.uid);
-    else if (this.#suspended.delete(metadata.uid) && !spec.shutdown)
+    else if (this.#suspended.delete(metadata.uid))
       world.record({ kind: 'resumed', run, gate: 'start' });
   }
 

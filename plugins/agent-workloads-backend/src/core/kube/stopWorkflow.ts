@@ -1,31 +1,32 @@
 import type { Workflow } from '../domain/argo/types';
 import { hasErrorName } from '../runtime/hasErrorName';
 import type { ClusterStore, ObjectRef } from './ClusterStore';
-import {
-  isAwaitingStart,
-  toOutcomePatch,
-  type StartOutcome,
-} from '../domain/run/start/suspension';
+import { buildEndPatch } from '../domain/run/start/buildEndPatch';
+import { isHeldBeforeStart } from '../domain/run/start/suspension';
+import { toKubeTimestamp } from '../domain/time';
 
 /** Ends a run early. Returns false if there was nothing to do. */
 export async function stopWorkflow(
   store: Pick<ClusterStore, 'readWorkflow' | 'patchWorkflow'>,
   run: ObjectRef & { uid: string },
   strategy: 'Stop' | 'Terminate',
+  now: Date,
 ): Promise<boolean> {
   const ref = { namespace: run.namespace, name: run.name };
   const live = await store.readWorkflow(ref);
   if (!live || live.metadata.uid !== run.uid) return false;
-  // A Stop must not replace the Terminate that ended a run before its start.
-  if (
+  const isHeld = isHeldBeforeStart(live);
+  // A Stop must not replace a Terminate.
+  const isStopping =
     ['Terminate', strategy].includes(live.spec.shutdown ?? '') &&
-    !live.spec.suspend
-  )
-    return false;
+    !live.spec.suspend;
+  if (isHeld ? live.status?.finishedAt : isStopping) return false;
   try {
     await store.patchWorkflow(ref, [
       { op: 'test', path: '/metadata/uid', value: live.metadata.uid },
-      ...buildShutdownPatch(live, strategy),
+      ...(isHeld
+        ? buildEndPatch(live, toKubeTimestamp(now))
+        : buildShutdownPatch(live, strategy)),
     ]);
     return true;
   } catch (error) {
@@ -34,24 +35,25 @@ export async function stopWorkflow(
   }
 }
 
-/** The changes that end a run. Argo ignores a shutdown while the whole run is suspended. */
+/**
+ * The changes that make Argo end a run. It ignores a shutdown while the whole run is suspended. A run that may not start
+ * stays suspended all the same, until the controller ends it with `stopWorkflow`.
+ */
 export function buildShutdownPatch(
   workflow: Workflow,
   strategy: string,
-  outcome: StartOutcome = {},
 ): object[] {
-  const isWaiting = isAwaitingStart(workflow);
+  const shutdown = { op: 'add', path: '/spec/shutdown', value: strategy };
+  if (workflow.spec.suspend === undefined || isHeldBeforeStart(workflow))
+    return [shutdown];
   return [
-    // Stop would run the exit handler of a run that nobody has let start.
+    // A later version may be suspended for a retry.
     {
-      op: 'add',
-      path: '/spec/shutdown',
-      value: isWaiting ? 'Terminate' : strategy,
+      op: 'test',
+      path: '/metadata/resourceVersion',
+      value: workflow.metadata.resourceVersion,
     },
-    // Argo gives a terminated retry the results of its old pods, as if somebody had resumed it.
-    ...(isWaiting ? [toOutcomePatch(outcome)] : []),
-    ...(workflow.spec.suspend === undefined
-      ? []
-      : [{ op: 'remove', path: '/spec/suspend' }]),
+    shutdown,
+    { op: 'remove', path: '/spec/suspend' },
   ];
 }

@@ -119,7 +119,7 @@ export class PendingPodInspector {
       this.#inspections.delete(toPodKey(run, pod));
       this.#inspections.set(toPodKey(run, pod), {
         at: now,
-        blockedStep: findPendingCause(podEvents),
+        blockedStep: findPendingCause(podEvents) ?? findLeftoverPod(run, pod),
       });
     }
     for (const [key, { at }] of this.#inspections) {
@@ -127,6 +127,19 @@ export class PendingPodInspector {
       this.#inspections.delete(key);
     }
   }
+}
+
+/** Argo takes the pod of the failed attempt for the new one, but no longer follows it. */
+function findLeftoverPod(
+  { isResumedRetry, nodes }: Run,
+  { node, podName }: StepPod,
+): BlockedStep | undefined {
+  const own = nodes[node.id];
+  return isResumedRetry && !own?.hostNodeName && !own?.message
+    ? {
+        message: `The retry was resumed in Argo, so the failed pod ${podName} wasn't deleted, and its name is still taken. Stop the run, and then select Run again`,
+      }
+    : undefined;
 }
 
 function getPodStartTime({ node }: StepPod): number {

@@ -69,7 +69,14 @@ export async function applyEffect(
       await ports.execution.actionStore.cancelPending(toGateKey(effect.gate));
       return undefined;
     case 'stopWorkflow':
-      if (await stopWorkflow(store, effect.workflow, effect.strategy))
+      if (
+        await stopWorkflow(
+          store,
+          effect.workflow,
+          effect.strategy,
+          observed.now,
+        )
+      )
         ports.logger.info('Stopped workflow', {
           workflow: effect.workflow.name,
           strategy: effect.strategy,

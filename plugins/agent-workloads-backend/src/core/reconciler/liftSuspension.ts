@@ -4,6 +4,7 @@ import {
   stringifyError,
 } from '@backstage/errors';
 import type { Run } from '../domain/run/Run';
+import { buildEndPatch } from '../domain/run/start/buildEndPatch';
 import {
   isAwaitingStart,
   readSuspension,
@@ -14,7 +15,6 @@ import type {
   EffectProblem,
   ObservedWorkload,
 } from '../domain/workload/observed';
-import { buildShutdownPatch } from '../kube/stopWorkflow';
 import { mapLimited } from '../storage/runFiles/mapLimited';
 import { admitWrite } from './admitWrite';
 import type { ReconcilerPorts } from './ports';
@@ -29,6 +29,11 @@ export async function startSuspendedRun(
 ): Promise<EffectProblem | undefined> {
   const { run, suspension } = observed;
   if (!run) return undefined;
+  const { notBefore = '' } = suspension?.retry ?? {};
+  if (observed.now < new Date(notBefore))
+    return waitForPods(
+      `The retry starts at ${notBefore}. Until then, Argo could kill a new pod in place of the one that it interrupted`,
+    );
   const problem =
     (suspension?.retry &&
       ((await admitWrite(ports, observed, 'start')) ??
@@ -37,7 +42,11 @@ export async function startSuspendedRun(
   if (problem) return problem;
   const at = toKubeTimestamp(ports.clock.now());
   await ports.store.patchWorkflow(run, [
-    testVersion(run),
+    {
+      op: 'test',
+      path: '/metadata/resourceVersion',
+      value: run.resourceVersion,
+    },
     toOutcomePatch({ at, message }),
     // With false, Argo would no longer check templateReferencing: Secure.
     { op: 'remove', path: '/spec/suspend' },
@@ -61,13 +70,8 @@ export async function rejectSuspendedRun(
     throw new ConflictError(
       `Workflow ${run.name} no longer waits at its start gate`,
     );
-  await store.patchWorkflow(run, [
-    testVersion(live.metadata),
-    ...buildShutdownPatch(live, 'Terminate', {
-      at: toKubeTimestamp(now),
-      message,
-    }),
-  ]);
+  const at = toKubeTimestamp(now);
+  await store.patchWorkflow(run, buildEndPatch(live, at, { at, message }));
 }
 
 /** Argo would take a pod that still exists for that of the new try, which has the same name. */
@@ -82,13 +86,6 @@ async function deleteReplacedPods(
     if (pods.length > 0) await assertUnchanged(store, run);
     return pods;
   };
-  const wait = (message: string): EffectProblem => ({
-    code: 'PodsNotDeleted',
-    field: '',
-    message,
-    isHold: true,
-    needsRetry: true,
-  });
   try {
     const pods = await list();
     if (pods.length === 0) return undefined;
@@ -100,7 +97,7 @@ async function deleteReplacedPods(
     const [remaining] = await list();
     return (
       remaining &&
-      wait(
+      waitForPods(
         remaining.hasEnded
           ? `The retry starts when Kubernetes has removed the pod ${remaining.name}`
           : `The retry starts when the pod ${remaining.name} of the failed attempt has ended. If it doesn't end, delete it with kubectl`,
@@ -108,12 +105,22 @@ async function deleteReplacedPods(
     );
   } catch (error) {
     if (!(error instanceof ForwardedError)) throw error;
-    return wait(
+    return waitForPods(
       `The retry can't start, because the failed pods can't be deleted: ${stringifyError(
         error,
       )}`,
     );
   }
+}
+
+function waitForPods(message: string): EffectProblem {
+  return {
+    code: 'PodsNotDeleted',
+    field: '',
+    message,
+    isHold: true,
+    needsRetry: true,
+  };
 }
 
 async function assertUnchanged(
@@ -123,12 +130,4 @@ async function assertUnchanged(
   const live = await store.readWorkflow(run);
   if (live?.metadata.resourceVersion !== run.resourceVersion)
     throw new ConflictError(`Workflow ${run.name} has changed`);
-}
-
-function testVersion({ resourceVersion }: { resourceVersion: string }): object {
-  return {
-    op: 'test',
-    path: '/metadata/resourceVersion',
-    value: resourceVersion,
-  };
 }

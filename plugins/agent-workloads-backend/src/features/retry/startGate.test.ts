@@ -133,20 +133,40 @@ it.each<[string, string, (job: Job) => PromiseLike<unknown>]>([
     'TimedOut',
     job => job.clock.advance(3_600_000),
   ],
-])(
-  'terminates the run after %s, so that no exit handler runs',
-  async (_, state, end) => {
-    const job = await startJob({
-      connection,
-      spec: { synchronization: { mutexes: [{ name: 'deploy' }] } },
-    });
-    await end(job);
-    await job.settle();
-    expect(job.workflow().spec).not.toHaveProperty('suspend');
-    expect(job.workflow().spec.shutdown).toBe('Terminate');
-    expect(job.status().gates).toMatchObject([{ state }]);
-  },
-);
+])('ends the run after %s without resuming it', async (_, state, end) => {
+  const job = await startJob({
+    connection,
+    spec: { synchronization: { mutexes: [{ name: 'deploy' }] } },
+  });
+  await end(job);
+  await job.settle();
+  expect(job.workflow()).toMatchObject({
+    metadata: { labels: { 'workflows.argoproj.io/completed': 'true' } },
+    spec: { suspend: true, shutdown: 'Terminate' },
+    status: { phase: 'Failed', finishedAt: expect.any(String) },
+  });
+  expect(job.status()).toMatchObject({ phase: 'Failed', gates: [{ state }] });
+});
+
+it('ends a rejected run again if argo retry gets past the admission policy', async () => {
+  const job = await startJob({ connection });
+  await job.decide('reject');
+  await job.argo(({ spec, status }) => {
+    delete spec.shutdown;
+    delete status.finishedAt;
+    status.phase = 'Running';
+  });
+  expect(job.workflow()).toMatchObject({
+    spec: { suspend: true },
+    status: { phase: 'Failed' },
+  });
+  expect(job.status()).toMatchObject({
+    gates: [{ state: 'Rejected' }],
+    conditions: expect.arrayContaining([
+      expect.objectContaining({ reason: 'RunRetried' }),
+    ]),
+  });
+});
 
 it('records argo resume as a bypass, which a later argo suspend does not undo', async () => {
   const job = await startJob({ connection });

@@ -69,9 +69,9 @@ interface StatusUpdate {
   status: AgentWorkloadStatus;
   message: string;
   /**
-   * How to stop the current run immediately. If that fails, the reconciler stops it shortly after.
+   * Stops the current run immediately. If that fails, the reconciler stops it shortly after.
    */
-  end?: StopRunRequest['strategy'];
+  end?: StopRequest;
 }
 
 export async function runWorkloadAgain(
@@ -105,12 +105,11 @@ export async function runWorkloadAgain(
     );
     status.runRequests = [...current, next];
     if (!answer.endsCurrent) return { answer, status, message };
-    const end = 'Stop';
     status.stopRequest = buildStopRequest(context, found, caller, {
       attempt: request.attempt,
-      strategy: end,
+      strategy: 'Stop',
     });
-    return { answer, status, message, end };
+    return { answer, status, message, end: status.stopRequest };
   });
 }
 
@@ -187,7 +186,7 @@ function prepareStop(
     answer,
     status: { ...stored.status, stopRequest },
     message: `Attempt ${expectedAttempt} ends in a moment`,
-    end: strategy,
+    end: stopRequest,
   };
 }
 
@@ -343,7 +342,13 @@ async function updateStatus(
     return async () => {
       await found.store.replaceStatus(found.stored, status);
       const run = found.stored.status?.argoWorkflow;
-      if (run && end) await stopWorkflow(found.store, run, end).catch(() => {});
+      if (run && end)
+        await stopWorkflow(
+          found.store,
+          run,
+          end.strategy,
+          new Date(end.at),
+        ).catch(() => {});
       return { changed: true, message };
     };
   });

@@ -53,6 +53,8 @@ export interface Run extends RunState {
   attempt: number;
   /** True while the backend's own suspension keeps the attempt's steps from starting. */
   isAwaitingStart: boolean;
+  /** True if somebody resumed a retry in Argo, so that the backend didn't delete the failed pods. */
+  isResumedRetry: boolean;
   /** True if the whole Workflow needs a mutex or a semaphore. Argo takes that even while the run is suspended. */
   needsLock: boolean;
   /** Argo's nodes, and that of a start gate. */

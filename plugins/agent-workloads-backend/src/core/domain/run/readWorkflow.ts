@@ -33,7 +33,11 @@ import type { Run, RunState } from './Run';
 import { readRunSteps } from './readRunSteps';
 import { toDictionary } from '../toDictionary';
 import { readLocks } from '../argo/readLocks';
-import { isAwaitingStart, readSuspension } from './start/suspension';
+import {
+  isAwaitingStart,
+  readSuspension,
+  wasReleased,
+} from './start/suspension';
 import {
   addStartGateNode,
   buildStartGateNode,
@@ -134,6 +138,10 @@ export function readWorkflow(
     attempt:
       context.attempt ?? (Number(metadata.labels?.[LABELS.attempt]) || 1),
     isAwaitingStart: suspension !== undefined && isAwaitingStart(workflow),
+    isResumedRetry:
+      suspension?.retry !== undefined &&
+      !workflow.spec.suspend &&
+      !wasReleased(workflow),
     needsLock: Boolean(getEffectiveSpec(workflow).synchronization),
     nodes,
     ...('problem' in reading && { nodesProblem: reading.problem }),

@@ -1,4 +1,5 @@
 import type { Phase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { wasInterrupted } from '../argo/nodes/wasInterrupted';
 import type { Run } from '../run/Run';
 import type { ObservedWorkload } from './observed';
 import {
@@ -6,9 +7,6 @@ import {
   isNodeRunning,
   isRunRejected,
 } from '../gate/gateStates';
-
-/** Argo leaves this message on a step that it interrupted, even if the step then exits with 0. */
-const INTERRUPTED_MESSAGE = 'workflow shutdown with strategy';
 
 /** True if the run waits at a gate. If its nodes are not readable, the last known states count. */
 export function isSuspended({ run, gates }: ObservedWorkload): boolean {
@@ -48,9 +46,9 @@ function wasCutShort({ shutdown, graph }: Run): boolean {
   return (
     shutdown !== undefined &&
     graph.some(
-      ({ phase, message }) =>
-        !['Succeeded', 'Skipped', 'Omitted'].includes(phase) ||
-        message?.startsWith(INTERRUPTED_MESSAGE),
+      step =>
+        !['Succeeded', 'Skipped', 'Omitted'].includes(step.phase) ||
+        wasInterrupted(step),
     )
   );
 }

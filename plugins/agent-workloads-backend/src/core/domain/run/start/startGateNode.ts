@@ -1,5 +1,6 @@
 import { getEffectiveSpec } from '../../argo/effectiveSpec';
 import { listValidParameters } from '../../argo/nodes/valueSources';
+import { wasInterrupted } from '../../argo/nodes/wasInterrupted';
 import { findTemplateByName } from '../../argo/templates/findByName';
 import type { ArgoNode, ArgoParameter, Workflow } from '../../argo/types';
 import { toDictionary } from '../../toDictionary';
@@ -12,8 +13,6 @@ import {
 } from './suspension';
 
 type Nodes = Readonly<Record<string, ArgoNode>>;
-
-const NEVER_STARTED = 'workflow shutdown with strategy';
 
 /** Describes a start gate as a suspend node, so that it is an ordinary gate. The node is never written to the Workflow. */
 export function buildStartGateNode(
@@ -100,10 +99,10 @@ export function addStartGateNode(nodes: Nodes, gate: ArgoNode): Nodes {
   ]);
 }
 
-/** When Argo terminates a suspended run, it fails the first steps without running them. After a retry, it copies their old results. */
+/** When Argo terminates a run that was just resumed, it fails the first steps without running them. After a retry, it copies their old results. */
 export function omitNeverStartedSteps(nodes: Nodes, gate: ArgoNode): Nodes {
-  const isNew = ({ startedAt = '', message, hostNodeName }: ArgoNode) =>
-    Date.parse(startedAt) > Date.parse(gate.startedAt ?? '') ||
-    (!hostNodeName && message?.startsWith(NEVER_STARTED));
+  const isNew = (node: ArgoNode) =>
+    Date.parse(node.startedAt ?? '') > Date.parse(gate.startedAt ?? '') ||
+    (!node.hostNodeName && wasInterrupted(node));
   return toDictionary(Object.entries(nodes).filter(([, node]) => !isNew(node)));
 }

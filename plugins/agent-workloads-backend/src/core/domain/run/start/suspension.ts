@@ -14,10 +14,14 @@ export interface Suspension {
     keptSteps: number;
     /** The names of the steps that will run. */
     steps: string[];
+    /** True if further steps may run. */
+    isIncomplete?: true;
+    /** Until then, Argo may still kill a pod that has the name of an interrupted one. */
+    notBefore?: string;
   };
 }
 
-/** What the backend writes when it lifts a suspension. `message` is sealed like that of a gate's node. */
+/** What the backend writes when it lifts a suspension, or ends the suspended run. `message` is sealed like that of a gate's node. */
 export interface StartOutcome {
   /** Absent after a stop. */
   at?: string;
@@ -63,8 +67,27 @@ export function isAwaitingStart(workflow: Workflow): boolean {
 
 /** True if the backend has neither released nor ended the suspended attempt, and none of its steps has run. */
 export function isUnstarted(workflow: Workflow): boolean {
+  return !readStartOutcome(workflow) && hasOnlyKeptSteps(workflow);
+}
+
+/** True while only the backend's suspension keeps the steps from starting. Unlike `isAwaitingStart`, also after a rejection. */
+export function isHeldBeforeStart(workflow: Workflow): boolean {
+  return (
+    workflow.spec.suspend === true &&
+    !wasReleased(workflow) &&
+    hasOnlyKeptSteps(workflow)
+  );
+}
+
+/** True if the backend has lifted its suspension, after an approval or for a retry that needs none. */
+export function wasReleased(workflow: Workflow): boolean {
+  const { at, message = 'Approved' } = readStartOutcome(workflow) ?? {};
+  return at !== undefined && message.startsWith('Approved');
+}
+
+function hasOnlyKeptSteps(workflow: Workflow): boolean {
   const suspension = readSuspension(workflow);
-  if (!suspension || readStartOutcome(workflow)) return false;
+  if (!suspension) return false;
   const reading = readNodes(workflow.status);
   const nodes = 'nodes' in reading ? Object.values(reading.nodes) : [];
   return countStartedSteps(nodes) <= (suspension.retry?.keptSteps ?? 0);
@@ -75,8 +98,7 @@ export function countStartedSteps(nodes: readonly ArgoNode[]): number {
   return nodes.filter(
     ({ type, phase, hostNodeName, outputs }) =>
       ['Pod', 'HTTP', 'Plugin'].includes(type) &&
-      (phase === 'Running' ||
-        phase === 'Succeeded' ||
+      (['Pending', 'Running', 'Succeeded'].includes(phase) ||
         hostNodeName ||
         outputs?.exitCode),
   ).length;
