@@ -630,7 +630,19 @@ export { groupBy } from './domain/groupBy';
 export { isInExitHandler, locateNode } from './domain/argo/nodes/locateNode';
 export { type Run } from './domain/run/Run';
 export { listQuorumApprovers } from './domain/gate/requirements';
-export { hasPipelineChanged } from './domain/run/hasPipelineChanged';
+export {
+  listPipelineEdits,
+  type PipelineEdit,
+} from './domain/run/pipelineEdits';
+export {
+  listRemainingSteps,
+  type ReleasedSteps,
+} from './domain/run/suspend/listReleasedSteps';
+export { isGroupTemplate } from './domain/argo/templates/calls';
+export { findFailureHandler } from './domain/argo/nodes/findFailureHandler';
+export { parseDurationSeconds } from './domain/argo/nodes/duration';
+export { summarizePreviousAttempts } from './domain/workload/previousAttempts';
+export { wasInterrupted } from './domain/argo/nodes/wasInterrupted';
 export { type TemplateLookup } from './domain/argo/templates/resolveTemplate';
 export { findEndingNodes } from './domain/argo/nodes/findEndingNodes';
 export { hasFailed } from './domain/argo/nodes/hasFailed';

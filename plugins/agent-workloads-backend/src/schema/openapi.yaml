@@ -808,7 +808,7 @@ paths:
       operationId: retryRun
       tags: [Workloads]
       summary: Retry a run from its failed steps
-      description: Resets the failed steps of a run that Backstage launched in a connected namespace. The same Workflow continues as the next attempt, with the caller as its requester. It first waits at a start gate if any of its gates was approved or answered, or if a `beforeStart` rule matches. Repeating the same request does not start a further attempt. Returns 409 if the run can't be retried.
+      description: Resets the failed steps of a run that Backstage launched in a connected namespace. The same Workflow continues as the next attempt, with the caller as its requester. Whoever chose the run's values still can't approve it. It first waits at a start gate if any of its gates was approved or answered, or if a `beforeStart` rule matches. Repeating the same request does not start a further attempt. Returns 409 if the run can't be retried.
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/RetryRequest' } } } }
       responses:
         '200': { $ref: '#/components/responses/Requested' }
@@ -2184,6 +2184,8 @@ components:
         failedSteps: { type: array, items: { type: string }, description: 'The steps that would run again, and may have done part of their work. The failed items of a loop are counted, as in `deploy (3 items)`.' }
         laterSteps: { type: array, items: { type: string }, description: "The steps that haven't run yet, and may follow." }
         exitHandlers: { type: array, items: { type: string }, description: 'The steps of the exit handler that have already run, and would run again.' }
+        isIncomplete: { type: boolean, description: "True if further steps may run, because the templates couldn't be followed or Argo may repeat a whole group." }
+        warnings: { type: array, items: { type: string }, description: "What to check before the retry, as text for display: an edit of the template that it won't use, another active run of its schedule, or a later gate that lacks approvers." }
         approval:
           type: object
           description: Present if the retry would wait at a start gate.
@@ -2383,6 +2385,7 @@ components:
         attempt: { type: integer, description: The number of its attempt. }
         nodeId: { type: string, description: The Argo node ID of the gate in that run. }
         workflowName: { type: string, description: The name of its Argo Workflow. }
+        gateTitle: { type: string, description: "Set at a retry's start gate, which stands for the gates that the run has passed: the one of those that the newer run reached." }
         differences:
           type: array
           description: Up to ten parameters, inputs and outputs of earlier steps whose values differ, with secrets masked. A long value is cut to where it differs. Absent if the caller may not see that run's values.
@@ -2393,6 +2396,27 @@ components:
               name: { type: string, description: "The parameter's name in the Argo template." }
               value: { type: string, description: The value in the newer run. Absent if it has none. }
               ownValue: { type: string, description: The value at this gate. Absent if it has none. }
+    PreviousAttempt:
+      type: object
+      description: How an attempt before a waiting gate's own attempt ended.
+      required: [attempt]
+      properties:
+        attempt: { type: integer, description: The number of that attempt. }
+        state: { allOf: [{ $ref: '#/components/schemas/ShownState' }], description: "Its result. Absent if the archive doesn't have it, which doesn't mean that nothing ran." }
+        finishedAt: { type: string, format: date-time, description: When it ended. }
+        rejectedBy: { type: string, description: The entity ref of the user who rejected it or sent it back. }
+        wasSentBack: { type: boolean, description: True if that user asked for a better proposal. }
+        comment: { type: string, description: "The comment of the rejection, with secrets masked. Absent in previews, and if the caller may not see that attempt's values." }
+        changes:
+          type: array
+          description: "The values that differ from that attempt's, with secrets masked. A long value is cut to where it differs. Absent in previews, if the caller may not see that attempt's values, or if they weren't recorded."
+          items:
+            type: object
+            required: [name]
+            properties:
+              name: { type: string, description: "The parameter's name. In an environment, also `objective` or `targetUrls`." }
+              value: { type: string, description: The value in the gate's attempt. Absent if it has none. }
+              previousValue: { type: string, description: The value in that attempt. Absent if it had none. }
     GatePreview:
       type: object
       description: The waiting gates of one workload, without the content of its files.
@@ -2411,7 +2435,7 @@ components:
         inputs: { type: array, items: { $ref: '#/components/schemas/Parameter' }, description: The input parameters of the gate. }
         groups:
           type: array
-          description: The `steps` and `dag` templates around the gate that have inputs, innermost first. The inputs of the entrypoint are in `parameters`.
+          description: The `steps` and `dag` templates around the gate that have inputs, innermost first. The inputs of the entrypoint are in `parameters`. A retry's start gate has the gates that the run has passed, and the templates around those.
           items:
             type: object
             required: [nodeId, step, parameters]
@@ -2454,6 +2478,7 @@ components:
               nodeId: { type: string, description: 'The Argo node ID of the step, which identifies it within its run.' }
               step: { type: string, description: "The step's name with the groups around it, such as `region(0:eu) / plan`." }
         newerRuns: { type: array, items: { $ref: '#/components/schemas/NewerRun' }, description: 'Up to three newer runs that passed this gate, then up to three that wait at it, the most similar first. Only at a waiting gate of a connected namespace.' }
+        newerRunsIncomplete: { type: boolean, description: 'True if the search for newer runs was cut short, so that `newerRuns` may lack one that passed this gate with similar values.' }
         locks: { type: array, items: { type: string }, description: 'The mutexes and semaphores that the run holds while it waits, so that other runs may be waiting for it.' }
         artifactGC:
           type: object
@@ -2477,6 +2502,7 @@ components:
         questions: { type: array, description: The questions that an approver must answer in order to approve., items: { $ref: '#/components/schemas/Question' } }
         warnings: { type: array, items: { type: string }, description: "Warnings about the software templates that the actions would run, such as a value that the template's form would not show, and about the steps of a template that requests this approval." }
         context: { $ref: '#/components/schemas/GateContext' }
+        previousAttempts: { type: array, items: { $ref: '#/components/schemas/PreviousAttempt' }, description: 'How the attempts before this one ended, newest first: the previous one, and the latest one of each other result since the last that completed. Only at a waiting gate.' }
         mayContinue: { type: boolean, description: 'True if approved actions that the backend runs itself, such as software templates, are paused, for example after a restart or a failure, and the caller may resume them with `continueActions`.' }
         actions:
           type: array

@@ -325,6 +325,8 @@ export type RunAgainRequest = Schemas['RunAgainRequest'];
 export type RetryRequest = Schemas['RetryRequest'];
 /** What a retry would run, or why it would be refused. @public */
 export type RetryPreview = Schemas['RetryPreview'];
+/** How an attempt before a waiting gate's own attempt ended. @public */
+export type PreviousAttempt = Schemas['PreviousAttempt'];
 /** A request to stop a run. @public */
 export type StopRunRequest = Schemas['StopRequest'];
 /**

@@ -866,7 +866,7 @@ export interface paths {
         put?: never;
         /**
          * Retry a run from its failed steps
-         * @description Resets the failed steps of a run that Backstage launched in a connected namespace. The same Workflow continues as the next attempt, with the caller as its requester. It first waits at a start gate if any of its gates was approved or answered, or if a `beforeStart` rule matches. Repeating the same request does not start a further attempt. Returns 409 if the run can't be retried.
+         * @description Resets the failed steps of a run that Backstage launched in a connected namespace. The same Workflow continues as the next attempt, with the caller as its requester. Whoever chose the run's values still can't approve it. It first waits at a start gate if any of its gates was approved or answered, or if a `beforeStart` rule matches. Repeating the same request does not start a further attempt. Returns 409 if the run can't be retried.
          */
         post: operations["retryRun"];
         delete?: never;
@@ -2673,6 +2673,10 @@ export interface components {
             laterSteps: string[];
             /** @description The steps of the exit handler that have already run, and would run again. */
             exitHandlers: string[];
+            /** @description True if further steps may run, because the templates couldn't be followed or Argo may repeat a whole group. */
+            isIncomplete?: boolean;
+            /** @description What to check before the retry, as text for display: an edit of the template that it won't use, another active run of its schedule, or a later gate that lacks approvers. */
+            warnings?: string[];
             /** @description Present if the retry would wait at a start gate. */
             approval?: {
                 terms: components["schemas"]["GateTerms"];
@@ -2973,6 +2977,8 @@ export interface components {
             nodeId?: string;
             /** @description The name of its Argo Workflow. */
             workflowName?: string;
+            /** @description Set at a retry's start gate, which stands for the gates that the run has passed: the one of those that the newer run reached. */
+            gateTitle?: string;
             /** @description Up to ten parameters, inputs and outputs of earlier steps whose values differ, with secrets masked. A long value is cut to where it differs. Absent if the caller may not see that run's values. */
             differences?: {
                 /** @description The parameter's name in the Argo template. */
@@ -2981,6 +2987,33 @@ export interface components {
                 value?: string;
                 /** @description The value at this gate. Absent if it has none. */
                 ownValue?: string;
+            }[];
+        };
+        /** @description How an attempt before a waiting gate's own attempt ended. */
+        PreviousAttempt: {
+            /** @description The number of that attempt. */
+            attempt: number;
+            /** @description Its result. Absent if the archive doesn't have it, which doesn't mean that nothing ran. */
+            state?: components["schemas"]["ShownState"];
+            /**
+             * Format: date-time
+             * @description When it ended.
+             */
+            finishedAt?: string;
+            /** @description The entity ref of the user who rejected it or sent it back. */
+            rejectedBy?: string;
+            /** @description True if that user asked for a better proposal. */
+            wasSentBack?: boolean;
+            /** @description The comment of the rejection, with secrets masked. Absent in previews, and if the caller may not see that attempt's values. */
+            comment?: string;
+            /** @description The values that differ from that attempt's, with secrets masked. A long value is cut to where it differs. Absent in previews, if the caller may not see that attempt's values, or if they weren't recorded. */
+            changes?: {
+                /** @description The parameter's name. In an environment, also `objective` or `targetUrls`. */
+                name: string;
+                /** @description The value in the gate's attempt. Absent if it has none. */
+                value?: string;
+                /** @description The value in that attempt. Absent if it had none. */
+                previousValue?: string;
             }[];
         };
         /** @description The waiting gates of one workload, without the content of its files. */
@@ -2999,7 +3032,7 @@ export interface components {
             suspend?: components["schemas"]["SuspendDetails"];
             /** @description The input parameters of the gate. */
             inputs: components["schemas"]["Parameter"][];
-            /** @description The `steps` and `dag` templates around the gate that have inputs, innermost first. The inputs of the entrypoint are in `parameters`. */
+            /** @description The `steps` and `dag` templates around the gate that have inputs, innermost first. The inputs of the entrypoint are in `parameters`. A retry's start gate has the gates that the run has passed, and the templates around those. */
             groups?: {
                 /** @description The Argo node ID of the group, which identifies it within its run. */
                 nodeId: string;
@@ -3045,6 +3078,8 @@ export interface components {
             }[];
             /** @description Up to three newer runs that passed this gate, then up to three that wait at it, the most similar first. Only at a waiting gate of a connected namespace. */
             newerRuns?: components["schemas"]["NewerRun"][];
+            /** @description True if the search for newer runs was cut short, so that `newerRuns` may lack one that passed this gate with similar values. */
+            newerRunsIncomplete?: boolean;
             /** @description The mutexes and semaphores that the run holds while it waits, so that other runs may be waiting for it. */
             locks?: string[];
             /** @description Set at a waiting gate if Argo will delete files that it shows. The signed record then has only their digests. */
@@ -3081,6 +3116,8 @@ export interface components {
             /** @description Warnings about the software templates that the actions would run, such as a value that the template's form would not show, and about the steps of a template that requests this approval. */
             warnings?: string[];
             context?: components["schemas"]["GateContext"];
+            /** @description How the attempts before this one ended, newest first: the previous one, and the latest one of each other result since the last that completed. Only at a waiting gate. */
+            previousAttempts?: components["schemas"]["PreviousAttempt"][];
             /** @description True if approved actions that the backend runs itself, such as software templates, are paused, for example after a restart or a failure, and the caller may resume them with `continueActions`. */
             mayContinue?: boolean;
             /** @description Each proposed action with its verdict and history, in the proposal's order. */

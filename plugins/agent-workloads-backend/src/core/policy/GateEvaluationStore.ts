@@ -83,6 +83,14 @@ export interface GateEvaluationRow {
   approvers: string;
   rule: string;
   record: string;
+  traits: string | null;
+}
+
+/** A gate without its large record. */
+export interface GateOutline
+  extends Pick<GateEvaluation, 'workflowUid' | 'nodeId'> {
+  /** See `listGateTraits`. Empty in old rows. */
+  traits: string[];
 }
 
 /** The `rule` of a gate without a recorded verdict. It counts as decided, but no policy can be tried on it. */
@@ -91,7 +99,8 @@ export const NO_VERDICT_CODE = 'no-verdict';
 /** Limits the evaluations per page, so that large proposals do not exhaust memory. */
 const PAGE_SIZE = 200;
 
-const MAX_LATER_GATES = 100;
+const MAX_LATER_GATES = 1000;
+const PASSING_OUTCOMES: string[] = ['Approved', 'Answered', 'Bypassed'];
 
 export const NEWEST_FIRST = ['at', 'workflow_uid', 'node_id'].map(column => ({
   column,
@@ -139,6 +148,7 @@ export class GateEvaluationStore {
       GateEvaluation,
       'workflowUid' | 'nodeId' | 'openedAt' | 'input' | 'isolated'
     >,
+    traits?: readonly string[],
   ): Promise<void> {
     if (mayBeRetried(gate)) await this.#setAsideEarlierTry(gate);
     await this.#db('gate_cases')
@@ -155,52 +165,51 @@ export class GateEvaluationStore {
         approvers: '',
         rule: '',
         record: JSON.stringify({ input: gate.input, isolated: gate.isolated }),
+        traits: traits?.join(' ') ?? null,
       })
       .onConflict(['workflow_uid', 'node_id'])
-      .merge(['record'])
+      .merge(['record', 'traits'])
       .where('gate_cases.outcome', 'Open');
   }
 
   /** What the policies saw at a gate, whether it has ended or not. */
   async getRecorded(
     gate: Pick<GateEvaluation, 'workflowUid' | 'nodeId'>,
-  ): Promise<Pick<GateEvaluation, 'input' | 'isolated'> | undefined> {
+  ): Promise<
+    Pick<GateEvaluation, 'input' | 'isolated' | 'workloadUid'> | undefined
+  > {
     const row = await this.#db<GateEvaluationRow>('gate_cases')
       .where({ workflow_uid: gate.workflowUid, node_id: gate.nodeId })
       .first('record');
     return row && JSON.parse(row.record);
   }
 
-  /** The latest gates of a pipeline that opened since a time, and that are still open or let their runs go on. */
+  /** The latest gates of a pipeline that opened since a time, and that let their runs go on, or are still open. */
   async listOpenedSince(
     clusterUid: string,
     { namespace, pipeline }: PipelineKey,
-    since: string,
-  ): Promise<
-    Array<
-      Pick<GateEvaluation, 'input' | 'workflowUid' | 'workloadUid'> & {
-        isOpen: boolean;
-      }
-    >
-  > {
-    const list = (key: string, outcomes: string[]) =>
-      this.#db<GateEvaluationRow>('gate_cases')
-        .where({ cluster_uid: key, namespace, pipeline })
-        .whereIn('outcome', outcomes)
-        .where('at', '>=', since)
-        .where('opened_at', '>=', since)
-        .orderBy('at', 'desc')
-        .limit(MAX_LATER_GATES)
-        .select('workflow_uid', 'outcome', 'record');
-    const rows = await Promise.all([
-      list(clusterUid, ['Approved', 'Answered', 'Bypassed']),
-      list(toOpenGateClusterKey(clusterUid), ['Open']),
-    ]);
-    return rows.flat().map(row => ({
-      ...JSON.parse(row.record),
-      workflowUid: row.workflow_uid,
-      isOpen: String(row.outcome) === 'Open',
-    }));
+    { since, isOpen }: { since: string; isOpen: boolean },
+  ): Promise<{ gates: GateOutline[]; isCut: boolean }> {
+    const rows = await this.#db<GateEvaluationRow>('gate_cases')
+      .where({
+        cluster_uid: isOpen ? toOpenGateClusterKey(clusterUid) : clusterUid,
+        namespace,
+        pipeline,
+      })
+      .whereIn('outcome', isOpen ? ['Open'] : PASSING_OUTCOMES)
+      .where('at', '>=', since)
+      .where('opened_at', '>=', since)
+      .orderBy('at', 'desc')
+      .limit(MAX_LATER_GATES + 1)
+      .select('workflow_uid', 'node_id', 'traits');
+    return {
+      gates: rows.slice(0, MAX_LATER_GATES).map(row => ({
+        workflowUid: row.workflow_uid,
+        nodeId: row.node_id,
+        traits: row.traits ? row.traits.split(' ') : [],
+      })),
+      isCut: rows.length > MAX_LATER_GATES,
+    };
   }
 
   /** True if the end of this gate is recorded, and not only that of its try before an `argo retry`. */
@@ -221,6 +230,7 @@ export class GateEvaluationStore {
     clusterUid: string,
     { namespace, pipeline }: PipelineKey,
     evaluation: GateEvaluation,
+    traits?: readonly string[],
   ): Promise<void> {
     const found = mayBeRetried(evaluation)
       ? await this.#setAsideEarlierTry(evaluation)
@@ -247,6 +257,7 @@ export class GateEvaluationStore {
           approvers: (evaluation.input.gate.terms.approvers ?? []).join(', '),
           rule: evaluation.rule,
           record: JSON.stringify(evaluation),
+          traits: traits?.join(' ') ?? null,
         }),
       )
       .onConflict(['workflow_uid', 'node_id'])
@@ -255,7 +266,7 @@ export class GateEvaluationStore {
     const written = await upsert.returning('node_id');
     // Another replica has written the row since it was read.
     if (written.length === 0)
-      await this.add(clusterUid, { namespace, pipeline }, evaluation);
+      await this.add(clusterUid, { namespace, pipeline }, evaluation, traits);
   }
 
   /**

@@ -7,6 +7,7 @@ import { toKubeTimestamp } from '../domain/time';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import { getRunScope } from '../domain/run/scope';
 import type { AttemptRecord } from '../storage/history/History';
+import { listAttemptAuthors } from '../domain/gate/authors';
 import { withArchivedGates } from '../domain/gate/gateWindow';
 import { getRunBucket } from '../domain/workload/getRunBucket';
 import { describeConnectionChange } from '../domain/run/runKind';
@@ -42,6 +43,10 @@ export function buildAttemptRecord(
     (observed.connection?.showAllRuns === true ||
       previous?.isGateless === true) &&
     !status.gates?.length;
+  const authors = listAttemptAuthors(
+    { metadata, status },
+    observed.originalRequester,
+  );
   return {
     cluster: observed.cluster,
     clusterUid: observed.seals.scope.clusterUid,
@@ -54,6 +59,7 @@ export function buildAttemptRecord(
       observed.requester.kind === 'known'
         ? observed.requester.by
         : previous?.requester,
+    ...(authors.length > 0 && { authors }),
     target: observed.target?.entityRef ?? previous?.target,
     repository: observed.target?.repository ?? previous?.repository,
     kubernetesId: (observed.run ?? previous)?.kubernetesId,

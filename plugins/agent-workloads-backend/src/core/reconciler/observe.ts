@@ -139,6 +139,11 @@ export async function observe(
   // Nothing is sealed into an external run. Each of its gates takes its terms from the config when it opens.
   const isOwnRun = run !== undefined && kind.isLaunched;
   const requester = seals.getRequester(started, attempt, sealedRequests, start);
+  const originalRequester = seals.getOriginalRequester(
+    started,
+    { attempt, original },
+    sealedRequests,
+  );
   const rules = computeEffectiveTerms({
     ...toTermsOptions({
       spec,
@@ -181,6 +186,7 @@ export async function observe(
     // Without a valid seal, the spec that the run started with is unknown.
     specChanged: isOwnRun && !(start && areSpecsEquivalent(start.spec, edited)),
     requester,
+    originalRequester,
     requests,
     attempt,
     feedback: request?.feedback,
@@ -217,7 +223,15 @@ export async function observe(
           gates.filter(({ state }) => connection || state !== 'opening'),
           (node, open) =>
             computeGateTerms(
-              { terms: rules.terms, spec, settings, connection, run, lookup },
+              {
+                terms: rules.terms,
+                spec,
+                settings,
+                connection,
+                run,
+                lookup,
+                originalRequester,
+              },
               node,
               open,
             ),

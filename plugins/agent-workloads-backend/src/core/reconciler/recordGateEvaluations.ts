@@ -1,9 +1,11 @@
 import type {
   AgentWorkloadStatus,
   GateDecision,
+  WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import { getEffectiveVotes } from '../domain/gate/evaluateGate';
+import { listGateTraits } from '../domain/gate/gateTraits';
 import { POLICY_ACTOR } from '../domain/actions/actionRecords';
 import { readSelection } from '../domain/gate/selection';
 import type { ObservedWorkload } from '../domain/workload/observed';
@@ -20,7 +22,7 @@ import { formatNodeTitle } from '../domain/argo/nodes/formatNodeTitle';
  */
 export async function recordPolicyInputs(
   { gateEvaluations, logger }: ReconcilerPorts,
-  { gates, seals: { scope }, spec }: ObservedWorkload,
+  { gates, seals: { scope }, spec, run }: ObservedWorkload,
   status: AgentWorkloadStatus,
 ): Promise<void> {
   const pipeline = {
@@ -35,11 +37,16 @@ export async function recordPolicyInputs(
     const isSame = next?.policy === gate.record.policy;
     if (!input || (isSame && gate.outcome?.kind !== 'approved')) continue;
     await gateEvaluations
-      .recordOpened(scope.clusterUid, pipeline, {
-        ...gate.record,
-        input,
-        isolated,
-      })
+      .recordOpened(
+        scope.clusterUid,
+        pipeline,
+        {
+          ...gate.record,
+          input,
+          isolated,
+        },
+        listTraitsToRecord(run, gate.record),
+      )
       .catch(error =>
         logger.warn('Failed to record policy input', {
           gate: gate.nodeId,
@@ -97,28 +104,33 @@ export async function recordGateEvaluations(
         ...input.actions,
       ]);
       const { approvals } = getEffectiveVotes(gateWithDecisions);
-      await gateEvaluations.add(scope.clusterUid, pipeline, {
-        workloadUid: scope.workloadUid,
-        workflowUid,
-        nodeId,
-        openedAt,
-        at: outcome.at,
-        by: outcome.by,
-        rule: verdict.report.reasons?.[0]?.code ?? '',
-        outcome: outcome.state,
-        answers: getSuppliedAnswers(record, outcome),
-        title: formatNodeTitle(observed.run?.name ?? '', gate.node.name),
-        byPolicy,
-        isConnected: observed.kind.usesConnection || undefined,
-        pipelineDigest: record.pipelineDigest,
-        input,
-        isolated,
-        platform,
-        forPeople,
-        actionVerdicts: verdict.report.actionVerdicts,
-        approvals: approvals.map(({ id, by }) => ({ id, by })),
-        objected,
-      });
+      await gateEvaluations.add(
+        scope.clusterUid,
+        pipeline,
+        {
+          workloadUid: scope.workloadUid,
+          workflowUid,
+          nodeId,
+          openedAt,
+          at: outcome.at,
+          by: outcome.by,
+          rule: verdict.report.reasons?.[0]?.code ?? '',
+          outcome: outcome.state,
+          answers: getSuppliedAnswers(record, outcome),
+          title: formatNodeTitle(observed.run?.name ?? '', gate.node.name),
+          byPolicy,
+          isConnected: observed.kind.usesConnection || undefined,
+          pipelineDigest: record.pipelineDigest,
+          input,
+          isolated,
+          platform,
+          forPeople,
+          actionVerdicts: verdict.report.actionVerdicts,
+          approvals: approvals.map(({ id, by }) => ({ id, by })),
+          objected,
+        },
+        listTraitsToRecord(observed.run, gate.record),
+      );
     } catch (error) {
       // A failure here must not block the gate.
       logger.warn('Failed to record gate evaluation', {
@@ -127,6 +139,16 @@ export async function recordGateEvaluations(
       });
     }
   }
+}
+
+/** Only the gates of a connected namespace name their newer runs. */
+export function listTraitsToRecord(
+  run: ObservedWorkload['run'],
+  gate: WorkloadGate,
+): string[] | undefined {
+  return run?.kind.usesConnection
+    ? listGateTraits({ workflowName: run.name, trace: run.trace }, gate)
+    : undefined;
 }
 
 function listObjectedIds(decision: Pick<GateDecision, 'selection'>): string[] {

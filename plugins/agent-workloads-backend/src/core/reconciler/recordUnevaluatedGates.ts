@@ -21,6 +21,7 @@ import {
   type GateEvaluation,
 } from '../policy/GateEvaluationStore';
 import type { ReconcilerPorts } from './ports';
+import { listTraitsToRecord } from './recordGateEvaluations';
 import { isBypassOfAttempt } from '../domain/gate/isBypassOfAttempt';
 import { isImportedRun } from '../domain/workload/externalRun';
 
@@ -130,5 +131,6 @@ async function recordOutcome(
       // Earlier versions, which may share the database, need one.
       platform: { verdict: 'review', reasons: [] },
     },
+    listTraitsToRecord(run, record),
   );
 }

@@ -54,6 +54,8 @@ export interface GateStatementInput {
   reported: {
     at: string;
     runFinishedAt?: string;
+    /** Who chose what the attempt runs, besides its requester. */
+    authors?: readonly string[];
     /** The gate's last evaluation. */
     policy?: { engine: string; revision?: string; verdict: string };
     cancellationReason?: string;

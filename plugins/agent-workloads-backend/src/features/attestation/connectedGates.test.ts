@@ -123,6 +123,7 @@ async function archive(change: Partial<WorkloadGate>): Promise<void> {
     ...record,
     workloadUid: 'workload-uid-1',
     name: 'competitors',
+    authors: ['user:default/ada'],
     bucket: 'team',
     workflow: WORKFLOW,
     status: { gates: [{ ...gate, ...change }] },
@@ -301,6 +302,7 @@ it('signs a bypass that the run confirms, also without its artifacts', async () 
   expect(await readRecord()).toMatchObject({
     outcome: { state: 'Bypassed', by: [], outsideBackstage: true },
     reported: {
+      authors: ['user:default/ada'],
       bypassReason: 'Resumed',
       external: { creator: 'ci' },
       evidenceProblem: expect.stringContaining('only the digest'),

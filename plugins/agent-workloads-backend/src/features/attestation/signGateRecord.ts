@@ -91,6 +91,7 @@ export async function signGateRecord(
       reported: {
         at: toKubeTimestamp(services.clock.now()),
         runFinishedAt: snapshot.view.finishedAt,
+        authors: snapshot.authors?.length ? snapshot.authors : undefined,
         policy: policy && {
           engine: policy.engine,
           revision: policy.revision,

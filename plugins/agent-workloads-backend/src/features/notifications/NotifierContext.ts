@@ -24,7 +24,7 @@ export interface NotifierOptions {
     RunSeriesStore,
     'put' | 'listChanged' | 'markNotified' | 'prune'
   >;
-  history: Pick<History, 'get' | 'list'>;
+  history: Pick<History, 'get' | 'list' | 'listAttempts'>;
   sealer: Sealer;
   clock: Clock;
   logger: LoggerService;

@@ -37,6 +37,7 @@ function startNotifier(cluster: Cluster, owner?: string): Notifier {
     clock,
     history: {
       list: query => history.list(query),
+      listAttempts: key => history.listAttempts(key),
       async get(key) {
         const run = await history.get(key);
         return run && { ...run, owner };

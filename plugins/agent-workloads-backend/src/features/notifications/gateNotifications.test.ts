@@ -492,3 +492,15 @@ describe('the result of a retry', () => {
     expect(buildResultNotification(waiting, gates)).toBeUndefined();
   });
 });
+
+it('says how the earlier attempts ended, without their comments', () => {
+  const build = buildApproverNotification(RUN, GATE, { now: at('12:05') });
+  const draft = build?.(buildDossier(GATE, undefined), [
+    { attempt: 3 },
+    { attempt: 2, state: 'Rejected', comment: 'Wrong month' },
+    { attempt: 1, state: 'Completed' },
+  ]);
+  expect(draft?.payload(getName).description).toBe(
+    'The result of attempt 3 is unknown · Attempt 2 was rejected · Attempt 1 completed · 30 minutes left',
+  );
+});

@@ -2,6 +2,7 @@ import {
   addAmounts,
   formatMoney,
   NO_DEADLINE,
+  type PreviousAttempt,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { NotificationSendOptions } from '@backstage/plugin-notifications-node';
@@ -20,6 +21,7 @@ import {
   listStartedEarlyActions,
   truncate,
 } from '../../core';
+import { describePreviousAttempt } from './describePreviousAttempt';
 
 export type Payload = NotificationSendOptions['payload'];
 
@@ -86,7 +88,12 @@ export function buildApproverNotification(
   run: AttemptRecord,
   gate: WorkloadGate,
   { content, now }: { content?: string; now: Date },
-): ((dossier: Dossier) => NotificationDraft) | undefined {
+):
+  | ((
+      dossier: Dossier,
+      previous?: readonly PreviousAttempt[],
+    ) => NotificationDraft)
+  | undefined {
   // Until the policy has answered, nobody knows if the gate needs people.
   const waits = gate.state === 'Waiting' && !gate.resolution && gate.policy;
   const [first, second] = listApproverContents(gate);
@@ -104,7 +111,7 @@ export function buildApproverNotification(
       ? 'Answer requested'
       : 'Approval requested';
   };
-  return dossier => ({
+  return (dossier, previous = []) => ({
     scope: getGateNotificationScope(gate, run),
     content: next,
     payload: getName => ({
@@ -117,6 +124,7 @@ export function buildApproverNotification(
       title: formatNotificationTitle(formatPrefix(getName), run, gate),
       description: [
         gate.revision?.changes[0]?.replace(/\.$/, ''),
+        ...previous.map(describePreviousAttempt),
         suspend?.beforeStart &&
           (suspend.isRetry
             ? 'A retry of the failed steps'

@@ -26,7 +26,12 @@ import {
 import type { NotifierContext } from './NotifierContext';
 import { MAX_EVENT_AGE_MS, RETRY_INTERVAL_MS, subtractMs } from './timing';
 import { sendNotification } from './sendNotification';
-import { getVerifiedGates, workloadExists, openRunFiles } from './readAttempt';
+import {
+  getVerifiedGates,
+  workloadExists,
+  openRunFiles,
+  readPreviousAttempts,
+} from './readAttempt';
 
 export async function notifyApprovers(
   context: NotifierContext,
@@ -48,7 +53,10 @@ export async function notifyApprovers(
       gate,
       context.options.members,
       now,
-      listAttemptAuthors(context.store.workloads.get(run)),
+      [
+        ...listAttemptAuthors(context.store.workloads.get(run)),
+        ...(run.authors ?? []),
+      ],
     );
     if (people.length === 0) {
       const unmet = buildNoApproverNotification(run, gate, now);
@@ -69,7 +77,7 @@ export async function notifyApprovers(
     await sendNotification(
       context,
       run,
-      buildDraft(dossier),
+      buildDraft(dossier, await readPreviousAttempts(context, run)),
       people,
       people,
       signal,

@@ -1,22 +1,39 @@
+import type { PreviousAttempt } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   createWorkloadSeals,
   RunFiles,
+  summarizePreviousAttempts,
   type AttemptRecord,
   type StoredRun,
 } from '../../core';
 import type { NotifierContext } from './NotifierContext';
 
-export function getVerifiedGates(
-  context: NotifierContext,
-  { clusterUid, namespace, workloadUid: uid, status }: AttemptRecord,
-) {
-  const workload = { metadata: { namespace, uid } };
-  const seals = createWorkloadSeals(
-    context.options.sealer,
-    clusterUid,
-    workload,
+export function getVerifiedGates(context: NotifierContext, run: AttemptRecord) {
+  const seals = getSeals(context, run);
+  return (run.status.gates ?? []).flatMap(
+    gate => seals.getTrustedGate(gate) ?? [],
   );
-  return (status.gates ?? []).flatMap(gate => seals.getTrustedGate(gate) ?? []);
+}
+
+export async function readPreviousAttempts(
+  context: NotifierContext,
+  run: AttemptRecord,
+): Promise<PreviousAttempt[]> {
+  if (run.attempt === 1) return [];
+  const records = await context.options.history.listAttempts(run);
+  return summarizePreviousAttempts(
+    run.attempt,
+    records,
+    getSeals(context, run),
+  );
+}
+
+function getSeals(
+  { options }: NotifierContext,
+  { clusterUid, namespace, workloadUid: uid }: AttemptRecord,
+): ReturnType<typeof createWorkloadSeals> {
+  const workload = { metadata: { namespace, uid } };
+  return createWorkloadSeals(options.sealer, clusterUid, workload);
 }
 
 export function workloadExists(

@@ -47,7 +47,7 @@ export function buildRetriedWorkflow(
         ...new Set([...(metadata.finalizers ?? []), ARCHIVE_FINALIZER]),
       ],
     },
-    spec: { ...spec, suspend: true },
+    spec: { ...omit(spec, ['shutdown']), suspend: true },
     status: {
       // Without a phase, Argo prepares the run as if it were new, and finds its volumes again.
       ...omit(status, [
@@ -58,6 +58,11 @@ export function buildRetriedWorkflow(
         'nodes',
         'compressedNodes',
       ]),
+      ...(status.storedWorkflowTemplateSpec && {
+        storedWorkflowTemplateSpec: omit(status.storedWorkflowTemplateSpec, [
+          'shutdown',
+        ]),
+      }),
       startedAt: suspension.at,
       conditions: [
         ...conditions.filter(({ type }) => type !== 'Completed'),

@@ -1,11 +1,13 @@
 import {
   findEndingNodes,
+  findFailureHandler,
   findReachable,
   formatNodeTitle,
   getEffectiveSpec,
   hasFailed,
   isStepNode,
   locateNode,
+  wasInterrupted,
   type ArgoNode,
   type NodeReset,
   type Workflow,
@@ -32,18 +34,15 @@ export function findResetRefusal(
   const stuck = ending.find(
     node => isLeaf(node) && !reset.removed.has(node.id),
   );
-  if (stuck) {
-    const handler = [
-      ...findReachable([stuck.id], id => nodes[id]?.children ?? []),
-    ]
-      .flatMap(id => nodes[id] ?? [])
-      .find(node => isStepNode(node) && node.phase === 'Succeeded');
-    return handler
-      ? `The step ${name(handler)} ran after ${name(
-          stuck,
-        )} had failed, and may have undone work that a retry would rely on`
-      : `The failure of ${name(stuck)} is not one that Argo can retry`;
-  }
+  const { handler, failed } = stuck
+    ? { handler: findLaterSuccess(nodes, stuck), failed: stuck }
+    : findFailureHandler(workflow, nodes, reset.failed) ?? {};
+  if (handler && failed)
+    return `The step ${name(handler)} ran after ${name(
+      failed,
+    )} had failed, and may have undone work that a retry would rely on`;
+  if (stuck)
+    return `The failure of ${name(stuck)} is not one that Argo can retry`;
   if (!ending.some(node => hasFailed(node) && reset.removed.has(node.id)))
     return 'The run has no failed step that a retry would reset';
 
@@ -53,6 +52,15 @@ export function findResetRefusal(
   );
   if (unfinished)
     return `Argo didn't record how the step ${name(unfinished)} ended`;
+  const interrupted =
+    workflow.spec.shutdown &&
+    (kept.find(node => node.phase === 'Succeeded' && wasInterrupted(node)) ??
+      // A group that was stopped between two steps.
+      ending.find(({ id }) => hasFailed(reset.nodes[id] ?? {})));
+  if (interrupted)
+    return `The stop interrupted ${name(
+      interrupted,
+    )}, which may not have finished and wouldn't run again`;
   const daemon = kept.find(
     node =>
       node.type === 'Pod' && locateNode(workflow, nodes, node).template?.daemon,
@@ -84,6 +92,15 @@ export function findResetRefusal(
       collected,
     )} when the run ends, because of its artifactGC`
   );
+}
+
+function findLaterSuccess(
+  nodes: Nodes,
+  { id }: ArgoNode,
+): ArgoNode | undefined {
+  return [...findReachable([id], each => nodes[each]?.children ?? [])]
+    .flatMap(each => nodes[each] ?? [])
+    .find(node => isStepNode(node) && node.phase === 'Succeeded');
 }
 
 function isLeaf(node: ArgoNode): boolean {

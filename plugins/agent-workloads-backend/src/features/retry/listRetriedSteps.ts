@@ -1,10 +1,16 @@
 import type { RetryPreview } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { groupBy, isInExitHandler, type NodeReset, type Run } from '../../core';
+import {
+  groupBy,
+  isGroupTemplate,
+  isInExitHandler,
+  type NodeReset,
+  type ReleasedSteps,
+  type Run,
+} from '../../core';
 
-export type RetriedSteps = Pick<
-  RetryPreview,
-  'failedSteps' | 'laterSteps' | 'exitHandlers'
->;
+export type RetriedSteps = Pick<RetryPreview, Kind | 'isIncomplete'>;
+
+type Kind = 'failedSteps' | 'laterSteps' | 'exitHandlers';
 
 const MAX_NAMES = 100;
 
@@ -12,38 +18,63 @@ const MAX_NAMES = 100;
 export function listRetriedSteps(
   { graph }: Run,
   { removed }: NodeReset,
+  remaining: ReleasedSteps,
 ): RetriedSteps {
   const steps = graph.filter(
     ({ id, phase }) => removed.has(id) || phase === 'NotStarted',
   );
-  const byKind = groupBy(steps, (step): keyof RetriedSteps => {
+  const byKind = groupBy(steps, (step): Kind => {
     if (['NotStarted', 'Omitted', 'Skipped'].includes(step.phase))
       return 'laterSteps';
     return isInExitHandler(step) ? 'exitHandlers' : 'failedSteps';
   });
-  const list = (kind: keyof RetriedSteps) =>
-    limitNames(
-      [
-        ...groupBy(
-          byKind.get(kind) ?? [],
-          ({ name, displayName, templateName }) =>
-            // Argo names an entrypoint or a handler that is a single step after the Workflow.
-            (name === displayName && templateName
-              ? templateName
-              : displayName
-            ).replace(/\(.*/s, ''),
-        ),
-      ].map(([name, { length }]) =>
-        length > 1 && kind === 'failedSteps'
-          ? `${name} (${length} items)`
-          : name,
-      ),
-    );
+  const byName = (kind: Kind) => groupBy(byKind.get(kind) ?? [], getStepName);
+  const failed = byName('failedSteps');
+  const exitHandlers = [...byName('exitHandlers').keys()];
+  // The graph has no planned steps inside a loop or another WorkflowTemplate.
+  const planned = remaining.steps
+    .filter(({ called }) => !isGroupTemplate(called?.template))
+    .flatMap(({ path, called }) => {
+      const name = path.at(-1) ?? '';
+      const isUnnamed = path.length === 1 || name === 'onExit';
+      return (isUnnamed && called?.template.name) || name;
+    })
+    .filter(name => !failed.has(name) && !exitHandlers.includes(name));
   return {
-    failedSteps: list('failedSteps'),
-    laterSteps: list('laterSteps'),
-    exitHandlers: list('exitHandlers'),
+    failedSteps: limitNames(
+      [...failed].map(([name, { length }]) =>
+        length > 1 ? `${name} (${length} items)` : name,
+      ),
+    ),
+    laterSteps: limitNames([
+      ...new Set([...byName('laterSteps').keys(), ...planned]),
+    ]),
+    exitHandlers: limitNames(exitHandlers),
+    ...(!remaining.isComplete && { isIncomplete: true }),
   };
+}
+
+/** Names the steps that have succeeded, and that a retry keeps. */
+export function listKeptSteps(
+  { graph }: Run,
+  { removed }: NodeReset,
+): string[] {
+  const kept = graph.filter(
+    ({ id, type, phase }) =>
+      type !== 'Suspend' && phase === 'Succeeded' && !removed.has(id),
+  );
+  return [...new Set(kept.map(getStepName))];
+}
+
+function getStepName({
+  name,
+  displayName,
+  templateName,
+}: Run['graph'][number]): string {
+  // Argo names an entrypoint or a handler that is a single step after the Workflow.
+  return (
+    name === displayName && templateName ? templateName : displayName
+  ).replace(/\(.*/s, '');
 }
 
 function limitNames(names: string[]): string[] {

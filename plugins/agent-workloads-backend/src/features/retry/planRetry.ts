@@ -3,16 +3,13 @@ import {
   applySpecDefaults,
   areSpecsEquivalent,
   computeGateTerms,
-  countStartedSteps,
   createTemplateLookup,
   findWorkloadTemplate,
   getNextAttemptSpec,
+  getOriginalAttempt,
   getStartGateId,
-  matchStartRules,
-  readNodes,
+  listAttemptAuthors,
   readRun,
-  resetNodes,
-  toKubeTimestamp,
   validateRunStart,
   type AttemptRecord,
   type CallContext,
@@ -23,8 +20,9 @@ import {
 import { buildRetriedWorkflow } from './buildRetriedWorkflow';
 import { findAttemptRefusal } from './findAttemptRefusal';
 import { findClusterRefusal } from './findClusterRefusal';
-import { findResetRefusal } from './findResetRefusal';
-import { listRetriedSteps, type RetriedSteps } from './listRetriedSteps';
+import type { RetriedSteps } from './listRetriedSteps';
+import { listRetryWarnings } from './listRetryWarnings';
+import { planReset } from './planReset';
 
 export interface RetryPlan {
   /** Of the failed attempt. */
@@ -35,6 +33,11 @@ export interface RetryPlan {
   workflow: Workflow;
   /** Set if the retry waits at a start gate. */
   gateTerms?: GateTerms;
+  /** Who can't approve the retry, besides its requester. */
+  authors: string[];
+  warnings: string[];
+  /** Why the gates among the remaining steps might never get their approvals. */
+  laterGateProblems: string[];
 }
 
 /** Checks a retry of the failed Workflow, as it is in the cluster now. Returns the reason if it is refused. */
@@ -58,77 +61,59 @@ export async function planRetry(
   )
     return "The workload's spec has changed since the run started, and a retry would keep the old values";
 
+  const originalRequester = seals.getOriginalRequester(live.workload, {
+    attempt: attempt + 1,
+    original: getOriginalAttempt(live.status),
+  });
   const template = findWorkloadTemplate(store, stored);
-  const workload = { metadata: { namespace, name }, spec: start.spec };
-  const { credentials } = context;
-  const { terms, problems } = await validateRunStart(
-    { store, workload, template, by, credentials },
+  const { terms, problems, authors, approverWarnings } = await validateRunStart(
+    {
+      store,
+      workload: { metadata: { namespace, name }, spec: start.spec },
+      template,
+      by,
+      authors: listAttemptAuthors(stored, originalRequester),
+      credentials: context.credentials,
+    },
     context,
   );
   // Only the backend writes the archive, so nobody can hide a rejection or a bypass there.
   const record = await context.history.get({ ...seals.scope, attempt });
   if (!record?.ended)
     return `The archive no longer has attempt ${attempt}, so its decisions can't be checked`;
+  const refusal = findAttemptRefusal(failed, record, live.stopRequest);
+  if (refusal) return refusal;
+
   const lookup = createTemplateLookup(store, namespace);
-  const refusal =
-    findAttemptRefusal(failed, record, { lookup, connection }) ??
-    problems[0]?.message;
-  if (refusal || !template) return refusal ?? "The run's template is gone";
-  const reading = readNodes(failed.status);
-  if ('problem' in reading)
-    return reading.offloaded
-      ? "Argo keeps the run's steps in its own database, where Backstage can't reset them"
-      : reading.problem;
-
-  // The kept steps must have ended before this time, also by Argo's clock.
-  const at =
-    [
-      toKubeTimestamp(context.clock.now()),
-      failed.status.finishedAt,
-    ].sort()[1] ?? '';
-  const reset = resetNodes(failed.metadata.name, reading.nodes, at);
-  const resetRefusal = findResetRefusal(failed, reading.nodes, reset);
-  if (resetRefusal) return resetRefusal;
-
   const read = (workflow: Workflow) =>
     readRun(workflow, live.workload, template, { kind, connection });
-  const run = read(failed);
-  const steps = listRetriedSteps(run, reset);
-  const parameters = Object.fromEntries(
-    (failed.spec.arguments?.parameters ?? []).map(each => [
-      each.name,
-      each.value ?? '',
-    ]),
-  );
-  const suspension = {
-    attempt: attempt + 1,
-    at,
-    hasGate:
-      run.gates.length > 0 ||
-      Boolean(record.status.gates?.length) ||
-      matchStartRules({ connection, template, lookup, parameters }).length > 0,
-    retry: {
-      keptSteps: countStartedSteps(Object.values(reset.nodes)),
-      steps: [...steps.failedSteps, ...steps.laterSteps],
-    },
-  };
+  const plan = planReset(failed, {
+    run: read(failed),
+    record,
+    template,
+    lookup,
+    connection,
+    now: context.clock.now(),
+  });
+  if (typeof plan === 'string') return plan;
+  if (problems[0]) return problems[0].message;
+
+  const { reset, steps, suspension } = plan;
   const workflow = buildRetriedWorkflow(failed, {
-    reset,
-    compression: reading.compression,
-    suspension,
+    ...plan,
     sealedStart: seals.sealStart(suspension.attempt, {
       ...start,
       terms,
       suspension,
     }),
   });
-  const { settings } = context;
   const gateTerms = suspension.hasGate
     ? computeGateTerms(
         {
           terms,
+          originalRequester,
           spec: applySpecDefaults(start.spec),
-          settings,
+          settings: context.settings,
           connection,
           lookup,
           run: read(workflow),
@@ -143,6 +128,12 @@ export async function planRetry(
       steps,
       workflow,
       gateTerms,
+      authors,
+      warnings: [
+        ...(plan.warning ? [plan.warning] : []),
+        ...listRetryWarnings(live, failed, reset),
+      ],
+      laterGateProblems: plan.reachesSuspend ? approverWarnings : [],
     }
   );
 }

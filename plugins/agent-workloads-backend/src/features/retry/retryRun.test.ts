@@ -119,7 +119,7 @@ it("asks again with today's terms for a gate that was approved, and deletes no p
   });
 });
 
-it('shows no step as run if a waiting retry is stopped, although Argo copies the old result', async () => {
+it('shows no step as run if a waiting retry is stopped', async () => {
   const job = await startJob({ connection: { approvalRules: [START_RULE] } });
   await job.decide('approve');
   await job.run(FAILURE);
@@ -127,7 +127,7 @@ it('shows no step as run if a waiting retry is stopped, although Argo copies the
   await job.settle();
   await job.argo(() => {});
   await job.post('/stop', { attempt: 2, strategy: 'Stop' }).expect(200);
-  await job.run({ deploy: 'Failed', verify: 'Omitted' });
+  await job.settle();
   expect(job.status().gates).toMatchObject([{ state: 'Cancelled' }]);
   const { nodes, failures } = (await job.get('/attempts/2').expect(200)).body;
   expect(nodes).toContainEqual(
@@ -197,7 +197,10 @@ it('terminates a retry that lost against Run again', async () => {
   job.store.put(retried);
   await job.settle();
   expect(job.status().argoWorkflow?.name).toBe('job-2');
-  expect(job.workflow().spec.shutdown).toBe('Terminate');
+  expect(job.store.workflows.get(retried.metadata)?.spec).toMatchObject({
+    suspend: true,
+    shutdown: 'Terminate',
+  });
 });
 
 const edit = (change: Parameters<Job['argo']>[0]) => (job: Job) =>
@@ -211,7 +214,7 @@ const editStored = (fields: object) =>
 
 it.each<[string, (job: Job) => unknown]>([
   [
-    'was stopped',
+    'was stopped by its schedule, by spec.shutdown or in Argo',
     edit(({ spec }) => Object.assign(spec, { shutdown: 'Stop' })),
   ],
   [
@@ -226,22 +229,19 @@ it.each<[string, (job: Job) => unknown]>([
   ],
   ['no failed step', edit(({ status }) => delete status.nodes)],
   [
-    'verify ran after deploy had failed',
-    edit(({ status: { nodes = {} } }) =>
-      Object.assign(nodes['job-1-verify'] ?? {}, {
-        type: 'Pod',
-        phase: 'Succeeded',
-      }),
-    ),
-  ],
-  [
-    'template has changed',
+    'template has changed since the run started, and a retry would keep the old steps. Run again also repeats build',
     ({ store, template }) =>
       store.put({
         ...template,
         metadata: { ...template.metadata, generation: 2 },
         spec: { ...template.spec, entrypoint: 'step' },
       }),
+  ],
+  [
+    'can be retried in 63 seconds',
+    editStored({
+      podGC: { strategy: 'OnPodCompletion', deleteDelayDuration: '2m' },
+    }),
   ],
   [
     "deleted the run's volumes",

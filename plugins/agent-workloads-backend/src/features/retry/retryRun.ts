@@ -31,7 +31,7 @@ export async function previewRetry(
   const { by, read } = await authorizeRunAgain(context, ref);
   return retryOnConflict(MAX_TRIES, async () => async () => {
     const live = await read();
-    const { attempt, authors } = live;
+    const { attempt } = live;
     const answer = await checkRetry(context, live, { attempt, by });
     if ('kind' in answer)
       return {
@@ -41,16 +41,25 @@ export async function previewRetry(
         laterSteps: [],
         exitHandlers: [],
       };
-    const { steps, gateTerms } = answer;
-    if (!gateTerms) return { attempt, ...steps };
-    const terms = { ...gateTerms, approvers: listQuorumApprovers(gateTerms) };
-    const [check] = await context.approverValidator.check([
-      { ...terms, authors },
-    ]);
+    const { steps, gateTerms, authors } = answer;
+    const terms = gateTerms && {
+      ...gateTerms,
+      approvers: listQuorumApprovers(gateTerms),
+    };
+    const [{ problems = [] } = {}] = terms
+      ? await context.approverValidator.check([{ ...terms, authors }])
+      : [];
+    const warnings = [
+      ...answer.warnings,
+      ...answer.laterGateProblems
+        .filter(problem => !problems.includes(problem))
+        .map(problem => `A later gate may never be approved. ${problem}`),
+    ];
     return {
       attempt,
       ...steps,
-      approval: { terms, problems: check?.problems ?? [] },
+      ...(warnings.length > 0 && { warnings }),
+      ...(terms && { approval: { terms, problems } }),
     };
   });
 }

@@ -24,6 +24,7 @@ import { getRunFiles, type ReadContext } from './readArtifacts';
 import {
   MAX_GATE_STEPS,
   showGateValues,
+  showPassedGateInputs,
   type GateContext,
 } from './showGateValues';
 
@@ -65,8 +66,10 @@ export async function readGateContext(
     });
   const { locks = [], artifactGC } =
     (gate.state === 'Waiting' && attempt.describeWait?.(nodeId)) || {};
+  const passedInputs = showPassedGateInputs(attempt, nodeId, mask);
   const values = {
     ...showGateValues(attempt, nodeId, mask),
+    ...(passedInputs.length > 0 && { groups: passedInputs }),
     ...(locks.length > 0 && { locks: locks.map(lock => mask(lock)) }),
     ...(artifactGC && { artifactGC }),
     suspend:

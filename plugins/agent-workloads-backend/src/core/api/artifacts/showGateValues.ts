@@ -76,6 +76,34 @@ export function showGateValues(
   };
 }
 
+/** The masked inputs of the gates that a retry's start gate stands for, and of the groups around them, the latest first. */
+export function showPassedGateInputs(
+  attempt: AttemptSnapshot,
+  nodeId: string,
+  mask: TextMask,
+): NonNullable<GateValues['groups']> {
+  const passed = attempt.listPassedGates?.(nodeId) ?? [];
+  const groups = passed
+    .slice(-MAX_GATE_STEPS)
+    .reverse()
+    .flatMap(id => {
+      const { inputs, groups: around = [] } = showGateValues(attempt, id, mask);
+      const step = mask(getGateTitle(attempt, id));
+      return [{ nodeId: id, step, parameters: inputs }, ...around];
+    })
+    .filter(({ parameters }) => parameters.length > 0);
+  return [...new Map(groups.map(group => [group.nodeId, group])).values()];
+}
+
+export function getGateTitle(
+  { view, files }: AttemptSnapshot,
+  nodeId: string,
+): string {
+  const { name = '', displayName = nodeId } =
+    files?.trace?.steps.find(({ id }) => id === nodeId) ?? {};
+  return formatNodeTitle(view.workflowName ?? '', name) ?? displayName;
+}
+
 export function showValue(
   { name, value, end = '', fullLength }: TracedValues['items'][number],
   mask: TextMask,

@@ -39,6 +39,7 @@ export async function assertGateIsCurrent(
   const terms = computeGateTerms(
     {
       terms: gate.terms,
+      originalRequester: workload.originalRequester,
       spec: applySpecDefaults(workload.spec),
       settings: context.settings,
       connection,

@@ -165,6 +165,7 @@ export async function decideGate(
       (await hasCreatedRun(context, workload, person.userEntityRef))
     )
       authors.push(person.userEntityRef);
+    authors.push(...(workload.authors ?? []));
     const viewer = { ...person, permitted, authors };
     const pending = { workload, gate, viewer, caller, now: clock.now() };
     const needsCredentials = await checkDecision(context, pending, request);

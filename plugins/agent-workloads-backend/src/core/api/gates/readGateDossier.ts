@@ -27,6 +27,7 @@ import { listObjections } from './listObjections';
 import { type AttemptSnapshot } from '../workloads/AttemptReader';
 import { type RunFiles } from '../../storage/runFiles/RunFiles';
 import { listNewerRuns } from './listNewerRuns';
+import { listPreviousAttempts } from './listPreviousAttempts';
 
 /** What an approver sees of a gate. Throws unless the caller may read the run's artifacts. */
 export async function readGateDossier(
@@ -68,21 +69,22 @@ export async function buildGateDossier(
     dossier,
   );
   const shown = await readGateContext(context, snapshot, dossier.gate, options);
-  const newerRuns =
-    shown && gate.state === 'Waiting'
-      ? await listNewerRuns(context, {
-          snapshot,
-          gate: found.gate,
-          values: shown,
-        })
-      : [];
+  const isWaiting = gate.state === 'Waiting';
+  const otherRuns =
+    shown && isWaiting && (await listNewerRuns(context, snapshot, found.gate));
+  const previousAttempts = isWaiting
+    ? await listPreviousAttempts(context, snapshot, {
+        withDetails: !options?.skipFiles,
+      })
+    : [];
   return {
     gate,
     ...toDossierContent(dossier, objected, { isEnded }, request),
     ...(shown && {
-      context: { ...shown, ...(newerRuns.length > 0 && { newerRuns }) },
+      context: { ...shown, ...otherRuns },
       questions: shown.suspend?.questions ?? [],
     }),
+    ...(previousAttempts.length > 0 && { previousAttempts }),
     ...(mayContinue && { mayContinue }),
   };
 }

@@ -37,7 +37,7 @@ import {
   toGateSnapshots,
   type GateSnapshot,
 } from './WorkloadSnapshot';
-import { hasPipelineChanged } from '../../domain/run/hasPipelineChanged';
+import { hasPipelineChanged } from '../../domain/run/pipelineEdits';
 import {
   previewNextSteps,
   type PreviewRequest,
@@ -49,6 +49,7 @@ import {
   findEnvironment,
   findWorkloadTemplate,
 } from '../../kube/templates';
+import { listPassedGates } from '../../domain/run/start/listPassedGates';
 import { getRunScope } from '../../domain/run/scope';
 import { withArchivedGates } from '../../domain/gate/gateWindow';
 import type { RunOutputs } from '../../domain/run/readRunOutputs';
@@ -87,6 +88,8 @@ export interface AttemptSnapshot {
   kind?: RunKind;
   /** Set if the run started outside Backstage. */
   external?: { name: string; creator?: string };
+  /** Who chose what it runs, and so can't approve it. */
+  authors?: readonly string[];
   view: AttemptView;
   /** How Argo names its pods. The archive doesn't have it. */
   podNameFormat?: string;
@@ -103,6 +106,8 @@ export interface AttemptSnapshot {
   previewNextSteps?(request: PreviewRequest): NextSteps;
   /** Set while Argo has the Workflow. What waiting at a gate means for other runs, and for its files. */
   describeWait?(nodeId: string): { locks: string[]; artifactGC?: ArtifactGC };
+  /** Set while Argo has the Workflow. The IDs of the gates that a retry's start gate stands for. */
+  listPassedGates?(nodeId: string): string[];
   /** Lazy, because few callers need the gates and verifying their seals is expensive. */
   gates(): GateSnapshot[];
   /** The workload's last stop with a valid seal. It can belong to another attempt. */
@@ -248,6 +253,7 @@ function buildLiveAttempt(
     workloadUid: uid,
     kind,
     external: spec.orchestration.workflowRef,
+    authors: live.authors,
     view: {
       ...toAttemptSummary({
         attempt,
@@ -286,6 +292,7 @@ function buildLiveAttempt(
       }),
     previewNextSteps: gate =>
       previewNextSteps(workflow, run.nodes, { ...gate, connection }),
+    listPassedGates: nodeId => listPassedGates(run, nodeId),
     describeWait: nodeId => ({
       locks: run.locks.holding,
       artifactGC: readArtifactGC(workflow, run.nodes, nodeId),
@@ -309,6 +316,7 @@ function buildArchivedAttempt(
     workloadUid: record.workloadUid,
     kind: workflow && getArchivedKind(record),
     external: record.spec.orchestration.workflowRef,
+    authors: record.authors,
     view: {
       ...summarizeRecord(record),
       ...(workflow && {

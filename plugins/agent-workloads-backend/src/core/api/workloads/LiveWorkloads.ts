@@ -20,6 +20,7 @@ import { applyRunChanges, type RunSpec } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
 import { computeStanding } from '../../domain/workload/standing';
 import type { AttemptRecord, History } from '../../storage/history/History';
+import type { Requester } from '../../domain/workload/seals/launch';
 import type { Sealer } from '../../domain/workload/seals/Sealer';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import {
@@ -66,6 +67,8 @@ export interface LiveWorkload extends WorkloadSnapshot, VerifiedRequests {
   workflow?: Workflow;
   /** The retry that began the current attempt, or that will begin the next. */
   retry?: { attempt: number; by?: string };
+  /** Set if a retry began the current attempt: who chose its values. */
+  originalRequester?: Requester;
   /** Seals what the backend writes to this workload. */
   seals: WorkloadSeals;
 }
@@ -267,6 +270,11 @@ export class LiveWorkloads {
     const spec = resolveStartedSpec(stored, start?.spec, request?.changes);
     const workload = { ...stored, spec };
     const requester = seals.getRequester(workload, attempt, read, start);
+    const originalRequester = seals.getOriginalRequester(
+      workload,
+      { attempt, original },
+      read,
+    );
     const stop = getStopIntent(workload, attempt, stopRequest);
     const connection = store.connections.get(metadata.namespace);
     const kind = getRunKind(stored, { start, workflow, connection });
@@ -303,7 +311,8 @@ export class LiveWorkloads {
           ? start?.target?.entityRef
           : getTargetRef(findWorkloadTemplate(store, workload), spec),
       batch: metadata.labels?.[LABELS.batch],
-      authors: listAttemptAuthors(stored),
+      originalRequester,
+      authors: listAttemptAuthors(stored, originalRequester),
       schedule: metadata.labels?.[LABELS.schedule],
       ...(!kind.isLaunched && {
         trigger: readTrigger(metadata),

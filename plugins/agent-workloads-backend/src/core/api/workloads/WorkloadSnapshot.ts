@@ -40,7 +40,7 @@ export interface WorkloadSnapshot {
   /** Ref of the catalog entity that the run works on. Lazy, because it can depend on a pipeline that is read later. */
   target?(): string | undefined;
   batch?: string;
-  /** Of a live workload, for pages and notifications. Decisions use `findAuthors`. */
+  /** Of a live workload. Decisions add those of `findAuthors`. */
   authors?: readonly string[];
   schedule?: string;
   /** What started an outside run, and who. Both come from Argo's labels. */

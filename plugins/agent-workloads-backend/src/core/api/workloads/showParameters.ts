@@ -185,7 +185,7 @@ async function getValueAccess(
 }
 
 /** The values that people see of a run. If its defaults aren't known, only those in its spec. */
-function listShownParameters(
+export function listShownParameters(
   { spec, parameters }: LastAttempt,
   isConnected: boolean,
 ): readonly RunParameter[] {

@@ -74,13 +74,15 @@ export interface NextRun {
   template: WorkflowTemplate | undefined;
   /** The requester, if known. */
   by: string | undefined;
+  /** Set for a retry: who chose its values. */
+  authors?: readonly string[];
   /** Of the caller, who must be among the template's launchers, and able to read the run's target. Absent at a scheduled time. */
   credentials?: BackstageCredentials;
 }
 
 /** Validates a run before the backend requests it. */
 export async function validateRunStart(
-  { store, workload, template, by, credentials }: NextRun,
+  { store, workload, template, by, credentials, authors: known = [] }: NextRun,
   options: LauncherServices & {
     settings: TermsSettings;
     approverValidator: Pick<ApproverValidator, 'check'>;
@@ -108,7 +110,10 @@ export async function validateRunStart(
     settings,
     requester: by,
   };
-  const authors = await findAuthors(options, store.name, metadata);
+  const authors = [
+    ...known,
+    ...(await findAuthors(options, store.name, metadata)),
+  ];
   const resolved = connection
     ? undefined
     : await resolveTarget(options.targets, {

@@ -15,13 +15,17 @@ export function readAuthors({
   return annotations?.[ANNOTATIONS.authors]?.split(',') ?? [];
 }
 
-/** Adds whoever began the current attempt with a retry in Argo. */
+/** Adds whoever began the current attempt with a retry in Argo, or chose the values that a retry repeats. */
 export function listAttemptAuthors(
   workload: Pick<AgentWorkload, 'metadata' | 'status'> | undefined,
+  originalRequester?: { kind: string; by?: string },
 ): string[] {
   return [
-    ...readAuthors(workload?.metadata ?? {}),
-    ...(workload?.status?.retriedBy?.users ?? []),
+    ...new Set([
+      ...readAuthors(workload?.metadata ?? {}),
+      ...(workload?.status?.retriedBy?.users ?? []),
+      ...(originalRequester?.by ? [originalRequester.by] : []),
+    ]),
   ];
 }
 

@@ -102,13 +102,16 @@ export function listDifferences(
     .slice(0, MAX_DIFFERENCES)
     .map(name => ({
       name,
-      value: shorten(theirs.get(name), ours.get(name)),
-      ownValue: shorten(ours.get(name), theirs.get(name)),
+      value: shortenToDifference(theirs.get(name), ours.get(name)),
+      ownValue: shortenToDifference(ours.get(name), theirs.get(name)),
     }));
 }
 
 /** Keeps the part where a value begins to differ from the other one. */
-function shorten(value: string | undefined, other = ''): string | undefined {
+export function shortenToDifference(
+  value: string | undefined,
+  other = '',
+): string | undefined {
   if (!value || Math.max(value.length, other.length) <= MAX_VALUE_LENGTH)
     return value;
   let index = 0;

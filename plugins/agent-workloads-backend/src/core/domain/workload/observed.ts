@@ -44,6 +44,8 @@ export interface ObservedWorkload {
   /** True if the workload's spec changed after the run started. */
   specChanged: boolean;
   requester: Requester;
+  /** Set for a retry: who chose its values. */
+  originalRequester?: Requester;
   /** The requester, for Argo's labels. Only set before a connected run starts. */
   creator?: Creator;
   /** The requests for further attempts that have a valid seal. */

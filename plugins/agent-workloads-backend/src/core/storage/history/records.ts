@@ -29,6 +29,8 @@ export interface AttemptRecord extends AttemptKey {
   owner?: string;
   /** Undefined if unknown. */
   requester?: string;
+  /** Who chose what the attempt runs, and so can't approve it either. Absent if there are none, and in old rows. */
+  authors?: string[];
   /** Ref of the catalog entity that the attempt worked on. */
   target?: string;
   /** The target's repository, as it was sealed at the start. Absent in old rows. */

@@ -17,9 +17,9 @@ export const START_RULE = {
   requiredApprovals: 1,
 };
 
-const KEY = { namespace: 'demo', name: 'job' };
-const PATH = '/workloads/embedded/demo/job';
-const ROOT = 'job-1';
+const toTemplate = (name: string) => (name === 'approve' ? 'gate' : 'step');
+
+const isActive = (phase: string) => phase === 'Pending' || phase === 'Running';
 
 const cleanups: Array<() => unknown> = [];
 export const stopBackends = () =>
@@ -32,6 +32,8 @@ export async function startJob({
   tasks = ['build', 'deploy', 'verify'],
   env = 'production',
   isSeenByArgo = true,
+  /** Empty for a launch with kubectl. */
+  launcher = 'ada',
 } = {}) {
   const api = await startApi({
     policy: {
@@ -39,7 +41,7 @@ export async function startJob({
       evaluate: async () => ({ verdict: 'allow', reasons: [] }),
     },
   });
-  const { store, clock } = api;
+  const { store } = api;
   cleanups.push(api.stop);
   const connect = (changes: Partial<Connection>) =>
     store.connections.set(
@@ -52,7 +54,6 @@ export async function startJob({
       }),
     );
   connect(connection);
-  const toTemplate = (name: string) => (name === 'approve' ? 'gate' : 'step');
   const template = store.put({
     ...aTemplate({ metadata: { name: 'deploy' } }),
     spec: {
@@ -89,9 +90,58 @@ export async function startJob({
       .set('Authorization', mockCredentials.user.header(`user:default/${by}`))
       .set('Idempotency-Key', `request-${(calls += 1)}`)
       .send(body);
+  const context = { api, call, template, tasks };
+  const job = await launchJob(context, {
+    name: 'job',
+    parameters: { env },
+    by: launcher,
+    isSeenByArgo,
+  });
+  return {
+    ...api,
+    ...job,
+    template,
+    connect,
+    call,
+    launch: (name: string, parameters: Record<string, string>) =>
+      launchJob(context, { name, parameters, by: 'ada', isSeenByArgo: true }),
+  };
+}
+
+async function launchJob(
+  {
+    api,
+    call,
+    template,
+    tasks,
+  }: {
+    api: Awaited<ReturnType<typeof startApi>>;
+    call(
+      method: 'get' | 'post',
+      url: string,
+      body?: object,
+      by?: string,
+    ): request.Test;
+    template: { spec: ArgoWorkflowSpec };
+    tasks: string[];
+  },
+  options: {
+    name: string;
+    parameters: object;
+    by?: string;
+    isSeenByArgo: boolean;
+  },
+) {
+  const { store, clock } = api;
+  const KEY = { namespace: 'demo', name: options.name };
+  const PATH = `/workloads/embedded/demo/${options.name}`;
+  const ROOT = `${options.name}-1`;
   const status = () => store.workloads.get(KEY)?.status ?? {};
   const workflow = () =>
-    store.workflows.get({ ...KEY, name: ROOT }) as Workflow;
+    store.workflows.get({
+      ...KEY,
+      name: status().argoWorkflow?.name ?? ROOT,
+    }) as Workflow;
   const settle = async () => {
     for (let turn = 0; turn < 5; turn += 1)
       await reconcile(api.ports, KEY, new AbortController().signal);
@@ -137,7 +187,8 @@ export async function startJob({
         const parent =
           nodes[`${ROOT}-${tasks[tasks.indexOf(task) - 1]}`] ?? root;
         const type = task === 'approve' ? 'Suspend' : 'Pod';
-        const hasRun = type === 'Pod' && phase !== 'Omitted';
+        const hasRun =
+          type === 'Pod' && !['Omitted', 'Pending'].includes(phase);
         parent.children = [...(parent.children ?? []), id];
         nodes[id] = {
           id,
@@ -148,7 +199,7 @@ export async function startJob({
           templateName: toTemplate(task),
           boundaryID: ROOT,
           startedAt: now(),
-          ...(phase !== 'Running' && { finishedAt: now() }),
+          ...(!isActive(phase) && { finishedAt: now() }),
           ...(hasRun && {
             hostNodeName: 'node',
             outputs: {
@@ -178,7 +229,7 @@ export async function startJob({
           hasEnded: true,
         });
       }
-      if (Object.values(phases).includes('Running')) return;
+      if (Object.values(phases).some(isActive)) return;
       const phase = Object.values(phases).includes('Failed')
         ? 'Failed'
         : 'Succeeded';
@@ -191,24 +242,36 @@ export async function startJob({
     ...KEY,
     objective: 'Deploy',
     pipeline: { name: 'deploy' },
-    parameters: { env },
+    parameters: options.parameters,
   };
-  await call('post', '/workloads', launch).expect(201);
+  if (options.by)
+    await call('post', '/workloads', launch, options.by).expect(201);
+  else
+    await store.createWorkload(
+      {
+        metadata: KEY,
+        spec: {
+          objective: 'Deploy',
+          owner: 'group:default/platform',
+          orchestration: {
+            workflowTemplateRef: { name: 'deploy' },
+            parameters: { ...options.parameters },
+          },
+        },
+      },
+      { dryRun: false },
+    );
   await settle();
-  if (isSeenByArgo) await argo(() => {});
+  if (options.isSeenByArgo) await argo(() => {});
   const waiting = () =>
     status().gates?.find(({ state }) => state === 'Waiting');
   return {
-    ...api,
-    template,
-    connect,
     status,
     workflow,
     settle,
     argo,
     run,
     waiting,
-    call,
     get: (path = '', by?: string) => call('get', PATH + path, undefined, by),
     post: (path: string, body: object, by?: string) =>
       call('post', PATH + path, body, by),

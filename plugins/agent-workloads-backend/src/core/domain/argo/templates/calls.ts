@@ -69,3 +69,8 @@ export const isLoop = (task: ArgoTask): boolean =>
   ['withItems', 'withParam', 'withSequence'].some(
     key => task[key] !== undefined,
   );
+
+/** True for a `steps` or `dag` template. */
+export function isGroupTemplate(template: ArgoTemplate | undefined): boolean {
+  return Boolean(template?.dag ?? template?.steps);
+}

@@ -1,5 +1,6 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getEffectiveSpec } from '../../argo/effectiveSpec';
+import { isGroupTemplate } from '../../argo/templates/calls';
 import type { ArgoNode, Workflow } from '../../argo/types';
 import {
   getExitHook,
@@ -7,10 +8,10 @@ import {
   type NextSteps,
 } from '../suspend/decideNextSteps';
 import type { SuspendDetails } from '../suspend/describeSuspendNodes';
-import { listRunSteps } from '../suspend/listReleasedSteps';
-import type { MayShow } from '../suspend/readGateSurroundings';
+import type { MayShow } from '../suspend/groupVariables';
+import { listRemainingSteps } from '../suspend/listReleasedSteps';
 import { showReleasedSteps } from '../suspend/showReleasedSteps';
-import { readSuspension, type Suspension } from './suspension';
+import type { Suspension } from './suspension';
 
 /** What follows a start gate. `planned` has the names of all steps of the run. */
 export function describeStartGate(
@@ -27,48 +28,53 @@ export function describeStartGate(
       afterReject: [],
       handlers: [],
       rejectStopsRun: true,
-      ...(names.length > MAX_LISTED_STEPS && { isIncomplete: true }),
+      ...((retry?.isIncomplete || names.length > MAX_LISTED_STEPS) && {
+        isIncomplete: true,
+      }),
     },
   };
 }
 
-/** Adds the exit handler and, unless the run is retried, the arguments of its steps. */
+/** Lists the steps that the run may still start, with their arguments. A retry doesn't repeat those that it has kept. */
 export function previewStartSteps(
   workflow: Workflow,
   nodes: Readonly<Record<string, ArgoNode>>,
-  {
-    gate,
-    next,
-    mayShow,
-  }: { gate: ArgoNode; next: NextSteps; mayShow: MayShow },
+  { next, mayShow }: { next: NextSteps; mayShow: MayShow },
 ): NextSteps {
+  const { name: run } = workflow.metadata;
   const spec = getEffectiveSpec(workflow);
+  const { steps, isComplete } = listRemainingSteps(workflow, nodes, mayShow);
+  const show = showReleasedSteps(steps);
+  // The name is empty if the entrypoint or the exit handler is a single step.
+  const listNames = (isExit: boolean) => [
+    ...new Set(
+      steps
+        .filter(({ called }) => !isGroupTemplate(called?.template))
+        .filter(({ path }) => (path[1] === 'onExit') === isExit)
+        .map(({ path }) => path[isExit ? 2 : 1] ?? ''),
+    ),
+  ];
+  const [names, exitNames] = [listNames(false), listNames(true)];
   const exit = getExitHook(spec);
   const handler = exit?.template ?? exit?.templateRef?.template;
-  const withHandler = {
-    ...next,
-    ...(handler && {
-      exitAfterApprove: [{ name: handler, handler }],
-      exitAfterReject: [],
-    }),
-  };
-  if (readSuspension(workflow)?.retry) return withHandler;
-  const { steps, isComplete } = listRunSteps(workflow, nodes, gate, mayShow);
-  const show = showReleasedSteps(steps);
-  const inner = steps.flatMap(({ path: [, name] }) =>
-    name && name !== 'onExit' ? name : [],
-  );
-  const names = inner.length > 0 ? [...new Set(inner)] : [''];
+  const isCut = Math.max(names.length, exitNames.length) > MAX_LISTED_STEPS;
   return {
-    ...withHandler,
+    ...next,
     afterApprove: names.slice(0, MAX_LISTED_STEPS).map(name =>
-      show(`${workflow.metadata.name}/${name}`, {
+      show(`${run}${name.startsWith('hooks.') ? '.' : '/'}${name}`, {
         name: name || String(spec.entrypoint),
       }),
     ),
-    ...((!isComplete || names.length > MAX_LISTED_STEPS) && {
-      isIncomplete: true,
+    ...(handler && {
+      exitAfterApprove: exitNames.slice(0, MAX_LISTED_STEPS).map(name =>
+        show(`${run}.onExit${name && `/${name}`}`, {
+          name: name || handler,
+          handler,
+        }),
+      ),
+      exitAfterReject: [],
     }),
+    ...((!isComplete || isCut) && { isIncomplete: true }),
   };
 }
 

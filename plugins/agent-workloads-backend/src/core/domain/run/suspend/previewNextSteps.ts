@@ -23,7 +23,6 @@ import {
 import {
   type GateSurroundings,
   type Level,
-  type MayShow,
   readGateSurroundings,
   listStartedTasks,
 } from './readGateSurroundings';
@@ -39,6 +38,7 @@ import {
   resolveTemplate,
 } from '../../argo/templates/resolveTemplate';
 import { type Connection } from '../../pipeline/connected/Connection';
+import type { MayShow } from './groupVariables';
 import { listReleasedSteps } from './listReleasedSteps';
 import { showReleasedSteps } from './showReleasedSteps';
 import { isStartGate } from '../start/startGateId';
@@ -224,7 +224,7 @@ export function previewNextSteps(
   const gate = nodes[nodeId];
   if (gate?.phase !== 'Running') return next;
   if (isStartGate(nodeId))
-    return previewStartSteps(workflow, nodes, { gate, next, mayShow });
+    return previewStartSteps(workflow, nodes, { next, mayShow });
   const context: Context = {
     ...readGateSurroundings(workflow, nodes, gate, mayShow),
     workflow,

@@ -5,9 +5,15 @@ import { type Call, locateNode } from '../../argo/nodes/locateNode';
 import { fillIn, type Variables } from '../../argo/next/resolveCondition';
 import { LOCAL_SCOPE } from '../../argo/templates/resolveTemplate';
 import { type Phases } from '../../argo/next/evaluateConditions';
-
-/** False for a secret. */
-export type MayShow = (name: string, value: string) => boolean;
+import {
+  createVariableReader,
+  getFinalPhase,
+  listGlobals,
+  listMembers,
+  listOutputs,
+  type MayShow,
+  type Member,
+} from './groupVariables';
 
 /** A group around a gate, as it is now. */
 export interface Level extends Call {
@@ -16,7 +22,7 @@ export interface Level extends Call {
   /** Argo's `templateScope` for the group's tasks. */
   scope: string;
   /** The nodes of the group's other tasks and items. */
-  siblings: Array<{ task: string; node: ArgoNode }>;
+  siblings: Member[];
   variables: Variables;
 }
 
@@ -27,13 +33,6 @@ export interface GateSurroundings {
   readHookInputs(hook: ArgoHook, caller: Variables): Variables;
 }
 
-type Values = ReadonlyArray<{ name: string; value?: string }>;
-
-/** Bounds what filling values into other values can produce. */
-export const MAX_VALUE_LENGTH = 4096;
-/** Matches a task and a loop's item, but no try or hook. */
-const TASK_SUFFIX = /^(?:\[\d+\])?\.([-\w]+)(?:\(\d+:[^()]*\))?$/;
-
 /** The groups around a gate, and the values that their conditions can use. */
 export function readGateSurroundings(
   workflow: Workflow,
@@ -43,59 +42,23 @@ export function readGateSurroundings(
   /** Stands for a secret. By default, it is unknown. */
   secret?: string,
 ): GateSurroundings {
-  const toVariables = (
-    byPrefix: Array<[string, Values?]>,
-    outer?: Variables,
-  ): Variables => {
-    const known = new Map<string, Values[number]>(
-      byPrefix.flatMap(([prefix, values = []]) =>
-        values.map(each => [`${prefix}.${each.name}`, each] as const),
-      ),
-    );
-    // A secret counts as unknown, because the result of a comparison would reveal it too.
-    return variable => {
-      const { name = '', value } = known.get(variable) ?? {};
-      if (typeof value !== 'string') return outer?.(variable);
-      const isPlain = value.length <= MAX_VALUE_LENGTH && !value.includes('{{');
-      if (!mayShow(name, value)) return secret ? [secret] : undefined;
-      return isPlain ? [value] : undefined;
-    };
-  };
-  const { name, namespace } = workflow.metadata;
+  const toVariables = createVariableReader(mayShow, secret);
   const scopes = listScopes(workflow, nodes, gate);
-  const globals = toVariables([
-    ['workflow.parameters', scopes.at(-1)?.values],
-    [
-      'workflow',
-      toValues({ name, namespace, status: getFinalPhase(nodes[name]) }),
-    ],
-  ]);
+  const globals = toVariables(listGlobals(workflow, nodes));
   let inner = gate;
   const levels = locateNode(workflow, nodes, gate).calls?.map((call, index) => {
     const nodeName = inner.name.replace(/\(\d+\)$/, '');
     const scope = inner.templateScope ?? LOCAL_SCOPE;
     const parent = nodes[inner.boundaryID ?? ''] ?? inner;
     inner = parent;
-    const siblings = Object.values(nodes).flatMap(node => {
-      if (node.boundaryID !== parent.id || node.type === 'TaskGroup') return [];
-      const [, task] =
-        TASK_SUFFIX.exec(node.name.slice(parent.name.length)) ?? [];
-      return task && node.name !== nodeName ? [{ task, node }] : [];
-    });
-    const outputs = siblings.flatMap(
-      ({ task, node }): Array<[string, Values?]> => {
-        if (!getFinalPhase(node) || node.name.endsWith(')')) return [];
-        const step = `${call.group.dag ? 'tasks' : 'steps'}.${task}`;
-        const { parameters, result, exitCode } = node.outputs ?? {};
-        return [
-          [step, toValues({ exitCode })],
-          [`${step}.outputs`, toValues({ result })],
-          [`${step}.outputs.parameters`, parameters ?? []],
-        ];
-      },
+    const siblings = listMembers(parent, Object.values(nodes)).filter(
+      ({ node }) => node.name !== nodeName,
     );
     const variables = toVariables(
-      [['inputs.parameters', scopes[index + 1]?.values], ...outputs],
+      [
+        ['inputs.parameters', scopes[index + 1]?.values],
+        ...listOutputs(call.group, siblings),
+      ],
       globals,
     );
     return { ...call, nodeName, scope, siblings, variables };
@@ -114,16 +77,6 @@ export function readGateSurroundings(
     return toVariables([['inputs.parameters', inputs]]);
   };
   return { levels, globals, readHookInputs };
-}
-
-/** Undefined until the node has ended. */
-export function getFinalPhase(node: ArgoNode | undefined): string | undefined {
-  const phase = node?.phase;
-  return phase === 'Pending' || phase === 'Running' ? undefined : phase;
-}
-
-function toValues(values: Record<string, string | undefined>): Values {
-  return Object.entries(values).map(([name, value]) => ({ name, value }));
 }
 
 /** How the tasks of a group that have started can end, for each of their items. `own` is for the call that has the gate. */

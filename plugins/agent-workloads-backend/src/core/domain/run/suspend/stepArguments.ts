@@ -3,7 +3,7 @@ import { fillIn, type Variables } from '../../argo/next/resolveCondition';
 import { isLoop } from '../../argo/templates/calls';
 import type { ArgoTask, ArgoTemplate } from '../../argo/types';
 import { isRecord } from '../../isRecord';
-import { MAX_VALUE_LENGTH } from './readGateSurroundings';
+import { MAX_VALUE_LENGTH } from './groupVariables';
 
 /** The values that a step will receive, by name. Undefined for one that isn't known yet. */
 export type Arguments = ReadonlyMap<string, string | undefined>;

@@ -14,13 +14,17 @@ import { computeDigest } from '../../digest';
 import { type GateSite } from '../../run/GateSite';
 import { listTermChanges } from '../../gate/listTermChanges';
 import { type Connection } from '../../pipeline/connected/Connection';
+import { listPassedGates } from '../../run/start/listPassedGates';
 import { isStartGate } from '../../run/start/startGateId';
 import { joinGateRules } from '../../rules/approval/matchStartRules';
 
 const DIGEST_LENGTH = 16;
 
 export interface GateTermsSource
-  extends Pick<ObservedWorkload, 'spec' | 'connection' | 'lookup'> {
+  extends Pick<
+    ObservedWorkload,
+    'spec' | 'connection' | 'lookup' | 'originalRequester'
+  > {
   /** The terms of the attempt, or those that the gate has so far. */
   terms: GateTerms;
   settings: TermsSettings;
@@ -40,6 +44,7 @@ export function computeGateTerms(
   open?: OpenTerms,
 ): GateTerms {
   const { terms: sealed, spec, settings, connection, run } = source;
+  const { originalRequester } = source;
   // A run whose start has no valid seal has no approvers, and must not gain any.
   if (!run?.kind.usesConnection || !connection || !sealed.approvers?.length)
     return sealed;
@@ -49,6 +54,7 @@ export function computeGateTerms(
     connection,
     pipelineFloor: {},
     requester: sealed.requester,
+    hasUnknownAuthor: originalRequester && originalRequester.kind !== 'known',
   });
   const terms: GateTerms =
     isStartGate(id) && run.needsLock
@@ -68,15 +74,11 @@ export function computeGateTerms(
     );
   if (isStartGate(id)) {
     const own = match(id);
-    // A retry repeats steps that the gates before it had released.
-    const passed = run.gates.filter(
-      gate => gate.id !== id && gate.phase === 'Succeeded',
-    );
     return withRules(
       terms,
       joinGateRules([
         ...(own.length > 0 ? [own] : []),
-        ...passed.map(gate => match(gate.id)),
+        ...listPassedGates(run, id).map(passedId => match(passedId)),
       ]),
     );
   }

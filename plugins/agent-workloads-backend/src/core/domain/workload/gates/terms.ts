@@ -26,6 +26,8 @@ export interface TermsOptions {
   pipelineFloor: ApprovalFloor;
   settings: TermsSettings;
   requester: string | undefined;
+  /** True for a retry of values that somebody unknown chose, who may be one of its approvers. */
+  hasUnknownAuthor?: boolean;
   /** Set if the pipeline works on a catalog entity. The owner is unknown until a launch names the entity. */
   target?: { owner?: string };
   /** If set, it replaces what the pipeline says. */
@@ -44,7 +46,7 @@ export function computeEffectiveTerms(options: TermsOptions): EffectiveTerms {
 
 /** In a connected namespace, only people decide, and only Argo limits their time. */
 function applyConnection(
-  { spec, settings, requester }: TermsOptions,
+  { spec, settings, requester, hasUnknownAuthor }: TermsOptions,
   { approvers, requiredApprovals, unknownRequester }: Connection,
 ): TermsOptions {
   return {
@@ -59,6 +61,7 @@ function applyConnection(
       unknownRequester: unknownRequester ?? settings.unknownRequester,
     },
     requester,
+    hasUnknownAuthor,
   };
 }
 
@@ -96,7 +99,8 @@ function tightenTerms(options: TermsOptions): EffectiveTerms {
     terms = { ...terms, approvers: union(terms.approvers, terms.mustInclude) };
   if (terms.onTimeout === 'Escalate' && !terms.escalateTo?.length)
     terms = { ...terms, onTimeout: 'Reject' };
-  if (requester === undefined && settings.unknownRequester === 'twoApprovers')
+  const isUnknown = requester === undefined || options.hasUnknownAuthor;
+  if (isUnknown && settings.unknownRequester === 'twoApprovers')
     terms = {
       ...terms,
       requiredApprovals: Math.max(terms.requiredApprovals, 2),

@@ -21,6 +21,7 @@ import {
 import { pickRevisedFields, type GateRevision } from '../../gate/revision';
 import type { Workflow } from '../../argo/types';
 import type { Target } from '../../pipeline/target';
+import { isExternalRun } from '../externalRun';
 import type { RunSpec } from '../spec';
 import {
   bindResolution,
@@ -191,6 +192,20 @@ export class WorkloadSeals {
     return attempt === 1
       ? verifyLaunchRequester(this.#sealer, this.scope.clusterUid, workload)
       : findAttemptRequester(requests, workload, attempt);
+  }
+
+  /**
+   * Who chose the values of a retry, which can't change them: the requester of the attempt that created its Workflow.
+   * Undefined if `attempt` is that attempt itself.
+   */
+  getOriginalRequester(
+    workload: AgentWorkload,
+    { attempt, original }: { attempt: number; original: number },
+    requests?: VerifiedRequests,
+  ): Requester | undefined {
+    return original === attempt || isExternalRun(workload)
+      ? undefined
+      : this.getRequester(workload, original, requests);
   }
 
   /** The `series` of `request.json`. It is built from uids, so a re-created schedule or workload starts a new one. */

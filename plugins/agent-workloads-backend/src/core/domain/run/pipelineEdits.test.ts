@@ -1,5 +1,5 @@
 import { aTemplate, aWorkflow } from '../../../testUtils';
-import { hasPipelineChanged } from './hasPipelineChanged';
+import { hasPipelineChanged } from './pipelineEdits';
 import {
   computeSharedFieldsDigest,
   SHARED_FIELDS_ANNOTATION,

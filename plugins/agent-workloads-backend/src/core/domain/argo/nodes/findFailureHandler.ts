@@ -1,0 +1,117 @@
+import { findReachable } from '../../findReachable';
+import { evaluateDepends } from '../next/evaluateConditions';
+import { hasResult } from '../next/followGroupInTemplate';
+import { resolveCondition } from '../next/resolveCondition';
+import type { ArgoNode, ArgoTask, Workflow } from '../types';
+import { hasFailed } from './hasFailed';
+import { isInExitHandler, locateNode } from './locateNode';
+import { isStepNode } from './resetNodes';
+import { walkUpstream } from './upstreamNodes';
+
+type Nodes = Readonly<Record<string, ArgoNode>>;
+
+/** The node whose lifecycle hook a step is, or is in. */
+const HOOK_OWNER = /^(.*)\.hooks\.[-\w]+(?:[.[(].*)?$/s;
+
+/**
+ * Finds a step that started because another failed, such as a rollback, and that may have undone what the `retried`
+ * steps rely on. One that came before all of them doesn't count, because they have already run after it.
+ */
+export function findFailureHandler(
+  workflow: Workflow,
+  nodes: Nodes,
+  retried: readonly ArgoNode[],
+): { handler: ArgoNode; failed: ArgoNode } | undefined {
+  const steps = Object.values(nodes).filter(node => !isInExitHandler(node));
+  const listChildren = (id: string) => nodes[id]?.children ?? [];
+  const failures = steps.filter(
+    node => hasFailed(node) && (isStepNode(node) || node.type === 'Retry'),
+  );
+  const afterFailure = findReachable(
+    failures.flatMap(({ id, name }) =>
+      // A try doesn't follow its step.
+      listChildren(id).filter(
+        child => !nodes[child]?.name.startsWith(`${name}(`),
+      ),
+    ),
+    listChildren,
+  );
+  const failedNames = [
+    ...new Set(
+      failures.map(({ displayName }) => displayName.replace(/\(.*/s, '')),
+    ),
+  ];
+  const byName = new Map(steps.map(node => [node.name, node]));
+
+  const findCause = (step: ArgoNode): ArgoNode | undefined => {
+    const [, ownerName] = HOOK_OWNER.exec(step.name) ?? [];
+    if (ownerName !== undefined) {
+      const owner = byName.get(ownerName);
+      // Like the exit handler, a hook of the whole run follows its end rather than a step.
+      return owner?.boundaryID &&
+        hasFailed(owner) &&
+        !startedBefore(step, owner)
+        ? owner
+        : undefined;
+    }
+    if (!afterFailure.has(step.id)) return undefined;
+    const { calls } = locateNode(workflow, nodes, step);
+    if (
+      calls &&
+      !needsFailure(
+        calls.map(({ task }) => task),
+        failedNames,
+      )
+    )
+      return undefined;
+    const before = walkUpstream(nodes, [step.id]);
+    return failures.findLast(({ id }) => before.has(id));
+  };
+  for (const handler of steps.filter(hasRun)) {
+    const failed = findCause(handler);
+    if (!failed) continue;
+    const after = findReachable(listChildren(handler.id), listChildren);
+    if (hasFailed(handler) || retried.some(({ id }) => !after.has(id)))
+      return { handler, failed };
+  }
+  return undefined;
+}
+
+function startedBefore(hook: ArgoNode, owner: ArgoNode): boolean {
+  return Date.parse(hook.startedAt ?? '') < Date.parse(owner.finishedAt ?? '');
+}
+
+/** After a stop or the deadline, Argo also gives nodes to pods that it never creates. */
+function hasRun(node: ArgoNode): boolean {
+  return node.type === 'Pod'
+    ? Boolean(node.hostNodeName ?? node.outputs?.exitCode) || !hasFailed(node)
+    : isStepNode(node);
+}
+
+/** False if the tasks that lead to a step would also have started it if nothing had failed. */
+function needsFailure(
+  tasks: readonly ArgoTask[],
+  failedNames: readonly string[],
+): boolean {
+  // An outer task can pass a status on to the condition of an inner one.
+  const text = JSON.stringify(tasks.map(task => [task.when, task.arguments]));
+  const readsResult =
+    /\.(status|exitCode)\b/.test(text) ||
+    failedNames.some(name => text.includes(`.${name}.outputs`));
+  const succeeds = (name: string) => {
+    if (name.endsWith('.status')) return ['Succeeded'];
+    return name.endsWith('.exitCode') ? ['0'] : undefined;
+  };
+  return tasks.some(
+    ({ depends, when }) =>
+      (depends &&
+        evaluateDepends(depends, (_, result) =>
+          result === 'AnySucceeded' || result === 'Daemoned'
+            ? true
+            : hasResult(undefined, ['Succeeded'], result),
+        ) !== true) ||
+      (when &&
+        readsResult &&
+        resolveCondition(String(when), succeeds).holds !== true),
+  );
+}

@@ -1,0 +1,111 @@
+import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { sha256Hex } from '../digest';
+import { listGroupsAround, type RunTrace } from '../run/runTrace';
+
+// A trait is a short digest of a gate's step, of one of its approval rules, or of one of its values. Nothing says which
+// parameter names the stage, so the runs to show are chosen such that each trait is represented.
+
+const STEP = 's';
+const RULE = 'r';
+const VALUE = 'v';
+const MAX_VALUES = 100;
+const DIGEST_LENGTH = 8;
+
+/** Empty if the run doesn't have the gate. */
+export function listGateTraits(
+  { workflowName, trace }: { workflowName: string; trace?: RunTrace },
+  { nodeId, terms }: Pick<WorkloadGate, 'nodeId' | 'terms'>,
+): string[] {
+  const gate = trace?.steps.find(({ id }) => id === nodeId);
+  if (!trace || !gate) return [];
+  const outermostFirst = [
+    trace.parameters,
+    ...listGroupsAround(trace, nodeId)
+      .map(({ inputs }) => inputs)
+      .reverse(),
+    gate.inputs,
+  ].flatMap(values => values?.items ?? []);
+  const values = new Map(outermostFirst.map(each => [each.name, each.value]));
+  // Without rows, tries and the items of loops, which differ between runs.
+  const step = gate.name
+    .slice(workflowName.length)
+    .replace(/\([^()]*\)|\[\d+\]/g, '');
+  return [
+    toTrait(STEP, step),
+    ...(terms.rules ?? []).map(({ name }) => toTrait(RULE, name)),
+    ...[...values]
+      .slice(-MAX_VALUES)
+      .map(entry => toTrait(VALUE, JSON.stringify(entry))),
+  ];
+}
+
+function toTrait(kind: string, text: string): string {
+  return kind + sha256Hex(text).slice(0, DIGEST_LENGTH);
+}
+
+/** True if a gate with these traits may be at one of the same steps. One without traits can be anywhere. */
+export function mayBeSameStep(
+  own: ReadonlySet<string>,
+  traits: readonly string[],
+): boolean {
+  return (
+    traits.length === 0 ||
+    traits.some(trait => trait.startsWith(STEP) && own.has(trait))
+  );
+}
+
+/**
+ * Chooses the runs under the same approval rules, then those that share what no chosen run does, then the most similar.
+ * Of equal ones, the first wins.
+ */
+export function selectSimilar<T extends { traits: readonly string[] }>(
+  own: ReadonlySet<string>,
+  runs: readonly T[],
+  count: number,
+): T[] {
+  const unseen = new Set(own);
+  const pool = runs.map(run => {
+    const shared = [...new Set(run.traits)].filter(trait => own.has(trait));
+    const rules = shared.filter(trait => trait.startsWith(RULE)).length;
+    return { run, shared, rules };
+  });
+  const chosen: T[] = [];
+  while (chosen.length < count && pool.length > 0) {
+    const best = pool
+      .map((each, index) => ({
+        ...each,
+        index,
+        novel: each.shared.filter(trait => unseen.has(trait)).length,
+      }))
+      .reduce((a, b) =>
+        (b.rules - a.rules ||
+          b.novel - a.novel ||
+          b.shared.length - a.shared.length) > 0
+          ? b
+          : a,
+      );
+    pool.splice(best.index, 1);
+    best.shared.forEach(trait => unseen.delete(trait));
+    chosen.push(best.run);
+  }
+  return chosen;
+}
+
+/** True if a run that is left out may resemble the gate in a way that none of the shown ones does. */
+export function mayHideSimilar(
+  own: ReadonlySet<string>,
+  shown: ReadonlyArray<{ traits: readonly string[] }>,
+  leftOut: ReadonlyArray<{ traits: readonly string[] }>,
+): boolean {
+  const seen = new Set(shown.flatMap(({ traits }) => traits));
+  const hasRules = [...own].some(trait => trait.startsWith(RULE));
+  // The runs under the gate's own rules are the ones that matter.
+  const isShown =
+    hasRules &&
+    [...own].every(each => !each.startsWith(RULE) || seen.has(each));
+  return leftOut.some(
+    ({ traits }) =>
+      traits.length === 0 ||
+      (!isShown && traits.some(trait => own.has(trait) && !seen.has(trait))),
+  );
+}

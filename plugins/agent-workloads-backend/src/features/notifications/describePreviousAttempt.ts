@@ -1,0 +1,20 @@
+import type { PreviousAttempt } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+
+const ENDINGS: Partial<Record<NonNullable<PreviousAttempt['state']>, string>> =
+  {
+    Failed: 'failed',
+    Rejected: 'was rejected',
+    Expired: 'expired at its gate',
+    Stopped: 'was stopped',
+  };
+
+/** Has no comment or value, because notifications leave Backstage. */
+export function describePreviousAttempt({
+  attempt,
+  state,
+  wasSentBack,
+}: PreviousAttempt): string {
+  if (!state) return `The result of attempt ${attempt} is unknown`;
+  const ending = wasSentBack ? 'was sent back' : ENDINGS[state] ?? 'completed';
+  return `Attempt ${attempt} ${ending}`;
+}
