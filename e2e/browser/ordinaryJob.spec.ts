@@ -52,15 +52,21 @@ test('a job is approved before it starts, and retried from its failed step', asy
   const dialog = rita.getByRole('dialog');
   await expect(dialog.getByRole('definition')).toHaveText(['publish']);
   await expect(dialog).toContainText('1 approval from Approvers');
+  const savingLog = rita.waitForEvent('download');
+  await dialog.getByRole('button', { name: /^Download the log/ }).click();
+  expect(await readFile(await (await savingLog).path(), 'utf8')).toContain(
+    ERROR,
+  );
   await dialog.getByRole('button', { name: 'Retry' }).click();
   await expect(step(rita, 'start Waiting')).toBeVisible();
   await expect(step(rita, 'export Completed')).toBeVisible();
 
   await open(adam, gatePath);
   await expect(gate).toContainText('This is a retry');
+  await expect(adam.getByText(/Attempt 1 failed .* same values/)).toBeVisible();
   await expect(
     gate.getByRole('group', { name: 'After Approve' }).getByRole('listitem'),
-  ).toHaveText(['publish']);
+  ).toHaveText([/^publish/]);
   await adam.getByRole('button', APPROVE).click();
   await expectResult(rita, 'production');
 

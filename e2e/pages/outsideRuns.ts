@@ -64,6 +64,7 @@ export const OUTSIDE_RUN_PAGES = [
       },
       context: {
         newerRuns: [NEWER_RUN],
+        newerRunsIncomplete: true,
         locks: ['prod-database'],
         artifactGC: { strategy: 'OnWorkflowCompletion' },
       },

@@ -64,6 +64,21 @@ export const NEWER_RUN: NonNullable<Context['newerRuns']>[number] = {
   differences: [{ name: 'version', value: '1.1.0', ownValue: '1.0.0' }],
 };
 
+export const PREVIOUS_ATTEMPTS: GateDossier['previousAttempts'] = [
+  {
+    attempt: 2,
+    state: 'Rejected',
+    finishedAt: STARTED_AT,
+    rejectedBy: ADAM,
+    comment: 'Wrong version',
+    changes: [
+      { name: 'version', value: '1.0.0', previousValue: '0.9.0' },
+      { name: 'token', value: '***', previousValue: '***' },
+    ],
+  },
+  { attempt: 1, state: 'Completed', finishedAt: STARTED_AT, changes: [] },
+];
+
 export const EMPTY_CONTEXT: Context = {
   inputs: [],
   parameters: [],

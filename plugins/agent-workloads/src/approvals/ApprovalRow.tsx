@@ -21,6 +21,7 @@ import { hasTrigger, RunTrigger } from '../shared/components/RunTrigger';
 import { useText } from '../shared/hooks/useText';
 import type { InboxRow } from './inboxRows';
 import { NewerRunsLine } from './NewerRunsLine';
+import { PreviousAttemptsLine } from './PreviousAttemptsLine';
 import { ValueFacts } from '../list/ValueFacts';
 
 const useStyles = makeStyles(theme => ({
@@ -159,6 +160,7 @@ export const ApprovalRow = (props: {
           warning && <span className={classes.warning}>{warning}</span>,
         ]}
       />
+      <PreviousAttemptsLine row={row} />
       <NewerRunsLine row={row} />
       {isApprovable && dossier && actions && (
         <ApprovableDetails dossier={dossier} actions={actions} />

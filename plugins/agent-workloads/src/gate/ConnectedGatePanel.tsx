@@ -7,7 +7,6 @@ import { useText } from '../shared/hooks/useText';
 import { ArgoDeadlineNotice } from './context/ArgoDeadlineNotice';
 import { ContextSection } from './context/ContextSection';
 import { OtherRunsNotices } from './context/OtherRunsNotices';
-import { StartGateText } from './context/StartGateText';
 import { GateLayout } from './GateLayout';
 import { GateNotices } from './GateNotices';
 import { formatGateLabel } from './gates';
@@ -26,6 +25,7 @@ export const ConnectedGatePanel = (props: {
   const review = useGateReview(props.workload, props.gate);
   const { gate, isOpen, dossier, isDossierLoading, suspend } = review;
   const hasContext = dossier.data?.context && !dossier.error;
+  const start = gate.attempt > 1 ? 'again' : 'first';
   return (
     <GateLayout
       review={review}
@@ -47,7 +47,11 @@ export const ConnectedGatePanel = (props: {
           // An outcome names the state itself, and so does the reason of an inherited decision.
           showsState={!gate.outcome && !gate.reason?.startsWith(gate.state)}
         />
-        {isOpen && suspend?.beforeStart && <StartGateText review={review} />}
+        {isOpen && suspend?.beforeStart && (
+          <p style={{ margin: 0, fontSize: '1rem' }}>
+            {t(`gate.start.${suspend.isRetry ? 'retry' : start}`)}
+          </p>
+        )}
         <ContextSection review={review} />
         <GateDetails review={review} />
       </Section>

@@ -4,6 +4,7 @@ import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
+import { PreviousAttemptsNotice } from './context/PreviousAttemptsNotice';
 import { LeftOverPolicyNotice } from './rules/LeftOverPolicyNotice';
 import { getStepTitle } from '../shared/format/stepTitle';
 import type { GateReview } from './useGateReview';
@@ -23,6 +24,7 @@ export const GateNotices = ({ review }: { review: GateReview }) => {
   );
   return (
     <>
+      <PreviousAttemptsNotice review={review} />
       {gate.replacedByBatch && (
         <Notice
           severity="warning"

@@ -125,13 +125,32 @@ export const gateMessages = {
   start: {
     title: 'Start gate',
     first: 'Nothing has run yet. The run starts only after approval.',
+    waits: 'The run starts only after approval.',
+    again:
+      'This attempt runs all steps from the beginning. It starts only after approval.',
     retry:
       'This is a retry. The failed steps run again, and may have done part of their work. Steps that succeeded don’t run again.',
     pipelineChanged: 'The pipeline has changed since this run was launched',
     retryLabel: 'Retry of the failed steps',
-    failedAttempt: 'See why attempt {{attempt}} failed',
     lock: 'While it waits, this run blocks others that need its lock. So the gate expires after an hour, on {{time}}, which ends the run.',
     reject: 'The run ends without running any step or exit handler.',
+  },
+  previous: {
+    title: 'This is attempt {{attempt}}',
+    attempt: 'Attempt {{attempt}}',
+    ending: {
+      completed: '{{attempt}} completed {{time}}',
+      Failed: '{{attempt}} failed {{time}}',
+      Rejected: '{{attempt}} was rejected {{time}}',
+      rejectedBy: '{{attempt}} was rejected by {{user}} {{time}}',
+      sentBack: '{{attempt}} was sent back by {{user}} {{time}}',
+      Expired: '{{attempt}} expired at its gate {{time}}',
+      Stopped: '{{attempt}} was stopped {{time}}',
+      unknown: '{{attempt}} isn’t in the archive, so its result is unknown',
+    },
+    same: 'same values',
+    change: '{{value}} (before: {{previous}})',
+    hiddenChange: 'has another value',
   },
   newer: {
     passed_one: 'A newer run has already passed this gate',
@@ -144,6 +163,9 @@ export const gateMessages = {
       Answered: '{{run}} was answered',
       Bypassed: '{{run}} bypassed the gate',
     },
+    at: 'at {{gate}}',
+    incomplete:
+      'Not all newer runs could be checked. One that isn’t named here may have passed this gate.',
     unreadable: 'A run that you can’t view',
     same: 'same values',
     difference: '{{value}} (here: {{own}})',

@@ -39,6 +39,8 @@ it('says what will run and who must approve, and retries the attempt that it sho
     failedSteps: ['apply'],
     laterSteps: ['announce'],
     exitHandlers: ['unlock-state'],
+    isIncomplete: true,
+    warnings: ['Another run of the schedule nightly is active'],
     approval: {
       terms: anOutsideRun().dossier.gate.terms,
       problems: ['You are the only approver'],
@@ -48,6 +50,8 @@ it('says what will run and who must approve, and retries the attempt that it sho
   for (const text of [
     'Runs againapplyMay followannounce',
     'may have done part of its work',
+    'Steps that aren’t listed here may run',
+    'Another run of the schedule nightly is active.',
     'has already run (unlock-state)',
     'needs 1 approval from group:default/approvers',
   ])

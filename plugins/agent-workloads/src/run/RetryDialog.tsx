@@ -79,7 +79,7 @@ export const RetryDialog = (props: {
                 <RefText text={data.refusal} />
               </Notice>
             ) : (
-              <RetryEffect preview={data} />
+              <RetryEffect workload={workload} preview={data} />
             )
           }
         </Await>

@@ -1,15 +1,23 @@
-import type { RetryPreview } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  RetryPreview,
+  WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { formatWhoApproves } from '../gate/decision/formatWhoApproves';
 import { Definitions } from '../shared/components/Definitions';
 import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
 import { useText } from '../shared/hooks/useText';
+import { FailedLogsNotice } from './FailedLogsNotice';
 
 /** The steps that a retry runs, what to check before it, and who must approve it. */
-export const RetryEffect = ({ preview }: { preview: RetryPreview }) => {
+export const RetryEffect = (props: {
+  workload: WorkloadDetail;
+  preview: RetryPreview;
+}) => {
+  const { workload, preview } = props;
   const { failedSteps, laterSteps, exitHandlers, approval } = preview;
   const t = useText();
-  const warnings = [
+  const notes = [
     failedSteps.length > 0 &&
       t('control.retryPreview.partial', { count: failedSteps.length }),
     exitHandlers.length > 0 &&
@@ -32,11 +40,18 @@ export const RetryEffect = ({ preview }: { preview: RetryPreview }) => {
           ],
         ]}
       />
-      {warnings.map(text => (
+      {preview.isIncomplete && <div>{t('gate.next.incomplete')}</div>}
+      {preview.warnings?.map(text => (
+        <Notice key={text} severity="warning">
+          <RefText text={`${text}.`} />
+        </Notice>
+      ))}
+      {notes.map(text => (
         <Notice key={text} severity="info">
           {text}
         </Notice>
       ))}
+      <FailedLogsNotice workload={workload} attempt={preview.attempt} />
       {approval && (
         <div>
           <RefText

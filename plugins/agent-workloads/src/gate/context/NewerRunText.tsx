@@ -15,6 +15,7 @@ export const NewerRunText = (props: {
   const { cluster, namespace } = props.workload;
   const { name, uid, attempt, nodeId, workflowName, state, differences } =
     props.run;
+  const { gateTitle } = props.run;
   const t = useText();
   const links = useLinks();
   const run = name ? (
@@ -42,6 +43,7 @@ export const NewerRunText = (props: {
     <Facts
       items={[
         t(`gate.newer.state.${state}`, { run }),
+        gateTitle && t('gate.newer.at', { gate: <bdi>{gateTitle}</bdi> }),
         differences?.length === 0 && t('gate.newer.same'),
         ...shown.map(({ name: parameter, value, ownValue }) => (
           <>

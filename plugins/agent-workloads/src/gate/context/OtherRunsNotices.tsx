@@ -6,7 +6,11 @@ import { NewerRunText } from './NewerRunText';
 
 /** The newer runs at a waiting gate, and the locks for which other runs may wait. */
 export const OtherRunsNotices = ({ review }: { review: GateReview }) => {
-  const { newerRuns = [], locks = [] } = review.dossier.data?.context ?? {};
+  const {
+    newerRuns = [],
+    newerRunsIncomplete,
+    locks = [],
+  } = review.dossier.data?.context ?? {};
   const t = useText();
   const passed = newerRuns.filter(hasPassed).length;
   return (
@@ -24,6 +28,11 @@ export const OtherRunsNotices = ({ review }: { review: GateReview }) => {
           ))}
           gutterBottom
         />
+      )}
+      {newerRunsIncomplete && (
+        <Notice severity="warning" gutterBottom>
+          {t('gate.newer.incomplete')}
+        </Notice>
       )}
       {/* A start gate explains its lock with its deadline. */}
       {locks.length > 0 && !review.gate.beforeStart && (

@@ -1,5 +1,10 @@
 import { fireEvent, screen } from '@testing-library/react';
-import { anOutsideRun, NEWER_RUN, OUTSIDE_RUN } from '../../../dev/outsideRun';
+import {
+  anOutsideRun,
+  NEWER_RUN,
+  OUTSIDE_RUN,
+  PREVIOUS_ATTEMPTS,
+} from '../../../dev/outsideRun';
 import { RecordedPortal } from '../../../dev/RecordedPortal';
 import { renderPages } from '../../__testUtils__';
 
@@ -67,6 +72,22 @@ describe('a gate beside other runs', () => {
     await screen.findByText('Newer runs have already passed this gate');
     expect(screen.getByLabelText(CONFIRM)).not.toBeChecked();
     expect(api.sent('/decisions')).toEqual([]);
+  });
+
+  it('says how earlier attempts ended, and that the search for newer runs was cut short', async () => {
+    const outsideRun = anOutsideRun({ context: { newerRunsIncomplete: true } });
+    outsideRun.dossier.previousAttempts = PREVIOUS_ATTEMPTS;
+    const { container } = await renderPages(`${OUTSIDE_RUN}/gate`, {
+      outsideRun,
+    });
+    await screen.findByText('Wrong version');
+    for (const text of [
+      /Attempt 2 was rejected by adam/,
+      /version: 1.0.0 \(before: 0.9.0\)token: has another value/,
+      /Attempt 1 completed .* · same values/,
+      /Not all newer runs could be checked/,
+    ])
+      expect(container).toHaveTextContent(text);
   });
 
   it('names the newer run in the inbox, where it can’t be approved', async () => {

@@ -157,7 +157,7 @@ function WaitNotice({
   if (beforeStart)
     return (
       <Notice severity="info" className={classes.message}>
-        {t(isRetry ? 'gate.start.retry' : 'gate.start.first')}
+        {t(isRetry ? 'gate.start.retry' : 'gate.start.waits')}
       </Notice>
     );
   if (isGate && !continuesAt) return null;
