@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { argoServer } from './support/argoServer';
 import { GATES, gatePipeline, gateWorkload } from './support/gatePipeline';
 import { KubeApi } from './support/KubeApi';
-import { offloadNodes } from './support/offloadNodes';
+import { offloadNodes } from './support/argoDatabase';
 import { startPortal, type TestPortal } from './support/portal';
 import { createEnvironment } from './support/portalAccount';
 import { until } from './support/until';

@@ -12,6 +12,10 @@ import {
 import { afterAll, assert, beforeAll, describe, expect, it, vi } from 'vitest';
 import { parse } from 'yaml';
 import { hasEnded, signInAll, type People } from '../../Person';
+import {
+  archiveWorkflows,
+  listArchivedWorkflows,
+} from './support/argoDatabase';
 import { ArgoNamespace } from './support/ArgoNamespace';
 import { KubeApi } from './support/KubeApi';
 import { PodHistory } from './support/PodHistory';
@@ -226,6 +230,62 @@ describe('with the role for retries', () => {
       },
     );
 
+    it("sends no request of a rejected run, which Argo's commands can't start either", async () => {
+      const run = await launch('request', 'production');
+      await untilOpen(run);
+      await decide(run, 'reject');
+      await untilEnded(run);
+      expect((await team.readWorkflow(run.workflow)).spec.suspend).toBe(true);
+      await expect(team.argo('retry', run.workflow)).rejects.toThrow(
+        'this run has ended',
+      );
+      await expect(team.argo('resubmit', run.workflow)).rejects.toThrow(
+        'only the portal',
+      );
+      await team.argo('resume', run.workflow);
+      // Argo would have started its agent within two passes.
+      await sleep(10_000);
+      const { status } = await team.readWorkflow(run.workflow);
+      expect([status.phase, status.nodes]).toEqual(['Failed', undefined]);
+      expect(
+        await team.kubectl(['get', 'workflowtasksets', '-o', 'name']),
+      ).toBe('');
+      expect(await listPods(run.workflow)).toEqual([]);
+      expect(getStartGate(await untilEnded(run))).toMatchObject({
+        state: 'Rejected',
+      });
+    });
+
+    it("leaves a rejected run to the template's TTL", async () => {
+      const run = await launch('short-lived', 'production');
+      await untilOpen(run);
+      await decide(run, 'reject');
+      await until(
+        `${run.workflow} is deleted`,
+        async () => (await listWorkflows(admin, run.ref)).length === 0,
+        WAIT_MS,
+      );
+      expect(await people.rita.until(run.ref, hasEnded)).toMatchObject({
+        state: 'Rejected',
+      });
+    });
+
+    it('releases the lock of a rejected run that has artifactGC', async () => {
+      const holder = await launch('collected', 'production');
+      await untilOpen(holder);
+      const next = await launch('collected', 'staging');
+      await until(
+        `${next.workflow} waits for the lock`,
+        async () =>
+          /lock/i.test(
+            (await team.readWorkflow(next.workflow)).status?.message ?? '',
+          ),
+        WAIT_MS,
+      );
+      await decide(holder, 'reject');
+      expect(await untilEnded(next)).toMatchObject({ phase: 'Completed' });
+    });
+
     it("doesn't use up the template's deadline", async () => {
       const run = await launch('hurried', 'production');
       await untilOpen(run);
@@ -371,6 +431,110 @@ describe('with the role for retries', () => {
       expect(await listPodIds(run)).toEqual(failedPods);
       expect(pods.listSteps(run.workflow)).toEqual(FIRST_ATTEMPT);
     });
+
+    it('says what is stuck if argo resume passes its gate', async () => {
+      const run = await launch('job', 'production');
+      await untilOpen(run);
+      await decide(run, 'approve');
+      await untilEnded(run);
+      await retry(run);
+      await untilOpen(run, 2);
+      await team.argo('resume', run.workflow);
+      const { blocked } = await people.rita.until(
+        run.ref,
+        ({ standing }) => standing === 'Blocked',
+      );
+      expect(blocked).toMatch(/^Step deploy .*resumed in Argo.*Stop the run/);
+      await people.rita.client.stopRun(run.ref, {
+        attempt: 2,
+        strategy: 'Stop',
+      });
+      expect(await untilEnded(run, 2)).toMatchObject({ standing: 'Stopped' });
+    });
+
+    it("repeats a step that hung until a user's Stop, and Argo doesn't kill it", async () => {
+      const run = await launch('hanging', 'staging');
+      await until(
+        'deploy runs',
+        async () =>
+          Object.values<Live>(
+            (await team.readWorkflow(run.workflow)).status?.nodes ?? {},
+          ).some(
+            ({ displayName, phase }) =>
+              displayName === 'deploy' && phase === 'Running',
+          ),
+        WAIT_MS,
+      );
+      await people.rita.client.stopRun(run.ref, {
+        attempt: 1,
+        strategy: 'Stop',
+      });
+      await untilEnded(run);
+      await retry(run);
+      expect(await untilEnded(run, 2)).toMatchObject({ phase: 'Completed' });
+      expect(pods.listSteps(run.workflow)).toEqual([
+        '[0].build',
+        '[1].deploy',
+        '[1].deploy',
+      ]);
+    });
+
+    it('is refused until podGC has deleted the failed pod', async () => {
+      const run = await launch('delayed', 'staging');
+      await untilEnded(run);
+      const preview = () => people.rita.client.previewRetry(run.ref);
+      expect((await preview()).refusal).toMatch(/retried in \d+ seconds/);
+      await until(
+        'Retry is offered',
+        async () => !(await preview()).refusal,
+        WAIT_MS,
+      );
+      expect(await listPodIds(run)).toEqual([]);
+      await retry(run);
+      expect(await untilEnded(run, 2)).toMatchObject({ phase: 'Completed' });
+    });
+
+    it("lists the steps in a loop, and tells a library's harmless edits from others", async () => {
+      const run = await launch('looped', 'production');
+      await untilOpen(run);
+      await decide(run, 'approve');
+      await untilEnded(run);
+      const preview = () => people.rita.client.previewRetry(run.ref);
+      const edit = (change: object) =>
+        team.kubectl([
+          'patch',
+          'workflowtemplate',
+          'library',
+          '--type=json',
+          `--patch=${JSON.stringify([change])}`,
+        ]);
+      const path = '/spec/templates/2/container/envFrom';
+      const [, , { container }] = Object(SPECS.library).templates;
+      await edit({ op: 'remove', path });
+      await until('Retry is refused', async () =>
+        (await preview()).refusal?.includes('has changed'),
+      );
+      await edit({ op: 'add', path, value: container.envFrom });
+      await until('Retry is offered', async () => !(await preview()).refusal);
+      expect(await preview()).toEqual({
+        attempt: 1,
+        failedSteps: ['deploy'],
+        laterSteps: ['verify'],
+        exitHandlers: [],
+        approval: expect.anything(),
+      });
+
+      await retry(run);
+      const gate = await untilOpen(run, 2);
+      const { context } = await people.adam.client.getGate(run.ref, gate);
+      expect(context?.suspend?.next).toMatchObject({
+        afterApprove: [
+          { name: 'region', steps: [{ name: 'deploy' }, { name: 'verify' }] },
+        ],
+      });
+      await decide(run, 'approve');
+      expect(await untilEnded(run, 2)).toMatchObject({ phase: 'Completed' });
+    });
   });
 
   describe.concurrent('the admission policies', () => {
@@ -469,5 +633,23 @@ describe('with the role for retries', () => {
         'Failed',
       );
     });
+  });
+});
+
+describe("with Argo's archive", () => {
+  let undo: (() => Promise<void>) | undefined;
+  afterAll(() => undo?.());
+
+  it('archives a run that was rejected at its start gate', async () => {
+    undo = await archiveWorkflows(admin);
+    const run = await launch('job', 'production');
+    await untilOpen(run);
+    await decide(run, 'reject');
+    const archived = await until('Argo has archived the run', async () =>
+      (
+        await listArchivedWorkflows(admin)
+      ).find(({ name }) => name === run.workflow),
+    );
+    expect(archived.phase).toBe('Failed');
   });
 });

@@ -15,6 +15,8 @@ const PODS =
 const NAME = 'argo-nodes';
 const DATABASE = 'argo_nodes';
 
+type Feature = 'nodeStatusOffLoad' | 'archive';
+
 interface EnvVar {
   name: string;
 }
@@ -23,8 +25,30 @@ interface EnvVar {
  * Makes Argo keep the nodes of every run in a database, even of small runs. Restarts its controller and server. The
  * returned function reverts everything.
  */
-export async function offloadNodes(
+export function offloadNodes(admin: KubeApi): Promise<() => Promise<void>> {
+  return connectDatabase(admin, 'nodeStatusOffLoad');
+}
+
+/** Makes Argo archive finished runs. Restarts it like `offloadNodes`. */
+export function archiveWorkflows(admin: KubeApi): Promise<() => Promise<void>> {
+  return connectDatabase(admin, 'archive');
+}
+
+export async function listArchivedWorkflows(
   admin: KubeApi,
+): Promise<Array<{ name: string; phase: string }>> {
+  const client = await connect(admin, DATABASE);
+  try {
+    const sql = 'SELECT name, phase FROM argo_archived_workflows';
+    return (await client.query(sql)).rows;
+  } finally {
+    await client.end();
+  }
+}
+
+async function connectDatabase(
+  admin: KubeApi,
+  feature: Feature,
 ): Promise<() => Promise<void>> {
   const restores: Array<() => Promise<void>> = [];
   const undo = async () => {
@@ -35,12 +59,14 @@ export async function offloadNodes(
   };
   try {
     const data = await credentials(admin);
-    await recreateDatabase(admin, data);
+    await recreateDatabase(admin);
     await admin.delete(`${SECRETS}/${NAME}`);
     must(await admin.post(SECRETS, { metadata: { name: NAME }, data }));
-    await configure(admin, persistence());
+    await configure(admin, persistence(feature));
     for (const name of [CONTROLLER, 'argo-server'])
-      restores.push(await setAlways(admin, name));
+      restores.push(
+        await setAlways(admin, name, feature === 'nodeStatusOffLoad'),
+      );
     return undo;
   } catch (error) {
     await undo();
@@ -58,10 +84,8 @@ async function credentials(admin: KubeApi): Promise<Record<string, string>> {
   return { username: data.username, password: data.password };
 }
 
-async function recreateDatabase(
-  admin: KubeApi,
-  data: Record<string, string>,
-): Promise<void> {
+async function connect(admin: KubeApi, database: string): Promise<Client> {
+  const data = await credentials(admin);
   const { spec } = must(await admin.get(`${SERVICES}/services/postgres`));
   const decode = (key: string) =>
     Buffer.from(data[key] ?? '', 'base64').toString();
@@ -69,9 +93,14 @@ async function recreateDatabase(
     host: spec.clusterIP,
     user: decode('username'),
     password: decode('password'),
-    database: 'postgres',
+    database,
   });
   await client.connect();
+  return client;
+}
+
+async function recreateDatabase(admin: KubeApi): Promise<void> {
+  const client = await connect(admin, 'postgres');
   try {
     await client.query(`DROP DATABASE IF EXISTS ${DATABASE} WITH (FORCE)`);
     await client.query(`CREATE DATABASE ${DATABASE}`);
@@ -80,10 +109,10 @@ async function recreateDatabase(
   }
 }
 
-function persistence(): string {
+function persistence(feature: Feature): string {
   const from = (key: string) => ({ name: NAME, key });
   return JSON.stringify({
-    nodeStatusOffLoad: true,
+    [feature]: true,
     postgresql: {
       host: 'postgres.agent-workloads-services',
       port: 5432,
@@ -104,11 +133,15 @@ async function configure(admin: KubeApi, value: string | null): Promise<void> {
 async function setAlways(
   admin: KubeApi,
   name: string,
+  isAlways: boolean,
 ): Promise<() => Promise<void>> {
   const path = `${DEPLOYMENTS}/${name}`;
   const { spec } = must(await admin.get(path));
   const before: EnvVar[] | undefined = spec.template.spec.containers[0].env;
-  const always = { name: 'ALWAYS_OFFLOAD_NODE_STATUS', value: 'true' };
+  const always = {
+    name: 'ALWAYS_OFFLOAD_NODE_STATUS',
+    value: String(isAlways),
+  };
   const set = async (env: EnvVar[] | undefined) => {
     const change = env
       ? { op: 'add', path: ENV, value: env }
