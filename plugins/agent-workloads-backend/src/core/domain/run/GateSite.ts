@@ -10,6 +10,7 @@ import { listStepsBefore, type RunTrace } from './runTrace';
 import { locateNode, isInExitHandler } from '../argo/nodes/locateNode';
 import { listSuppliedOutputs } from '../pipeline/connected/isGateStep';
 import { listCalls } from '../argo/templates/calls';
+import { mayCallAnyTemplate } from '../argo/templates/mayCallAnyTemplate';
 import { type TemplateLookup } from '../argo/templates/resolveTemplate';
 import { type Connection } from '../pipeline/connected/Connection';
 import {
@@ -38,6 +39,8 @@ export interface GateSite {
   /** The other WorkflowTemplates that the run enters at such a group, or that can't be read. */
   enteredInside: Array<{ name: string; steps?: string[] }>;
   listReleased(): ReleasedSteps;
+  /** True if the run computes a template's name, so that steps which can't be listed may call any WorkflowTemplate. */
+  hasComputedCall: boolean;
   /** The outputs and answers of the steps before the gate, which later steps may use instead of an input. */
   earlierOutputs: ArgoParameter[];
 }
@@ -78,10 +81,18 @@ export function readGateSite(
             connection,
           })
         : { steps: [], isComplete: false },
+    hasComputedCall: hasComputedCall(workflow),
     earlierOutputs: listStepsBefore(trace, nodeId).flatMap(
       ({ outputs }) => outputs?.items ?? [],
     ),
   };
+}
+
+function hasComputedCall(workflow: Workflow): boolean {
+  return mayCallAnyTemplate(
+    getEffectiveSpec(workflow),
+    Object.values(workflow.status?.storedTemplates ?? {}),
+  );
 }
 
 /** A retry asks for the terms of a gate that has ended, and must see the steps that it released. */
@@ -176,6 +187,7 @@ export function readStartSite(
     startsInside: false,
     enteredInside: [],
     listReleased: () => listRunSteps(workflow, nodes, gate),
+    hasComputedCall: hasComputedCall(workflow),
     earlierOutputs: [],
   };
 }

@@ -35,7 +35,7 @@ export function matchApprovalRules(
       // The gate then stands in for the template's own, so its steps' names say nothing.
       const afterGate =
         template && !atGate
-          ? matchReleasedTemplate(template, listReleased())
+          ? matchReleasedTemplate(template, listReleased(), site)
           : undefined;
       const conditions = [
         ...(template ? [atGate ?? afterGate] : []),
@@ -68,11 +68,15 @@ function matchTemplate(
 
 function matchReleasedTemplate(
   patterns: readonly string[],
-  { steps }: ReleasedSteps,
+  { steps, isComplete }: ReleasedSteps,
+  { hasComputedCall }: GateSite,
 ): Match | undefined {
   const references = steps.flatMap(({ reference }) => reference ?? []);
   const found = findMatchingPattern(patterns, references.map(String));
-  return found ? inDoubt(`a step after the gate calls ${found}`) : undefined;
+  if (found) return inDoubt(`a step after the gate calls ${found}`);
+  return hasComputedCall && !isComplete
+    ? inDoubt("a later step's template is chosen at run time")
+    : undefined;
 }
 
 function matchStep(

@@ -3,6 +3,7 @@ import {
   listCallsWithGate,
   listTemplateCalls,
 } from '../../pipeline/connected/listTemplateCalls';
+import { mayCallAnyTemplate } from '../../argo/templates/mayCallAnyTemplate';
 import type { TemplateLookup } from '../../argo/templates/resolveTemplate';
 import type { WorkflowTemplate } from '../../argo/types';
 import { isRecord } from '../../isRecord';
@@ -15,8 +16,11 @@ import { findMatchingPattern } from './findMatchingPattern';
 import type { GateRule } from './matchApprovalRules';
 import { describeCondition } from './matchParameter';
 
+const COMPUTED_CALL = "a step's template is chosen at run time";
+
 /** What a template says about all its gates together. Only a run shows which value reaches which gate. */
-export interface GateOutline extends Pick<GateSite, 'templates' | 'steps'> {
+export interface GateOutline
+  extends Pick<GateSite, 'templates' | 'steps' | 'hasComputedCall'> {
   parameters: string[];
   values: string[];
 }
@@ -65,8 +69,12 @@ function outlineCalls(
       ...declared.map(each => each.enum),
       ...all.map(({ task }) => task.withItems),
     ].flat();
+    const callees = all.flatMap(({ callee }) => callee ?? []);
     return {
       ...listCallNames(template.metadata.name, tasks),
+      hasComputedCall:
+        callees.length < all.length &&
+        mayCallAnyTemplate(template.spec, [...new Set(callees)]),
       parameters: declared.map(({ name }) => name),
       values: values
         .flatMap(value =>
@@ -88,12 +96,14 @@ export function previewApprovalRules(
 ): Pick<GateTerms, 'rules'> {
   if (connection.approvalRules.length === 0) return {};
   const outline = outlineGates(connection, template, lookup);
-  const rules = connection.approvalRules
-    .filter(
-      ({ match, beforeStart }) =>
-        !beforeStart && outline && matchesNames(match, outline),
-    )
-    .map(rule => toPreviewedRule(rule, outline));
+  const rules = connection.approvalRules.flatMap(rule => {
+    if (rule.beforeStart || !outline) return [];
+    if (matchesNames(rule.match, outline))
+      return toPreviewedRule(rule, outline);
+    return rule.match.template && outline.hasComputedCall
+      ? toCalledRule(rule, outline, COMPUTED_CALL)
+      : [];
+  });
   return rules.length > 0 ? { rules } : {};
 }
 
@@ -108,13 +118,26 @@ export function previewStartRules(
   const outline = outlineStart(connection, template, lookup);
   return rules.flatMap(rule => {
     const { template: patterns = [], parameters } = rule.match;
-    const own = toPreviewedRule({ ...rule, match: { parameters } }, outline);
-    if (findMatchingPattern(patterns, [template.metadata.name])) return own;
+    if (findMatchingPattern(patterns, [template.metadata.name]))
+      return toPreviewedRule({ ...rule, match: { parameters } }, outline);
     const called = findMatchingPattern(patterns, outline?.templates ?? []);
-    if (!called) return [];
-    const conditions = [`a step calls ${called}`, own.reason].filter(Boolean);
-    return { ...own, reason: conditions.join(' and '), uncertain: true };
+    if (called) return toCalledRule(rule, outline, `a step calls ${called}`);
+    return outline?.hasComputedCall
+      ? toCalledRule(rule, outline, COMPUTED_CALL)
+      : [];
   });
+}
+
+/** A rule for another template, which applies in doubt because of a call. */
+function toCalledRule(
+  rule: ApprovalRule,
+  outline: GateOutline | undefined,
+  call: string,
+): GateRule {
+  const { parameters } = rule.match;
+  const own = toPreviewedRule({ ...rule, match: { parameters } }, outline);
+  const reason = [call, own.reason].filter(Boolean).join(' and ');
+  return { ...own, reason, uncertain: true };
 }
 
 function toPreviewedRule(

@@ -70,6 +70,7 @@ function getTerms({
           startsInside: false,
           enteredInside: [],
           listReleased: () => ({ steps: [], isComplete: true }),
+          hasComputedCall: false,
           earlierOutputs: [],
           ...site,
         }),
@@ -317,6 +318,17 @@ describe('a gate that is open', () => {
     expect(getTerms({ ...staging, site: releasing('staging'), open })).toEqual(
       terms,
     );
+  });
+
+  it('keeps its votes if a release ignored a computed name', () => {
+    const rules = matching({ template: ['restore'] });
+    const site = { ...INCOMPLETE, hasComputedCall: true };
+    const terms = getTerms({ rules });
+    expect(getTerms({ rules, site }).rules).toHaveLength(1);
+    for (const configDigest of [undefined, getDigest(rules)])
+      expect(getTerms({ rules, site, open: { terms, configDigest } })).toEqual(
+        terms,
+      );
   });
 
   it('keeps the matching of 0.5.0 until the config changes', () => {
