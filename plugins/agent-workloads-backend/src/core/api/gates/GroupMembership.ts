@@ -30,6 +30,8 @@ interface CacheEntry {
   entity: Promise<Entity | undefined>;
   /** Expiry time, in epoch milliseconds. */
   until: number;
+  /** The newest entry that the catalog answered. It returns if this one fails, so that a page still offers a vote that got 503. */
+  answered?: CacheEntry;
 }
 
 /** The catalog stores refs in lower case. */
@@ -144,13 +146,22 @@ export class GroupMembership {
     });
     if (uncached.length > 0) {
       const pending = this.#fetchEntities(uncached);
-      uncached.forEach((ref, index) =>
-        this.#cache.set(ref, {
+      uncached.forEach((ref, index) => {
+        const earlier = this.#cache.get(ref)?.answered;
+        const entry: CacheEntry = {
           entity: pending.then(items => items[index]),
           until: now + CACHE_TTL_MS,
-        }),
-      );
-      pending.catch(() => uncached.forEach(ref => this.#cache.delete(ref)));
+          answered: earlier,
+        };
+        this.#cache.set(ref, entry);
+        pending.then(
+          () => {
+            entry.answered = entry;
+          },
+          () =>
+            earlier ? this.#cache.set(ref, earlier) : this.#cache.delete(ref),
+        );
+      });
     }
     return new Map(
       await Promise.all(

@@ -4,6 +4,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, NotAllowedError } from '@backstage/errors';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
+import { getCurrentApprovers } from '../../domain/gate/deadlines';
 import { computeGateTerms } from '../../domain/workload/gates/gateTerms';
 import { listTermChanges } from '../../domain/gate/listTermChanges';
 import { restoreRevision } from '../../domain/workload/gates/restoreRevision';
@@ -11,6 +12,10 @@ import { applySpecDefaults } from '../../domain/workload/spec';
 import { readRun } from '../../reconciler/findRun';
 import { limitToConnection } from '../artifacts/limitToConnection';
 import { getRunFiles, type ReadContext } from '../artifacts/readArtifacts';
+import {
+  assertMembershipKnown,
+  type Person,
+} from '../workloads/CallerResolver';
 import type { LiveWorkload } from '../workloads/LiveWorkloads';
 import { getViewerPermissions, type Viewer } from './viewer';
 import { createTemplateLookup } from '../../kube/templates';
@@ -18,7 +23,7 @@ import { createTemplateLookup } from '../../kube/templates';
 interface ConnectedDecision {
   workload: LiveWorkload;
   gate: WorkloadGate;
-  viewer: Viewer;
+  viewer: Viewer & Person;
   connection: Connection;
   now: Date;
 }
@@ -56,6 +61,8 @@ export async function assertGateIsCurrent(
     gate,
   );
   const today = getViewerPermissions({ ...gate, terms }, viewer, now);
+  if (today.code === 'not-approver')
+    assertMembershipKnown(viewer, getCurrentApprovers({ ...gate, terms }));
   if (!today.mayDecide) throw new NotAllowedError(today.reason);
   if (decision !== 'approve') return;
 

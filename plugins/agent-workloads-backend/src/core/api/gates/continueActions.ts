@@ -11,10 +11,12 @@ import { findAuthors } from '../workloads/findAuthors';
 import type { GateSnapshot } from '../workloads/WorkloadSnapshot';
 import {
   assertInteractive,
+  assertMembershipKnown,
   assertPerson,
   toGateViewer,
   VIEW_PERMISSIONS,
 } from '../workloads/CallerResolver';
+import { getCurrentApprovers } from '../../domain/gate/deadlines';
 import { findRunnableGate } from '../../execution/checkActionStart';
 import { toGateKey } from '../../storage/ActionStore';
 import { assertAdmitted } from '../../admission/admission';
@@ -70,10 +72,13 @@ export async function continueActions(
     ref.cluster,
     workload.stored.metadata,
   );
-  const denial = findContinueDenial(
-    gate,
-    toGateViewer(caller, workload.resource, authors),
-  );
+  const viewer = toGateViewer(caller, workload.resource, authors);
+  const approvers = getCurrentApprovers(gate);
+  const asApprover = viewer && { ...viewer, ownershipEntityRefs: approvers };
+  // The groups matter only if nothing else refuses this person.
+  if (!findContinueDenial(gate, asApprover))
+    assertMembershipKnown(person, approvers);
+  const denial = findContinueDenial(gate, viewer);
   if (denial) throw new NotAllowedError(denial);
   const key = toGateKey(gate);
   const stored = await execution.actionStore.getByGate(key);

@@ -22,7 +22,10 @@ import {
   findSelectionProblem,
   serializeSelection,
 } from '../../domain/gate/selection';
-import { describeMembership } from '../../domain/gate/requirements';
+import {
+  describeMembership,
+  listRequiredMemberships,
+} from '../../domain/gate/requirements';
 import { describeDeniedProposal } from '../../domain/gate/evaluateGate';
 import { hasBackendActions } from '../../domain/actions/actionDescriptors';
 import { findEditProblem } from '../../domain/actions/checkInput';
@@ -45,9 +48,11 @@ import { includesRef } from '../permissions/refs';
 import type { WorkloadRef } from '../permissions/resource';
 import {
   assertInteractive,
+  assertMembershipKnown,
   assertPerson,
   VIEW_PERMISSIONS,
   type CallerWith,
+  type Person,
 } from '../workloads/CallerResolver';
 import { findSendBackProblem } from '../workloads/nextValues';
 import { hasCreatedRun } from '../workloads/lookUpCreator';
@@ -73,7 +78,10 @@ import {
 import { assertNotReplaced } from './withReplacement';
 import { assertAdmitted } from '../../admission/admission';
 import { toStopTarget } from '../../domain/workload/storedStops';
-import { getNextRecordTime } from '../../domain/gate/deadlines';
+import {
+  getCurrentApprovers,
+  getNextRecordTime,
+} from '../../domain/gate/deadlines';
 import { retryOnConflict } from '../../runtime/retryOnConflict';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import { getDecisionDigest, isSuperseded } from '../../domain/gate/revision';
@@ -96,7 +104,7 @@ export type DecidingContext = ReadContext & {
 interface PendingDecision {
   workload: LiveWorkload;
   gate: WorkloadGate;
-  viewer: Viewer;
+  viewer: Viewer & Person;
   caller: CallerWith<'artifacts'>;
   now: Date;
 }
@@ -279,9 +287,13 @@ async function checkAssignee(
   assignee: string,
 ): Promise<void> {
   const { clock, members } = services;
-  const ownershipEntityRefs = await members.getOwnershipRefs(assignee, {
-    fresh: true,
-  });
+  const ownershipEntityRefs = await members
+    .getOwnershipRefs(assignee, { fresh: true })
+    .catch(() => {
+      throw new ServiceUnavailableError(
+        `The catalog is unavailable, so it is unknown whether ${assignee} can decide at this gate. Try again in a moment`,
+      );
+    });
   if (!ownershipEntityRefs) {
     throw new InputError(`The catalog has no user ${assignee}`);
   }
@@ -405,9 +417,15 @@ function assertCanDecide(
   const permissions = workload.stopping
     ? RUN_STOPPING_DENIAL
     : getViewerPermissions(gate, viewer, now);
+  if (permissions.code === 'not-approver')
+    assertMembershipKnown(viewer, getCurrentApprovers(gate));
   if (!permissions.mayDecide) {
     throw toDenialError(permissions);
   }
+  // An approval is sealed with its groups, and can't be given a second time.
+  if (decision === 'approve')
+    for (const refs of listRequiredMemberships(gate.terms))
+      assertMembershipKnown(viewer, refs);
 }
 
 /** A conflict, because the action may have begun after the person opened the page. */

@@ -4,7 +4,7 @@ import type {
   LoggerService,
   UserInfoService,
 } from '@backstage/backend-plugin-api';
-import { NotAllowedError } from '@backstage/errors';
+import { NotAllowedError, ServiceUnavailableError } from '@backstage/errors';
 import {
   agentWorkloadGateDecidePermission,
   agentWorkloadReadPermission,
@@ -13,12 +13,12 @@ import {
 import type { GroupMembership } from '../gates/GroupMembership';
 import { findTokenDenial, type Viewer } from '../gates/viewer';
 import type { ApprovalsConfig } from '../../config/approvalsConfig';
-import type { Launcher } from '../../domain/pipeline/connected/launchers';
 import type {
   AllowedWorkloads,
   WorkloadPermission,
   WorkloadPermissions,
 } from '../permissions/WorkloadPermissions';
+import { includesRef } from '../permissions/refs';
 import type { WorkloadResource } from '../permissions/resource';
 import { hasClaim } from './hasClaim';
 
@@ -31,6 +31,8 @@ export interface CallOptions {
 export interface Person extends Omit<Viewer, 'permitted'> {
   /** The service that acts on behalf of the user. Undefined if the user calls directly. */
   actor?: string;
+  /** Set if the catalog didn't answer, so that the user may be in more groups than these. */
+  hasOnlyTokenGroups?: true;
 }
 
 /** The permissions that are needed to view gates. */
@@ -95,7 +97,7 @@ export class CallerResolver {
   async resolveLauncher(
     credentials: BackstageCredentials,
     fresh = false,
-  ): Promise<Launcher> {
+  ): Promise<Person | { service: string }> {
     return (
       (await this.resolvePerson(credentials, fresh)) ??
       this.toServiceLauncher(credentials)
@@ -134,7 +136,7 @@ export class CallerResolver {
         : approvalsConfig.requiredClaim;
     return {
       userEntityRef,
-      ownershipEntityRefs: groups,
+      ...groups,
       actor: actor?.subject,
       ...(requiredClaim &&
         !hasClaim(credentials, requiredClaim) && {
@@ -147,15 +149,17 @@ export class CallerResolver {
   async #resolveGroups(
     user: string,
     options: { signedIn: string[]; fresh: boolean },
-  ): Promise<string[]> {
+  ): Promise<Pick<Person, 'ownershipEntityRefs' | 'hasOnlyTokenGroups'>> {
     const { members, logger } = this.#options;
     try {
-      return (
-        (await members.getOwnershipRefs(user, options)) ?? options.signedIn
-      );
+      const refs = await members.getOwnershipRefs(user, options);
+      return { ownershipEntityRefs: refs ?? options.signedIn };
     } catch (error) {
       logger.warn(`Failed to read group membership from the catalog: ${error}`);
-      return options.signedIn;
+      return {
+        ownershipEntityRefs: options.signedIn,
+        hasOnlyTokenGroups: true,
+      };
     }
   }
 }
@@ -167,6 +171,23 @@ export function assertPerson(
 ): Person {
   if (!person) throw new NotAllowedError(message);
   return person;
+}
+
+/** Throws a ServiceUnavailableError if only the catalog could tell whether the person is among `refs`, and it didn't answer. */
+export function assertMembershipKnown(
+  person: Person,
+  refs: readonly string[],
+): void {
+  const { userEntityRef, ownershipEntityRefs, hasOnlyTokenGroups } = person;
+  if (!hasOnlyTokenGroups) return;
+  const own = [userEntityRef, ...ownershipEntityRefs];
+  const groups = refs.filter(ref => /^group:/i.test(ref));
+  if (groups.length === 0 || refs.some(ref => includesRef(own, ref))) return;
+  throw new ServiceUnavailableError(
+    `The catalog is unavailable, so it is unknown whether you are a member of ${groups.join(
+      ' or ',
+    )}. Try again in a moment`,
+  );
 }
 
 /**

@@ -7,7 +7,7 @@ import {
 } from '../../domain/pipeline/connected/launchers';
 import type { TemplateName } from '../../domain/pipeline/connected/listedTemplates';
 import type { GroupMembership } from '../gates/GroupMembership';
-import type { CallerResolver } from './CallerResolver';
+import { assertMembershipKnown, type CallerResolver } from './CallerResolver';
 
 /** What checking a template's `launchers` needs. */
 export interface LauncherServices {
@@ -22,8 +22,11 @@ export async function assertLauncher(
   connection: Connection | undefined,
   template: TemplateName,
 ): Promise<void> {
-  if (listLaunchers(connection, template).length === 0) return;
+  const lists = listLaunchers(connection, template);
+  if (lists.length === 0) return;
   const launcher = await callers.resolveLauncher(credentials, true);
+  if ('userEntityRef' in launcher)
+    for (const list of lists) assertMembershipKnown(launcher, list);
   const denial = findLauncherDenial(connection, template, launcher);
   if (denial) throw new NotAllowedError(denial);
 }

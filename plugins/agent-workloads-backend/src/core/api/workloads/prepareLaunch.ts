@@ -32,7 +32,7 @@ import type { NamespacePermissions } from '../permissions';
 import { includesRef } from '../permissions/refs';
 import type { ApproverValidator } from './ApproverValidator';
 import type { LauncherServices } from './assertLauncher';
-import type { Person } from './CallerResolver';
+import { assertMembershipKnown, type Person } from './CallerResolver';
 import type { AuthorSource } from './findAuthors';
 import { validateRunStart, type RunStartValidation } from './validateRunStart';
 import { buildLaunchSpec } from './buildLaunchSpec';
@@ -163,9 +163,11 @@ function validateLaunchName(name: string): Problem[] {
 
 function resolveOwner(
   requestedOwner: string | undefined,
-  { userEntityRef, ownershipEntityRefs }: Person,
+  person: Person,
 ): string {
+  const { userEntityRef, ownershipEntityRefs } = person;
   const owner = requestedOwner || userEntityRef;
+  assertMembershipKnown(person, [owner]);
   const ownRefs = [userEntityRef, ...ownershipEntityRefs];
   if (!includesRef(ownRefs, owner)) {
     throw new NotAllowedError(

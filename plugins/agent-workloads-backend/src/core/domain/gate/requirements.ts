@@ -40,6 +40,16 @@ export function describeMembership(
   };
 }
 
+/** The lists of users and groups that `describeMembership` looks for a person in. */
+export function listRequiredMemberships(terms: Terms): string[][] {
+  const { mustInclude = [], rules } = terms;
+  return [
+    ...mustInclude.map(ref => [ref]),
+    ...(rules ? [listQuorumApprovers(terms)] : []),
+    ...(rules ?? []).map(({ approvers }) => approvers),
+  ];
+}
+
 /** What the quorum and each rule still need. One approval counts for all of them that name its author. */
 export function listMissingApprovals(
   terms: GateTerms,
