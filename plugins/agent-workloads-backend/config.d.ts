@@ -274,7 +274,8 @@ export interface Config {
              */
             clusterScope?: boolean;
             /**
-             * The names of the template's parameters that users can set at launch, or `*` for all.
+             * The names of the template's parameters that users can set at launch, or `*` for all that
+             * it declares. List one by name if the template uses it without declaring it.
              * Default: none.
              */
             parameters?: string[] | '*';

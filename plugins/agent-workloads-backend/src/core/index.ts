@@ -251,7 +251,10 @@ export {
   checkConnectedSpec,
   checkConnectedTemplate,
 } from './domain/pipeline/connected/preflightConnected';
-export { listTemplateParameters } from './domain/pipeline/connected/templateParameters';
+export {
+  listSettableUndeclared,
+  listTemplateParameters,
+} from './domain/pipeline/connected/templateParameters';
 export { listTaskDependencies } from './domain/argo/templates/depends';
 export {
   type IsolationProof,

@@ -8,18 +8,17 @@ import {
   checkConnectedTemplate,
   checkParameters,
   type ClusterStore,
+  createTemplateLookup,
   findEnvironment,
   type WorkflowTemplate,
 } from '../../core';
 import { summarizeWorkloadTemplate } from './LiveSchedule';
 
-type Store = Pick<ClusterStore, 'schedules' | 'environments' | 'connections'>;
-
 /** Why the values of a schedule do not fit this version of its pipeline. */
 export function findParameterProblem(
   { metadata, spec }: AgentWorkloadSchedule,
   template: WorkflowTemplate,
-  store: Store,
+  store: ClusterStore,
 ): string | undefined {
   const environment = findEnvironment(store, metadata.namespace)?.data;
   const workload = {
@@ -43,6 +42,7 @@ export function findParameterProblem(
         ...checkConnectedParameters(
           connection,
           template,
+          createTemplateLookup(store, metadata.namespace),
           workload.spec.orchestration.parameters,
         ),
       ]
@@ -54,7 +54,7 @@ export function findParameterProblem(
 export function describeBrokenSchedules(
   template: WorkflowTemplate,
   namespace: string,
-  store: Store,
+  store: ClusterStore,
 ): string[] {
   return store.schedules.cache
     .list(namespace)

@@ -11,6 +11,7 @@ import {
   getErrorMessage,
   listConnectedTemplates,
   listMatchingEntries,
+  listSettableUndeclared,
   listTemplateParameters,
   type TemplateEntry,
   type WorkflowTemplate,
@@ -103,17 +104,19 @@ function checkEntry(
   if (templates.length === 0)
     return [report(entry.name, explainNoMatch(entry))];
   const unknown = new Set(entry.parameters.filter(name => name !== '*'));
+  const { store, connection } = context;
+  const lookup = createTemplateLookup(store, connection.namespace);
   const problems: SetupLine[] = [];
   const risks: SetupLine[] = [];
   for (const template of templates) {
     const { name } = template.metadata;
     try {
-      for (const parameter of listTemplateParameters(template))
+      for (const parameter of [
+        ...listTemplateParameters(template),
+        ...listSettableUndeclared(connection, template, lookup),
+      ])
         unknown.delete(parameter.name);
-      for (const { message } of checkConnectedTemplate(
-        context.connection,
-        template,
-      ))
+      for (const { message } of checkConnectedTemplate(connection, template))
         problems.push(report(name, message));
       risks.push(...checkRisks(context, template));
     } catch (error) {

@@ -58,7 +58,7 @@ export function toConnectedPipelineView(
     ...(description && { description }),
     owner,
     parameters: withoutSecretDefaults(
-      listSettableParameters(connection, template).map(toParameterView),
+      listSettableParameters(connection, template, lookup).map(toParameterView),
     ),
     gates,
     ...(startRules.length > 0

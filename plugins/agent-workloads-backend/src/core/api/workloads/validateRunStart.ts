@@ -42,6 +42,7 @@ import type { Connection } from '../../domain/pipeline/connected/Connection';
 import { previewApprovalRules } from '../../domain/rules/approval/previewApprovalRules';
 import { isListedTemplate } from '../../domain/pipeline/connected/listedTemplates';
 import { inspectConnectedTemplate } from '../../domain/pipeline/connected/inspectConnectedTemplate';
+import { describeUnsetParameters } from '../../domain/pipeline/connected/preflightConnected';
 import { matchStartRules } from '../../domain/rules/approval/matchStartRules';
 
 /** The API server sets these fields on creation. */
@@ -182,6 +183,9 @@ export async function validateRunStart(
     approverWarnings: approvers.warnings,
     warnings: [
       ...masks.warnings,
+      ...(connection && template
+        ? describeUnsetParameters(connection, template, lookup, parameters)
+        : []),
       ...approvers.warnings,
       ...(hasGate ? termsWarnings : []),
       ...new Set(

@@ -107,7 +107,7 @@ export function findRiskyParameters(
     sink,
     sources: flow.findSources(sink),
   }));
-  return listSettableParameters(connection, template)
+  return listSettableParameters(connection, template, lookup)
     .map(({ name, enum: choices }) => ({
       name,
       reaches: sinks

@@ -1,12 +1,16 @@
 import type { AgentWorkloadSpec } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Connection } from './Connection';
+import type { TemplateLookup } from '../../argo/templates/resolveTemplate';
 import type { WorkflowTemplate } from '../../argo/types';
 import { checkParameterValue, checkTotalSize } from '../preflightParameters';
 import type { Problem } from '../problem';
 import { isListedTemplate } from './listedTemplates';
 import {
+  listSettableDeclared,
   listSettableParameters,
+  listSettableUndeclared,
   listTemplateParameters,
+  UNDECLARED_HINT,
 } from './templateParameters';
 
 const CONFIG_KEY = 'agentWorkloads.connectedNamespaces';
@@ -70,7 +74,7 @@ export function checkConnectedTemplate(
       },
     ];
   const settable = new Set(
-    listSettableParameters(connection, template).map(({ name }) => name),
+    listSettableDeclared(connection, template).map(({ name }) => name),
   );
   const unset = listTemplateParameters(template)
     .filter(({ name, required }) => required && !settable.has(name))
@@ -91,9 +95,10 @@ export function checkConnectedTemplate(
 export function checkConnectedParameters(
   connection: Connection,
   template: WorkflowTemplate,
+  lookup: TemplateLookup,
   given: Readonly<Record<string, string>> = {},
 ): Problem[] {
-  const settable = listSettableParameters(connection, template);
+  const settable = listSettableParameters(connection, template, lookup);
   return [
     ...Object.entries(given).flatMap(([name, value]) => {
       const parameter = settable.find(other => other.name === name);
@@ -113,4 +118,16 @@ export function checkConnectedParameters(
         message: `This pipeline needs the parameter ${name}. Set a value`,
       })),
   ];
+}
+
+/** Warns of each undeclared parameter that a launcher could have set, and didn't. */
+export function describeUnsetParameters(
+  connection: Connection,
+  template: WorkflowTemplate,
+  lookup: TemplateLookup,
+  given: Readonly<Record<string, string>> = {},
+): string[] {
+  return listSettableUndeclared(connection, template, lookup)
+    .filter(({ name }) => !Object.hasOwn(given, name))
+    .map(({ name }) => `${name} has no value. ${UNDECLARED_HINT}`);
 }

@@ -1,6 +1,11 @@
 import type { Connection } from './Connection';
 import type { ArgoParameter, WorkflowTemplate } from '../../argo/types';
+import type { TemplateLookup } from '../../argo/templates/resolveTemplate';
 import { findTemplateEntries } from './listedTemplates';
+import { listUsedParameters } from './listUsedParameters';
+
+export const UNDECLARED_HINT =
+  "The template has no default for it, so without a value the run can fail, unless Argo's workflowDefaults supply one";
 
 /** A parameter that `argo submit --from` accepts for a template. */
 export interface TemplateParameter {
@@ -68,25 +73,71 @@ function toText(value: unknown): string | undefined {
 export function listSettableParameters(
   connection: Connection,
   template: WorkflowTemplate,
+  lookup: TemplateLookup,
 ): TemplateParameter[] {
-  const listed = findTemplateEntries(connection, {
-    kind: template.kind,
-    name: template.metadata.name,
-  }).flatMap(({ parameters }) => parameters);
+  return [
+    ...listSettableDeclared(connection, template),
+    ...listSettableUndeclared(connection, template, lookup),
+  ];
+}
+
+/** Those of them that the template declares. Only they can have a default, or be required. */
+export function listSettableDeclared(
+  connection: Connection,
+  template: WorkflowTemplate,
+): TemplateParameter[] {
+  const listed = listEntryParameters(connection, template);
   return listTemplateParameters(template).filter(
     ({ name }) => listed.includes('*') || listed.includes(name),
   );
 }
 
-/** Passes only what Argo doesn't take from the template itself. */
+/**
+ * Those that the template uses without declaring them. `*` includes none, because they may be meant to come from Argo's
+ * `workflowDefaults`. The backend can't read those, so it requires no value.
+ */
+export function listSettableUndeclared(
+  connection: Connection,
+  template: WorkflowTemplate,
+  lookup: TemplateLookup,
+): TemplateParameter[] {
+  const names = new Set(listEntryParameters(connection, template));
+  names.delete('*');
+  for (const { name } of listTemplateParameters(template)) names.delete(name);
+  if (names.size === 0) return [];
+  const used = listUsedParameters(connection, template, lookup);
+  return [...names]
+    .filter(name => used.includes(name))
+    .map(name => ({
+      name,
+      description: UNDECLARED_HINT,
+      isSetByArgo: false,
+      required: false,
+    }));
+}
+
+function listEntryParameters(
+  connection: Connection,
+  { kind, metadata: { name } }: WorkflowTemplate,
+): string[] {
+  return findTemplateEntries(connection, { kind, name }).flatMap(
+    ({ parameters }) => parameters,
+  );
+}
+
+/** Passes only what Argo doesn't take from the template itself. The preflight refuses the names that may not be given. */
 export function buildConnectedArguments(
   template: WorkflowTemplate,
   given: Readonly<Record<string, string>> = {},
 ): ArgoParameter[] {
-  return listTemplateParameters(template).flatMap(parameter => {
-    const { name, isSetByArgo } = parameter;
-    const preset = isSetByArgo ? undefined : parameter.default;
-    const value = Object.hasOwn(given, name) ? given[name] : preset;
-    return value === undefined ? [] : [{ name, value }];
-  });
+  const values = new Map<string, string | undefined>([
+    ...listTemplateParameters(template).map(
+      ({ name, isSetByArgo, default: preset }) =>
+        [name, isSetByArgo ? undefined : preset] as const,
+    ),
+    ...Object.entries(given),
+  ]);
+  return [...values].flatMap(([name, value]) =>
+    value === undefined ? [] : { name, value },
+  );
 }

@@ -3,6 +3,7 @@ import {
   listCallsWithGate,
   listTemplateCalls,
 } from '../../pipeline/connected/listTemplateCalls';
+import { listSettableUndeclared } from '../../pipeline/connected/templateParameters';
 import { mayCallAnyTemplate } from '../../argo/templates/mayCallAnyTemplate';
 import type { TemplateLookup } from '../../argo/templates/resolveTemplate';
 import type { WorkflowTemplate } from '../../argo/types';
@@ -75,7 +76,10 @@ function outlineCalls(
       hasComputedCall:
         callees.length < all.length &&
         mayCallAnyTemplate(template.spec, [...new Set(callees)]),
-      parameters: declared.map(({ name }) => name),
+      parameters: [
+        ...declared,
+        ...listSettableUndeclared(connection, template, lookup),
+      ].map(({ name }) => name),
       values: values
         .flatMap(value =>
           isRecord(value) ? Object.values(value) : value ?? [],

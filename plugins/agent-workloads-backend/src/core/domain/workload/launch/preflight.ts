@@ -100,6 +100,7 @@ export function preflight(options: PreflightOptions): Problem[] {
       ...checkConnectedParameters(
         connection,
         template,
+        options.lookup,
         orchestration.parameters,
       ),
     ];
