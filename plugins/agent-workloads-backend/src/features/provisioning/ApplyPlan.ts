@@ -10,6 +10,8 @@ import type { SecretPlan } from './secretValues';
 export interface ManifestAuthor extends PipelineEditor {
   /** True for a plugin or an MCP client that acts for the user. It can't raise or remove a budget. */
   isDelegated?: boolean;
+  /** True if the catalog didn't answer, so that `isOwner` may miss a group. */
+  hasOnlyTokenGroups?: boolean;
 }
 
 /** A manifest with everything that is known before it is sent. */

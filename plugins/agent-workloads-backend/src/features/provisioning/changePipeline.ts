@@ -116,6 +116,8 @@ function findRefusal(
   if (!mayEditPipeline(pipeline, author)) {
     if (isPartOfEnvironment(pipeline))
       return 'This pipeline is part of its environment. Change the environment instead';
+    if (author.hasOnlyTokenGroups)
+      return "The catalog is unavailable, so it is unknown whether you are a member of this pipeline's owner. Try again in a moment";
     const only = isHandedOver(pipeline)
       ? 'Since it was handed over, only'
       : 'Only its author,';

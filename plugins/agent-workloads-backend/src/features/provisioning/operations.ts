@@ -186,6 +186,7 @@ async function authorizeAuthor(
   const claim = context.approvalsConfig.requiredClaim;
   return {
     ...toPipelineEditor(store, namespaces, userEntityRef, access),
+    hasOnlyTokenGroups: access.person?.hasOnlyTokenGroups,
     isDelegated:
       actor !== undefined ||
       (claim !== undefined && !hasClaim(credentials, claim)),
