@@ -294,6 +294,22 @@ it.each<[string, Options, 'applies' | 'in doubt' | 'exempt']>([
     },
     'in doubt',
   ],
+  [
+    "an inner group of a template that can't be read",
+    {
+      rules: matching({ step: ['production'] }),
+      site: { enteredInside: [{ name: 'release' }] },
+    },
+    'in doubt',
+  ],
+  [
+    'an inner group of a template without the step',
+    {
+      rules: matching({ step: ['production'] }),
+      site: { enteredInside: [{ name: 'release', steps: ['staging'] }] },
+    },
+    'exempt',
+  ],
 ])('judges a gate with %s', (_what, options, expected) => {
   const [rule] = getTerms(options).rules ?? [];
   const applies = rule?.uncertain ? 'in doubt' : 'applies';
