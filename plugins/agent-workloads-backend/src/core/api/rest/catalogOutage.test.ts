@@ -125,11 +125,13 @@ it('keeps offering the vote, takes it later with its group, and allows a withdra
 
 it("doesn't refuse an assignment or Continue for good", async () => {
   openGate({ approvers: [RISK] });
-  await decide('claim', { assignee: 'user:default/linus' }).expect(503);
+  expect(
+    (await decide('claim', { assignee: 'user:default/linus' })).status,
+  ).toBe(503);
   openGate({ approvers: [DIVISION] });
-  await post(`${GATE}/continuations`).expect(503);
+  expect((await post(`${GATE}/continuations`)).status).toBe(503);
   openGate({ approvers: [DIVISION], requester: 'user:default/grace' });
-  await post(`${GATE}/continuations`).expect(403);
+  expect((await post(`${GATE}/continuations`)).status).toBe(403);
 });
 
 it("doesn't refuse an owner or a launcher for good", async () => {
@@ -147,13 +149,13 @@ it("doesn't refuse an owner or a launcher for good", async () => {
       'demo',
       aConnectedNamespace({ templates: [{ name, parameters: [], launchers }] }),
     );
-  await launch(DIVISION).expect(503);
-  await launch(RISK).expect(200);
+  expect((await launch(DIVISION)).status).toBe(503);
+  expect((await launch(RISK)).status).toBe(200);
   restrictTo(DIVISION);
-  await launch().expect(503);
+  expect((await launch()).status).toBe(503);
   restrictTo(DIVISION, RISK);
-  await launch().expect(200);
+  expect((await launch()).status).toBe(200);
   restrictTo('user:default/linus', 'ci');
-  await launch().expect(403);
+  expect((await launch()).status).toBe(403);
   api.store.connections.delete('demo');
 });
