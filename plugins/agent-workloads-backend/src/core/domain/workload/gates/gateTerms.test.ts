@@ -33,6 +33,9 @@ function getTerms({
   approvalFloor = {},
   sealed = {},
   open = undefined as Parameters<typeof computeGateTerms>[2],
+  id = 'gate',
+  run = {},
+  source = {},
 }) {
   return computeGateTerms(
     {
@@ -74,9 +77,11 @@ function getTerms({
           earlierOutputs: [],
           ...site,
         }),
+        ...run,
       },
+      ...source,
     },
-    { id: 'gate' },
+    { id },
     open,
   );
 }
@@ -357,3 +362,83 @@ describe('a gate that is open', () => {
     expect(getTerms({ ...beforeProduction, open }).rules).toHaveLength(1);
   });
 });
+
+describe('a start gate', () => {
+  const START = {
+    ...TEST,
+    name: 'start',
+    beforeStart: true,
+    match: { parameters: {} },
+  };
+  const getRules = (phase: string, options: Options) =>
+    getTerms({
+      id: 'start_2',
+      run: {
+        gates: [
+          { id: 'gate', phase },
+          { id: 'start_2', phase },
+        ],
+      },
+      ...options,
+    }).rules?.map(({ name, uncertain }) => (uncertain ? `${name}?` : name));
+
+  it.each<[string, string, Options, string[]?]>([
+    ['a passed gate', 'Succeeded', { rules: [PRODUCTION] }, ['production']],
+    [
+      'its own rule and a passed gate',
+      'Succeeded',
+      { rules: [PRODUCTION, START] },
+      ['start', 'production'],
+    ],
+    [
+      'a passed gate without a rule',
+      'Succeeded',
+      { rules: [START] },
+      ['start?'],
+    ],
+    [
+      "a gate that wasn't passed",
+      'Running',
+      { rules: [PRODUCTION, START] },
+      ['start'],
+    ],
+  ])('stands for %s', (_, phase, options, expected) => {
+    expect(getRules(phase, options)).toEqual(expected);
+  });
+
+  it("gives its rules to no other gate, and takes none of that gate's", () => {
+    const run = { gates: [{ id: 'other', phase: 'Succeeded' }] };
+    expect(getTerms({ rules: [START], run }).rules).toBeUndefined();
+  });
+
+  it.each([
+    ['start_1', true, 'Reject'],
+    ['start_1', false, 'Hold'],
+    ['gate', true, 'Hold'],
+  ])('at %s, expires only with a lock (%s)', (id, needsLock, onTimeout) => {
+    expect(getTerms({ id, run: { needsLock } })).toMatchObject({ onTimeout });
+  });
+});
+
+it.each([
+  [undefined, 1],
+  [{ kind: 'known', by: 'user:default/grace' }, 1],
+  [{ kind: 'unknown' }, 2],
+  [{ kind: 'forged' }, 2],
+])(
+  'after a launch by %j, a retry needs %d approvals',
+  (originalRequester, requiredApprovals) => {
+    const settings = {
+      approvalFloor: {},
+      defaultApprovers: [],
+      unknownRequester: 'twoApprovers',
+    };
+    const sealed = { requester: 'user:default/ada' };
+    expect(
+      getTerms({ rules: [], sealed, source: { originalRequester, settings } }),
+    ).toMatchObject({
+      ...sealed,
+      requiredApprovals,
+    });
+  },
+);

@@ -1,0 +1,227 @@
+import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ArgoNode, Workflow } from '../../argo/types';
+import { buildShutdownPatch, stopWorkflow } from '../../../kube/stopWorkflow';
+import { buildStartGateNode } from './startGateNode';
+import {
+  isAwaitingStart,
+  isHeldBeforeStart,
+  type StartOutcome,
+} from './suspension';
+
+const AT = '2027-01-01T12:00:00Z';
+const APPROVED = { at: AT, message: 'Approved by grace' };
+const REJECTED = { at: AT, message: 'Rejected by grace' };
+const RESUMED = { suspend: undefined };
+const TERMINATED = { shutdown: 'Terminate' } as const;
+
+interface Change {
+  spec?: Workflow['spec'];
+  status?: Workflow['status'];
+  outcome?: StartOutcome;
+  /** A node besides the one that the retry kept. */
+  node?: Partial<ArgoNode>;
+  suspension?: object;
+}
+
+function aRetry({ spec, status, outcome, node, suspension }: Change): Workflow {
+  const kept = { id: 'kept', name: 'kept', type: 'Pod', phase: 'Succeeded' };
+  const terms = {
+    suspension: suspension ?? { at: AT, retry: { keptSteps: 1 } },
+  };
+  return {
+    metadata: {
+      name: 'run',
+      uid: 'run',
+      resourceVersion: '7',
+      annotations: {
+        [ANNOTATIONS.terms]: JSON.stringify(terms),
+        ...(outcome && { [ANNOTATIONS.startOutcome]: JSON.stringify(outcome) }),
+      },
+    },
+    spec: { suspend: true, ...spec },
+    status: {
+      phase: 'Running',
+      storedWorkflowTemplateSpec: {},
+      nodes: {
+        kept,
+        ...(node && {
+          other: {
+            id: 'other',
+            name: 'other',
+            type: 'Pod',
+            phase: 'Failed',
+            ...node,
+          },
+        }),
+      },
+      ...status,
+    },
+  } as Workflow;
+}
+
+it.each<[string, Change, 'waits' | 'held' | 'started', ArgoNode['phase']]>([
+  ['that waits', {}, 'waits', 'Running'],
+  [
+    "that Argo hasn't seen",
+    { status: { phase: undefined } },
+    'waits',
+    'Pending',
+  ],
+  [
+    'that Argo has postponed',
+    { status: { storedWorkflowTemplateSpec: undefined } },
+    'waits',
+    'Pending',
+  ],
+  ['with a step that never had a pod', { node: {} }, 'waits', 'Running'],
+  [
+    'with a running group',
+    { node: { type: 'DAG', phase: 'Running' } },
+    'waits',
+    'Running',
+  ],
+  [
+    'that was rejected',
+    { outcome: REJECTED, spec: TERMINATED },
+    'held',
+    'Failed',
+  ],
+  ['that was stopped', { outcome: {}, spec: TERMINATED }, 'held', 'Failed'],
+  [
+    'that was approved, and then paused',
+    { outcome: APPROVED },
+    'started',
+    'Succeeded',
+  ],
+  [
+    'that was approved, and then terminated',
+    { outcome: APPROVED, spec: TERMINATED },
+    'started',
+    'Succeeded',
+  ],
+  [
+    'that needed no approval, and was paused',
+    { outcome: { at: AT } },
+    'started',
+    'Succeeded',
+  ],
+  ['that was resumed', { spec: RESUMED }, 'started', 'Succeeded'],
+  [
+    'that was resumed only to be terminated',
+    { spec: { ...RESUMED, ...TERMINATED } },
+    'started',
+    'Failed',
+  ],
+  [
+    'that was terminated after a step',
+    { spec: { ...RESUMED, ...TERMINATED }, node: { phase: 'Succeeded' } },
+    'started',
+    'Succeeded',
+  ],
+  [
+    'with a pending pod',
+    { node: { phase: 'Pending' } },
+    'started',
+    'Succeeded',
+  ],
+  [
+    'with a running request',
+    { node: { type: 'HTTP', phase: 'Running' } },
+    'started',
+    'Succeeded',
+  ],
+  [
+    'with a pod that had a host',
+    { node: { hostNodeName: 'node' } },
+    'started',
+    'Succeeded',
+  ],
+  [
+    'with a pod that exited',
+    { node: { outputs: { exitCode: '1' } } },
+    'started',
+    'Succeeded',
+  ],
+  [
+    'that kept no step, and has one',
+    { suspension: { at: AT } },
+    'started',
+    'Succeeded',
+  ],
+  [
+    "that the backend didn't suspend",
+    { suspension: {}, status: { nodes: {} } },
+    'started',
+    'Succeeded',
+  ],
+])('reads a run %s', (_, change, state, phase) => {
+  const workflow = aRetry(change);
+  const nodes = workflow.status?.nodes ?? {};
+  expect({
+    waits: isAwaitingStart(workflow),
+    isHeld: isHeldBeforeStart(workflow),
+    phase: buildStartGateNode(workflow, nodes, { attempt: 2, at: AT }).phase,
+  }).toEqual({ waits: state === 'waits', isHeld: state !== 'started', phase });
+});
+
+describe('a stop', () => {
+  const VERSION = { op: 'test', path: '/metadata/resourceVersion', value: '7' };
+  const RESUME = { op: 'remove', path: '/spec/suspend' };
+  async function stop(change: Change, uid = 'run') {
+    const patchWorkflow = jest.fn();
+    const store = { readWorkflow: async () => aRetry(change), patchWorkflow };
+    await stopWorkflow(
+      store,
+      { namespace: 'demo', name: 'run', uid },
+      'Stop',
+      new Date(AT),
+    );
+    return patchWorkflow.mock.calls[0]?.[1];
+  }
+
+  it('ends a run that may not start, in the version that was read', async () => {
+    const patch = await stop({
+      status: { conditions: [{ type: 'Completed' }, { type: 'Other' }] },
+    });
+    expect(patch).toMatchObject([
+      { op: 'test', path: '/metadata/uid' },
+      VERSION,
+      { path: '/spec/shutdown', value: 'Terminate' },
+      { path: expect.stringContaining('/metadata/annotations/'), value: '{}' },
+      { value: { 'workflows.argoproj.io/completed': 'true' } },
+      {
+        path: '/status',
+        value: {
+          phase: 'Failed',
+          startedAt: AT,
+          finishedAt: AT,
+          nodes: { kept: {} },
+          conditions: [
+            { type: 'Other' },
+            { type: 'Completed', status: 'True' },
+          ],
+        },
+      },
+    ]);
+    expect(JSON.stringify(await stop({ outcome: REJECTED }))).not.toContain(
+      'annotations',
+    );
+    expect(buildShutdownPatch(aRetry({}), 'Terminate')).not.toContainEqual(
+      RESUME,
+    );
+  });
+
+  it('resumes a paused run, so that Argo ends it', async () => {
+    expect(
+      await stop({ outcome: APPROVED, spec: { shutdown: 'Stop' } }),
+    ).toEqual(expect.arrayContaining([VERSION, RESUME]));
+  });
+
+  it.each<[string, Change, string?]>([
+    ['has ended', { outcome: REJECTED, status: { finishedAt: AT } }, undefined],
+    ['is terminated', { spec: { ...RESUMED, ...TERMINATED } }, undefined],
+    ['replaced the one to stop', {}, 'other'],
+  ])('leaves a run alone that %s', async (_, change, uid) => {
+    expect(await stop(change, uid)).toBeUndefined();
+  });
+});
