@@ -81,7 +81,7 @@ const preview = async (launch: object) =>
 it('offers the parameter, and matches approval rules with its value', async () => {
   expect((await call('get', '/pipelines')).body.items).toMatchObject([
     {
-      parameters: [{ name: 'db-name', required: false }],
+      parameters: [{ name: 'db-name', required: true }],
       problems: [],
     },
   ]);

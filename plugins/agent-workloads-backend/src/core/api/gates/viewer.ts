@@ -29,6 +29,8 @@ export interface Viewer {
   authors?: readonly string[];
   /** Set if the config requires this claim and the request's token lacks it. */
   missingClaim?: string;
+  /** Set if the catalog didn't answer, so that the user may be in more groups than these. */
+  hasOnlyTokenGroups?: true;
 }
 
 /** Whether a person may decide at a gate, and why not. */
@@ -84,6 +86,12 @@ export function limitToToken(
   permissions: ViewerPermissions,
   viewer: Viewer | undefined,
 ): ViewerPermissions {
+  if (permissions.code === 'not-approver' && viewer?.hasOnlyTokenGroups)
+    return {
+      mayDecide: false,
+      reason:
+        'The catalog is unavailable, so it is unknown whether you can approve. Reload the page in a moment.',
+    };
   const reason = viewer && findTokenDenial(viewer, 'decide');
   return reason && (permissions.mayDecide || permissions.mayWithdraw)
     ? { mayDecide: false, reason }

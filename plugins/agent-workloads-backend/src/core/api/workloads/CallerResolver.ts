@@ -31,8 +31,6 @@ export interface CallOptions {
 export interface Person extends Omit<Viewer, 'permitted'> {
   /** The service that acts on behalf of the user. Undefined if the user calls directly. */
   actor?: string;
-  /** Set if the catalog didn't answer, so that the user may be in more groups than these. */
-  hasOnlyTokenGroups?: true;
 }
 
 /** The permissions that are needed to view gates. */

@@ -10,7 +10,6 @@ import {
   listSettableParameters,
   listSettableUndeclared,
   listTemplateParameters,
-  UNDECLARED_HINT,
 } from './templateParameters';
 
 const CONFIG_KEY = 'agentWorkloads.connectedNamespaces';
@@ -110,7 +109,7 @@ export function checkConnectedParameters(
       };
     }),
     ...checkTotalSize(given),
-    ...settable
+    ...listSettableDeclared(connection, template)
       .filter(({ name, required }) => required && !Object.hasOwn(given, name))
       .map(({ name }) => ({
         code: 'ParameterMissing',
@@ -129,5 +128,8 @@ export function describeUnsetParameters(
 ): string[] {
   return listSettableUndeclared(connection, template, lookup)
     .filter(({ name }) => !Object.hasOwn(given, name))
-    .map(({ name }) => `${name} has no value. ${UNDECLARED_HINT}`);
+    .map(
+      ({ name }) =>
+        `${name} has no value. The template has no default for it, so the run can fail, unless Argo's workflowDefaults supply one`,
+    );
 }

@@ -4,9 +4,6 @@ import type { TemplateLookup } from '../../argo/templates/resolveTemplate';
 import { findTemplateEntries } from './listedTemplates';
 import { listUsedParameters } from './listUsedParameters';
 
-export const UNDECLARED_HINT =
-  "The template has no default for it, so without a value the run can fail, unless Argo's workflowDefaults supply one";
-
 /** A parameter that `argo submit --from` accepts for a template. */
 export interface TemplateParameter {
   name: string;
@@ -81,7 +78,7 @@ export function listSettableParameters(
   ];
 }
 
-/** Those of them that the template declares. Only they can have a default, or be required. */
+/** Those of them that the template declares. Only they can have a default. */
 export function listSettableDeclared(
   connection: Connection,
   template: WorkflowTemplate,
@@ -94,7 +91,7 @@ export function listSettableDeclared(
 
 /**
  * Those that the template uses without declaring them. `*` includes none, because they may be meant to come from Argo's
- * `workflowDefaults`. The backend can't read those, so it requires no value.
+ * `workflowDefaults`. The backend can't read those, so only the form insists on a value.
  */
 export function listSettableUndeclared(
   connection: Connection,
@@ -108,12 +105,7 @@ export function listSettableUndeclared(
   const used = listUsedParameters(connection, template, lookup);
   return [...names]
     .filter(name => used.includes(name))
-    .map(name => ({
-      name,
-      description: UNDECLARED_HINT,
-      isSetByArgo: false,
-      required: false,
-    }));
+    .map(name => ({ name, isSetByArgo: false, required: true }));
 }
 
 function listEntryParameters(
