@@ -264,6 +264,20 @@ module.exports = {
       from: { path: '^plugins/', pathNot: [`${CORE}/kube/`, TESTS] },
       to: { path: 'node_modules/@kubernetes/client-node/' },
     },
+    {
+      name: 'keep-the-hosts-fetch',
+      comment:
+        "Loading undici replaces the dispatcher of the host's fetch, and with it the proxy. core/kube/clientNode.ts restores it.",
+      severity: 'error',
+      from: {
+        path: '^plugins/',
+        pathNot: [`${CORE}/kube/clientNode[.]ts$`, TESTS],
+      },
+      to: {
+        path: 'node_modules/(@kubernetes/client-node|undici)/',
+        dependencyTypesNot: ['type-only'],
+      },
+    },
     ...PAGE_FOLDERS.map((folder, place) => ({
       name: `order-of-the-pages-${folder}`,
       comment:

@@ -11,6 +11,7 @@ module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
         'browser/pullRequest.spec.ts',
         'contract/provisioning/*.ts',
         'cluster/tests/**/*.ts',
+        'install/ensureNode22.ts',
         'sweep/run.ts',
       ],
       rules: { '@backstage/no-relative-monorepo-imports': 'off' },

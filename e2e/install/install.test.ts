@@ -1,14 +1,6 @@
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import {
-  cp,
-  mkdir,
-  mkdtemp,
-  readdir,
-  readFile,
-  rm,
-  writeFile,
-} from 'node:fs/promises';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -16,40 +8,20 @@ import { build } from 'esbuild';
 import { JSDOM } from 'jsdom';
 import { stringify } from 'yaml';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { createPortal, root, tarballs } from './createPortal';
 
 const run = promisify(execFile);
-const root = join(import.meta.dirname, '../..');
 const port = 23009;
-/** `npm run pack` writes them. */
-const tarballs = join(root, 'tarballs');
 const token = randomBytes(32).toString('hex');
 
 /** Enough for a busy machine. Each test takes about 10 s. */
 const TIMEOUT_MS = 300_000;
 
-/** A Backstage that has our tarballs in its node_modules. Node finds their dependencies in the repository's. */
 let portal: string;
 let backend: ChildProcess | undefined;
 
 beforeAll(async () => {
-  portal = await mkdtemp(join(root, '.agent-workloads-portal-'));
-  await cp(join(import.meta.dirname, 'portal'), portal, { recursive: true });
-  const { resolutions }: { resolutions: Record<string, string> } = JSON.parse(
-    await readFile(join(tarballs, 'resolutions.json'), 'utf8'),
-  );
-  for (const [name, source] of Object.entries(resolutions)) {
-    const file = /^file:\.\/vendor\/(.*)$/.exec(source)?.[1];
-    if (!file) continue; // a pin that Backstage needs
-    const target = join(portal, 'node_modules', name);
-    await mkdir(target, { recursive: true });
-    await run('tar', [
-      '-xzf',
-      join(tarballs, file),
-      '--strip-components=1',
-      '-C',
-      target,
-    ]);
-  }
+  portal = await createPortal();
 }, 60_000);
 
 afterAll(async () => {

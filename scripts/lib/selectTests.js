@@ -41,6 +41,7 @@ const TEST_FILE = /\.(test|spec)\.tsx?$/;
 const PACKAGED = [
   /^plugins\/[^/]+\/(?!src\/|dev\/|CHANGELOG)/,
   /^plugins\/[^/]+\/src\/(index|alpha|plugin|module)\.tsx?$/,
+  ...inBackend('src/core/kube/clientNode.ts'),
 ];
 
 const jest = (folder, uses) => ({

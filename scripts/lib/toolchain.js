@@ -274,4 +274,10 @@ async function prepare(settings, signal) {
   return tools;
 }
 
-module.exports = { install, prepare, prepareCluster, prepareStart };
+module.exports = {
+  NODE_PACKAGE,
+  install,
+  prepare,
+  prepareCluster,
+  prepareStart,
+};

@@ -1,12 +1,12 @@
 import { createInterface } from 'node:readline';
 import { Readable } from 'node:stream';
-import {
+import type {
   HttpMethod,
-  IsomorphicFetchHttpLibrary,
+  KubeConfig,
   RequestContext,
-  type KubeConfig,
 } from '@kubernetes/client-node';
 import { retryWhenThrottled } from '../runtime/retryWhenThrottled';
+import { clientNode } from './clientNode';
 import { createAuthenticator } from './createAuthenticator';
 import { hasStatus, KubeApiError, readStatus } from './errors';
 
@@ -46,7 +46,7 @@ export class KubeHttp {
   #config: KubeConfig | undefined;
   #reloadedAt = 0;
   readonly #beforeWrite: (() => Promise<void>) | undefined;
-  readonly #library = new IsomorphicFetchHttpLibrary();
+  readonly #library = new clientNode.IsomorphicFetchHttpLibrary();
   readonly #authenticate = createAuthenticator();
   #dispatcher: { value: Dispatcher; until: number } | undefined;
 
@@ -150,7 +150,10 @@ export class KubeHttp {
     const url = new URL(cluster.server.replace(/\/$/, '') + path);
     for (const [name, value] of Object.entries(query))
       if (value !== undefined) url.searchParams.set(name, value);
-    const context = new RequestContext(url.href, HttpMethod[method]);
+    const context = new clientNode.RequestContext(
+      url.href,
+      clientNode.HttpMethod[method],
+    );
     context.setHeaderParam('Accept', request.accept ?? 'application/json, */*');
     context.setSignal(request.signal);
     if (body !== undefined) {

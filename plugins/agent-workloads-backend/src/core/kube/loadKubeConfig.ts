@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { KubeConfig, loadYaml } from '@kubernetes/client-node';
+import type { KubeConfig } from '@kubernetes/client-node';
 import type { ClusterConfig } from '../config/readConfig';
+import { clientNode } from './clientNode';
 
 interface TokenFiles {
   users?: Array<{ name: string; user?: { tokenFile?: string } }>;
@@ -15,7 +16,7 @@ export function loadKubeConfig(
   { access, name }: ClusterConfig,
   podRoot = '',
 ): KubeConfig {
-  const config = new KubeConfig();
+  const config = new clientNode.KubeConfig();
   if (access.kind === 'inCluster') loadInCluster(config, name, podRoot);
   else if (access.kind === 'kubeconfig') loadFile(config, name, access);
   else
@@ -67,7 +68,9 @@ function loadFile(
 
 /** client-node does not know kubectl's `tokenFile`, only `token-file`, and reads that once. */
 function addTokenFiles(config: KubeConfig, path: string): void {
-  const { users = [] } = loadYaml<TokenFiles>(readFileSync(path, 'utf8'));
+  const { users = [] } = clientNode.loadYaml<TokenFiles>(
+    readFileSync(path, 'utf8'),
+  );
   const files = new Map(users.map(({ name, user }) => [name, user?.tokenFile]));
   config.users = config.users.map(user => {
     const file = files.get(user.name);

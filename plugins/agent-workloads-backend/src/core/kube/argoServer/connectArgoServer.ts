@@ -1,5 +1,6 @@
-import { KubeConfig, type User } from '@kubernetes/client-node';
+import type { KubeConfig, User } from '@kubernetes/client-node';
 import type { ArgoServerConfig } from '../../config/clusterConfig';
+import { clientNode } from '../clientNode';
 import { KubeHttp } from '../KubeHttp';
 import { ArgoServer } from './ArgoServer';
 
@@ -30,7 +31,7 @@ function buildArgoKubeConfig(
       `The backend has no bearer token for the Argo server of cluster ${clusterName}. Set token or tokenFile in agentWorkloads.clusters[].argoServer`,
     );
   const name = 'argo-server';
-  const config = new KubeConfig();
+  const config = new clientNode.KubeConfig();
   config.loadFromOptions({
     clusters: [
       {
