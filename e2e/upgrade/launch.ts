@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type {
   LaunchRequest,
+  Selection,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { refOf, type People, type Person } from '../Person';
@@ -30,12 +31,39 @@ export const launch = (
 ) =>
   rita.client.launch(requestOf(name, more), { idempotencyKey: randomUUID() });
 
-/** Approves all refunds of a run, and waits for its end. */
-export async function approve({ adam }: People, name: string) {
-  const selection = { answers };
-  await adam.decide(name, { decision: 'approve', selection, comment: 'Fine' });
-  return adam.until(name, isEnded);
+/** A rejection or exclusion in a concurrent run flags the same refund here. The gate then asks the person to look again. */
+export async function approveUntilEnded(
+  person: Person,
+  name: string,
+  selection?: Selection,
+  comment?: string,
+): Promise<WorkloadDetail> {
+  for (;;) {
+    const vote = await person
+      .decide(name, { decision: 'approve', selection, comment })
+      .catch(error => {
+        if (
+          !/actions need approval has changed/.test(`${error} ${error.cause}`)
+        )
+          throw error;
+      });
+    if (!vote) continue;
+    const workload = await person.until(
+      name,
+      now =>
+        isEnded(now) ||
+        now.gateHistory.some(
+          ({ decisions, outdated }) =>
+            decisions.at(-1)?.id === vote.id && outdated?.includes(vote.by),
+        ),
+    );
+    if (isEnded(workload)) return workload;
+  }
 }
+
+/** Approves all refunds of a run, and waits for its end. */
+export const approve = ({ adam }: People, name: string) =>
+  approveUntilEnded(adam, name, { answers }, 'Fine');
 
 /** Selects Run now, and returns the name of the run. */
 export async function runNow(

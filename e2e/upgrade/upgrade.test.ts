@@ -16,7 +16,7 @@ import { describeFormSchedule } from './formSchedule/describeFormSchedule';
 import { describeGeneratedPipeline } from './generatedPipeline/describeGeneratedPipeline';
 import { describeReleasedForm } from './generatedPipeline/describeReleasedForm';
 import { describeHeldApproval } from './heldApproval/describeHeldApproval';
-import { isEnded, PIPELINE, runNow } from './launch';
+import { approveUntilEnded, isEnded, PIPELINE, runNow } from './launch';
 import { describeParallelSteps } from './parallelSteps/describeParallelSteps';
 import { describePausedTemplates } from './pausedTemplates/describePausedTemplates';
 import { describePolicies } from './policies/describePolicies';
@@ -66,35 +66,6 @@ interface Task {
 async function paidIn(person: Person, name: string, attempt: number) {
   const log = await readLog(person, refOf(name), 'pay', attempt);
   return log.match(/(?<=^Paid ).*/gm);
-}
-
-/** An exclusion in a concurrent test flags the same refund here. The gate then asks the person to look again. */
-async function approveUntilEnded(
-  person: Person,
-  name: string,
-  selection?: Selection,
-) {
-  for (;;) {
-    const vote = await person
-      .decide(name, { decision: 'approve', selection })
-      .catch(error => {
-        if (
-          !/actions need approval has changed/.test(`${error} ${error.cause}`)
-        )
-          throw error;
-      });
-    if (!vote) continue;
-    const workload = await person.until(
-      name,
-      now =>
-        isEnded(now) ||
-        now.gateHistory.some(
-          ({ decisions, outdated }) =>
-            decisions.at(-1)?.id === vote.id && outdated?.includes(vote.by),
-        ),
-    );
-    if (isEnded(workload)) return workload;
-  }
 }
 
 describe.each(RECORDINGS)('the data of %s', file => {
