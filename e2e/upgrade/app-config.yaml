@@ -29,6 +29,10 @@ catalog:
       target: ../../templates/new-pipeline/template.yaml
       rules:
         - allow: [Template]
+    - type: file
+      target: ../../templates/pipeline-environment/template.yaml
+      rules:
+        - allow: [Template]
 
 integrations:
   github:

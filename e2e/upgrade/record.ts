@@ -14,6 +14,7 @@ import {
   claimPlace,
   CONFIG_FILE,
   CONFIG_FROM_0_5,
+  CONFIG_FROM_0_6,
   prepare,
   settingsFor,
   startProduct,
@@ -56,7 +57,7 @@ async function main(version: string | undefined): Promise<void> {
       settings,
       signal,
       example: false,
-      configs: [CONFIG_FILE, CONFIG_FROM_0_5, ...configs],
+      configs: [CONFIG_FILE, CONFIG_FROM_0_5, CONFIG_FROM_0_6, ...configs],
       onDeath: (failure: Error) => console.error(failure.message),
     });
     try {

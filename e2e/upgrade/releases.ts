@@ -6,5 +6,6 @@ export const WITHOUT_STOPS = [...WITHOUT_REQUESTS, WITHOUT_STORED_DEFAULTS];
 export const BEFORE_0_3 = [...WITHOUT_STOPS, '4aff8503.tar.br'];
 export const BEFORE_0_4 = [...BEFORE_0_3, '47d01907.tar.br'];
 export const UP_TO_0_4 = [...BEFORE_0_4, '0723820a.tar.br'];
+export const UP_TO_0_5 = [...UP_TO_0_4, '24e77f59.tar.br'];
 
 export const toRelease = (file: string): string => file.replace('.tar.br', '');

@@ -10,12 +10,13 @@ import {
   claimPlace,
   CONFIG_FILE,
   CONFIG_FROM_0_5,
+  CONFIG_FROM_0_6,
   settingsFor,
   startProduct,
   whyMissing,
 } from './product';
 import { unpack } from './recording';
-import { toRelease, UP_TO_0_4 } from './releases';
+import { toRelease, UP_TO_0_4, UP_TO_0_5 } from './releases';
 
 const RECORDINGS = join(__dirname, 'recordings');
 /** Of the recordings that don't name theirs. */
@@ -49,6 +50,7 @@ export async function startOnRecording(file: string) {
   const configs = [
     CONFIG_FILE,
     ...(UP_TO_0_4.includes(file) ? [] : [CONFIG_FROM_0_5]),
+    ...(UP_TO_0_5.includes(file) ? [] : [CONFIG_FROM_0_6]),
     ...(whyMissing(release) ? [] : [unpackReleasedTemplate(release, dataDir)]),
   ];
   await claimPlace(settings);

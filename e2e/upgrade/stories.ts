@@ -5,6 +5,7 @@ import { startBatches } from './batches/story';
 import { useUpBudget } from './budget/story';
 import { completeUntilRemoved } from './cleanedUp/story';
 import { startConnectedRuns } from './connectedRuns/story';
+import { failCronRun } from './cronRun/story';
 import { stopPipeline } from './emergencyStop/story';
 import { SITE_URL } from './ExternalServer';
 import { failAfterApproval } from './failedRuns/story';
@@ -18,6 +19,7 @@ import {
   PIPELINE,
   requestOf,
 } from './launch';
+import { createOlderEnvironment } from './olderEnvironment/story';
 import { shareStepName } from './parallelSteps/story';
 import { pauseTemplates } from './pausedTemplates/story';
 import {
@@ -35,8 +37,10 @@ import { trackPullRequests } from './pullRequests/story';
 import { createRequests, failWebhook } from './requests';
 import { sealWithOldKey } from './retiredKey/story';
 import { drawSpotChecks } from './spotChecks/story';
+import { approveStartOnce } from './startGate/story';
 import { submitForms } from './submitForms';
 import { watchTexts } from './textBaseline/story';
+import { requestRetry } from './waitingRetry/story';
 
 const APPROVERS = 'group:default/approvers';
 const PLATFORM = 'group:default/platform';
@@ -248,7 +252,7 @@ async function askInTemplate(
   await petra.untilAsked('approvals');
 }
 
-/** Makes what needs the config of the first start: the cleanup, and the key that is retired afterwards. */
+/** Makes what needs the config of the first start: the cleanup, the key that is retired afterwards, and other platform values. */
 export async function tellFirstStories(
   people: People,
   cluster: EmbeddedApi,
@@ -256,6 +260,7 @@ export async function tellFirstStories(
   await Promise.all([
     completeUntilRemoved(people, cluster),
     sealWithOldKey(people, cluster),
+    createOlderEnvironment(people),
   ]);
 }
 
@@ -285,6 +290,9 @@ export async function tellStories(
       startConnectedRuns,
       approveProductionOnce,
       failAfterApproval,
+      approveStartOnce,
+      requestRetry,
+      failCronRun,
       ...(version === LAST_BEFORE_OPA ? [usePolicies] : []),
     ].map(tell => tell(people, cluster)),
     ...Object.entries(STORIES).map(([name, tell]) => tell(people, name)),

@@ -9,6 +9,7 @@ import { describeBatches } from './batches/describeBatches';
 import { describeBudget } from './budget/describeBudget';
 import { describeCleanedUp } from './cleanedUp/describeCleanedUp';
 import { describeConnectedRuns } from './connectedRuns/describeConnectedRuns';
+import { describeCronRun } from './cronRun/describeCronRun';
 import { describeEmergencyStop } from './emergencyStop/describeEmergencyStop';
 import { expectSameAnswers } from './expectSameAnswers';
 import { describeFailedRuns } from './failedRuns/describeFailedRuns';
@@ -17,6 +18,7 @@ import { describeGeneratedPipeline } from './generatedPipeline/describeGenerated
 import { describeReleasedForm } from './generatedPipeline/describeReleasedForm';
 import { describeHeldApproval } from './heldApproval/describeHeldApproval';
 import { approveUntilEnded, isEnded, PIPELINE, runNow } from './launch';
+import { describeOlderEnvironment } from './olderEnvironment/describeOlderEnvironment';
 import { describeParallelSteps } from './parallelSteps/describeParallelSteps';
 import { describePausedTemplates } from './pausedTemplates/describePausedTemplates';
 import { describePolicies } from './policies/describePolicies';
@@ -31,6 +33,7 @@ import {
   BEFORE_0_4,
   FIRST,
   UP_TO_0_4,
+  UP_TO_0_5,
   WITHOUT_REQUESTS,
   WITHOUT_STOPS,
   WITHOUT_STORED_DEFAULTS,
@@ -43,8 +46,10 @@ import {
 } from './requests';
 import { describeRetiredKey } from './retiredKey/describeRetiredKey';
 import { describeSpotChecks } from './spotChecks/describeSpotChecks';
+import { describeStartGate } from './startGate/describeStartGate';
 import { startOnRecording, type Product } from './startOnRecording';
 import { describeTextBaseline } from './textBaseline/describeTextBaseline';
+import { describeWaitingRetry } from './waitingRetry/describeWaitingRetry';
 
 const RECORDINGS = UPGRADED_RELEASES.map(release => `${release}.tar.br`);
 const FIRST_ONLY = { excluded: ['T-2', 'T-3', 'T-4', 'T-5'] };
@@ -322,6 +327,12 @@ describe.each(RECORDINGS)('the data of %s', file => {
     describeFailedRuns(() => product);
     describeCleanedUp(() => product);
     describeRetiredKey(getPeople);
+  }
+  if (!UP_TO_0_5.includes(file)) {
+    describeStartGate(getPeople);
+    describeWaitingRetry(getPeople);
+    describeCronRun(getPeople);
+    describeOlderEnvironment(() => product);
   }
   if (file.startsWith(LAST_BEFORE_OPA)) describePolicies(getPeople);
   if (file === FIRST)
