@@ -48,7 +48,12 @@ async function main() {
     jest: {
       projectType: 'custom',
       configFile: require.resolve('@backstage/cli/config/jest'),
-      ...(tests.length > 0 && { config: { testMatch: testMatchOf(tests) } }),
+      config: {
+        // Jest would start a new PostgreSQL for each bug. The stores' tests then use only SQLite.
+        globalSetup: null,
+        globalTeardown: null,
+        ...(tests.length > 0 && { testMatch: testMatchOf(tests) }),
+      },
     },
     mutate: [
       /[.]tsx?$/.test(code) ? code : join(code, '**/*.{ts,tsx}'),
@@ -62,7 +67,6 @@ async function main() {
     ignoreStatic: true,
     concurrency: 2,
     dryRunTimeoutMinutes: 20,
-    // A worker that starts again also starts a database.
     timeoutMS: 60_000,
     reporters: ['clear-text', 'progress-append-only'],
     clearTextReporter: { allowColor: false, reportTests: false },
