@@ -152,6 +152,14 @@ it('gives no approvers to a run without a valid start', () => {
   expect(getTerms({ sealed })).toEqual(aGate({ terms: sealed }).terms);
 });
 
+it.each<Options>([
+  { run: { kind: RUN_KINDS.environment } },
+  { source: { run: undefined } },
+  { source: { connection: undefined } },
+])('keeps the sealed terms of case %#', options => {
+  expect(getTerms(options)).toEqual(aGate().terms);
+});
+
 // Each voter is written as their groups.
 it.each<[Options, string[], string[]]>([
   [{}, [], ['2 approvals from managers']],
@@ -360,6 +368,33 @@ describe('a gate that is open', () => {
       ).toEqual(terms);
     const open = { terms, configDigest: getDigest([]) };
     expect(getTerms({ ...beforeProduction, open }).rules).toHaveLength(1);
+  });
+
+  it.each([
+    ['the number of approvals', { requiredApprovals: 2 }],
+    [
+      'a new exception',
+      {
+        rules: matching({
+          parameters: { env: { except: ['staging'] }, region: ['*'] },
+        }),
+      },
+    ],
+  ])('is matched again after a change of %s', (_, change) => {
+    const open = { terms: getTerms(staging) };
+    expect(
+      getTerms({ ...beforeProduction, ...change, open }).rules,
+    ).toHaveLength(1);
+  });
+
+  it('takes a rule that was added since it opened', () => {
+    const open = {
+      terms: getTerms({ rules: [TEST] }),
+      configDigest: getDigest([TEST]),
+    };
+    expect(getTerms({ rules: [TEST, PRODUCTION], open }).rules).toMatchObject([
+      { name: 'production' },
+    ]);
   });
 });
 
