@@ -211,6 +211,24 @@ describe('a stop', () => {
     );
   });
 
+  it('only sets the shutdown of a run that has started', async () => {
+    expect(await stop({ outcome: APPROVED, spec: RESUMED })).toEqual([
+      { op: 'test', path: '/metadata/uid', value: 'run' },
+      { op: 'add', path: '/spec/shutdown', value: 'Stop' },
+    ]);
+  });
+
+  it('fails if the patch is refused, so that it is tried again', async () => {
+    const store = {
+      readWorkflow: async () => aRetry({}),
+      patchWorkflow: () => Promise.reject(new Error('The test failed')),
+    };
+    const run = { namespace: 'demo', name: 'run', uid: 'run' };
+    await expect(
+      stopWorkflow(store, run, 'Stop', new Date(AT)),
+    ).rejects.toThrow('The test failed');
+  });
+
   it('resumes a paused run, so that Argo ends it', async () => {
     expect(
       await stop({ outcome: APPROVED, spec: { shutdown: 'Stop' } }),
