@@ -208,6 +208,49 @@ it('wants the groups that the floor and the workload name', () => {
   expect(terms.mustInclude).toEqual(expect.arrayContaining([mine, risk]));
 });
 
+it.each<[string[], ApprovalFloor, string[] | undefined]>([
+  [['friends'], {}, ['friends']],
+  [['friends', 'leads'], { approvers: ['leads'] }, ['leads']],
+  [['friends'], { approvers: ['leads'], escalateTo: ['board'] }, ['board']],
+  [['friends'], { approvers: ['leads'] }, undefined],
+])('escalates to %j under the floor %j: %j', (named, portal, escalateTo) => {
+  const approval = { onTimeout: 'Escalate', escalateTo: named } as const;
+  const { terms } = termsFor({ approval }, { portal });
+  expect([terms.onTimeout, terms.escalateTo]).toEqual([
+    escalateTo ? 'Escalate' : 'Reject',
+    escalateTo,
+  ]);
+});
+
+it('names nobody for an escalation that never happens', () => {
+  const approval = { onTimeout: 'Hold' as const, escalateTo: ['friends'] };
+  expect(termsFor({ approval }).terms).not.toHaveProperty('escalateTo');
+});
+
+it.each([
+  [[], ['owners']],
+  [['friends'], ['owners', 'friends']],
+])("adds the target's owner to the approvers %j", (named, approvers) => {
+  const approval = {
+    mode: 'Policy',
+    approvers: named,
+    allowSelfApproval: true,
+  } as const;
+  const { terms } = computeEffectiveTerms({
+    spec: applySpecDefaults(aWorkload({ spec: { approval } }).spec),
+    pipelineFloor: {},
+    settings: { ...SETTINGS, approvalFloor: { allowSelfApproval: true } },
+    requester: 'user:default/ada',
+    target: { owner: 'owners' },
+  });
+  expect(terms).toMatchObject({
+    mode: 'Manual',
+    approvers,
+    mustInclude: ['owners'],
+    allowSelfApproval: false,
+  });
+});
+
 describe('the floor of a pipeline, which a launcher may have written', () => {
   const selfApproval = { approval: { allowSelfApproval: true } };
   const adam = 'user:default/adam';
