@@ -444,10 +444,12 @@ describe('with the role for retries', () => {
         run.ref,
         ({ standing }) => standing === 'Blocked',
       );
-      expect(blocked).toMatch(/^Step deploy .*resumed in Argo.*Stop the run/);
+      expect(blocked).toMatch(
+        /^Step deploy .*resumed in Argo.*Terminate the run/,
+      );
       await people.rita.client.stopRun(run.ref, {
         attempt: 2,
-        strategy: 'Stop',
+        strategy: 'Terminate',
       });
       expect(await untilEnded(run, 2)).toMatchObject({ standing: 'Stopped' });
     });

@@ -129,7 +129,7 @@ export class PendingPodInspector {
   }
 }
 
-/** Argo takes the pod of the failed attempt for the new one, but no longer follows it. */
+/** Argo takes the pod of the failed attempt for the new one, but no longer follows it. A Stop would wait for the exit handler, whose name is taken too. */
 function findLeftoverPod(
   { isResumedRetry, nodes }: Run,
   { node, podName }: StepPod,
@@ -137,7 +137,7 @@ function findLeftoverPod(
   const own = nodes[node.id];
   return isResumedRetry && !own?.hostNodeName && !own?.message
     ? {
-        message: `The retry was resumed in Argo, so the failed pod ${podName} wasn't deleted, and its name is still taken. Stop the run, and then select Run again`,
+        message: `The retry was resumed in Argo, so the failed pod ${podName} wasn't deleted, and its name is still taken. Terminate the run, and then select Run again`,
       }
     : undefined;
 }
