@@ -8969,7 +8969,7 @@ export const spec = {
             "items": {
               "$ref": "#/components/schemas/PreviousAttempt"
             },
-            "description": "How the attempts before this one ended, newest first: the previous one, and the latest one of each other result since the last that completed. Only at a waiting gate."
+            "description": "How the attempts before this one ended, newest first: the previous one and, since the last that completed, up to five rejections and the latest one of each other result. Only at a waiting gate."
           },
           "mayContinue": {
             "type": "boolean",

@@ -2502,7 +2502,7 @@ components:
         questions: { type: array, description: The questions that an approver must answer in order to approve., items: { $ref: '#/components/schemas/Question' } }
         warnings: { type: array, items: { type: string }, description: "Warnings about the software templates that the actions would run, such as a value that the template's form would not show, and about the steps of a template that requests this approval." }
         context: { $ref: '#/components/schemas/GateContext' }
-        previousAttempts: { type: array, items: { $ref: '#/components/schemas/PreviousAttempt' }, description: 'How the attempts before this one ended, newest first: the previous one, and the latest one of each other result since the last that completed. Only at a waiting gate.' }
+        previousAttempts: { type: array, items: { $ref: '#/components/schemas/PreviousAttempt' }, description: 'How the attempts before this one ended, newest first: the previous one and, since the last that completed, up to five rejections and the latest one of each other result. Only at a waiting gate.' }
         mayContinue: { type: boolean, description: 'True if approved actions that the backend runs itself, such as software templates, are paused, for example after a restart or a failure, and the caller may resume them with `continueActions`.' }
         actions:
           type: array

@@ -3116,7 +3116,7 @@ export interface components {
             /** @description Warnings about the software templates that the actions would run, such as a value that the template's form would not show, and about the steps of a template that requests this approval. */
             warnings?: string[];
             context?: components["schemas"]["GateContext"];
-            /** @description How the attempts before this one ended, newest first: the previous one, and the latest one of each other result since the last that completed. Only at a waiting gate. */
+            /** @description How the attempts before this one ended, newest first: the previous one and, since the last that completed, up to five rejections and the latest one of each other result. Only at a waiting gate. */
             previousAttempts?: components["schemas"]["PreviousAttempt"][];
             /** @description True if approved actions that the backend runs itself, such as software templates, are paused, for example after a restart or a failure, and the caller may resume them with `continueActions`. */
             mayContinue?: boolean;

@@ -67,7 +67,7 @@ it('still needs two approvers for values that somebody unknown chose', async () 
   });
 });
 
-it("names the newer production run at a retry's gate, however many staging runs followed", async () => {
+it('names the newer production run at the gates of later attempts, however many staging runs followed', async () => {
   const api = await startJob({ tasks: GATED, spec: VERSIONED });
   const old = await api.launch('old', { env: 'production', version: '1' });
   await deploy(old, 'Failed');
@@ -100,6 +100,19 @@ it("names the newer production run at a retry's gate, however many staging runs 
     return record?.name === 'newer' ? undefined : record;
   });
   expect((await read()).newerRunsIncomplete).toBe(true);
+  jest.mocked(api.history.get).mockRestore();
+
+  await old.decide('reject');
+  await api.clock.advance(5000);
+  const { specDigest } = (await old.get()).body.controls;
+  await old.post('/run-again', { attempt: 2, specDigest }).expect(200);
+  await old.settle();
+  await old.run({ build: 'Succeeded', approve: 'Running' });
+  const { nodeId } = old.status().gates?.at(-1) ?? {};
+  const again = await old.get(`/attempts/3/gates/${nodeId}`).expect(200);
+  const names = again.body.context.newerRuns.map(run => run.name);
+  expect(names).toContain('newer');
+  expect(names).not.toContain('old');
 });
 
 it('says at the next gate who rejected an attempt and what has changed, even after a stop in between', async () => {

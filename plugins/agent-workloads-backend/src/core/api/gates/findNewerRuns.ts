@@ -24,8 +24,10 @@ export interface NewerRunSearch {
   live: LiveWorkload;
   snapshot: AttemptSnapshot;
   gate: WorkloadGate;
-  /** When the run's Workflow was created. */
+  /** When the first Workflow with the run's values was created. */
   createdAt: string;
+  /** The run's own Workflows since then. */
+  ownUids: ReadonlyArray<string | undefined>;
 }
 
 export interface FoundRun {
@@ -39,7 +41,7 @@ export interface FoundRun {
 /** The newer runs that wait at a gate, or else that passed it. For a retry, that includes the gates that it stands for. */
 export async function findNewerRuns(
   context: ReadContext,
-  { live, snapshot, gate, createdAt }: NewerRunSearch,
+  { live, snapshot, gate, createdAt, ownUids }: NewerRunSearch,
   isOpen: boolean,
 ): Promise<{ runs: FoundRun[]; isIncomplete: boolean }> {
   const { gates, isCut } = await context.gateEvaluations.listOpenedSince(
@@ -59,7 +61,7 @@ export async function findNewerRuns(
   );
   const others = gates.filter(
     ({ workflowUid, traits }) =>
-      workflowUid !== gate.workflowUid && mayBeSameStep(own, traits),
+      !ownUids.includes(workflowUid) && mayBeSameStep(own, traits),
   );
   const candidates = [
     ...groupBy(others, ({ workflowUid }) => workflowUid).values(),

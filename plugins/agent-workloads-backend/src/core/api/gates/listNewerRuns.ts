@@ -4,6 +4,7 @@ import {
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listDifferences } from '../../domain/gate/newerRuns';
+import { listRepeatedAttempts } from '../../domain/workload/previousAttempts';
 import type { ReadContext } from '../artifacts/readArtifacts';
 import {
   type GateContext,
@@ -21,9 +22,23 @@ export async function listNewerRuns(
   gate: WorkloadGate,
 ): Promise<Pick<GateContext, 'newerRuns' | 'newerRunsIncomplete'>> {
   const live = context.liveWorkloads.find(snapshot.resource);
-  const createdAt = live?.status.argoWorkflow?.createdAt;
-  if (!live?.kind.usesConnection || !createdAt) return {};
-  const search = { live, snapshot, gate, createdAt };
+  const current = live?.status.argoWorkflow;
+  if (!live?.kind.usesConnection || !current?.createdAt) return {};
+  // Running the same values again doesn't make them newer.
+  const archived =
+    live.attempt > 1
+      ? await context.history.listAttempts(live.seals.scope)
+      : [];
+  const earlier = listRepeatedAttempts(live, archived).flatMap(
+    ({ status }) => status.argoWorkflow ?? [],
+  );
+  const search = {
+    live,
+    snapshot,
+    gate,
+    createdAt: earlier.at(-1)?.createdAt ?? current.createdAt,
+    ownUids: [gate.workflowUid, ...earlier.map(({ uid }) => uid)],
+  };
   const [passed, waiting] = await Promise.all([
     findNewerRuns(context, search, false),
     findNewerRuns(context, search, true),

@@ -44,11 +44,28 @@ it('chooses a production run among staging runs that are more similar', () => {
   expect(mayHideSimilar(own, shown, [{ traits: [] }])).toBe(true);
 });
 
+it('shows each combination of shared values, or says that one is missing', () => {
+  const own = new Set(aRun(OLD).traits);
+  const [dev, test, ticket, version, other] = [
+    { env: 'dev' },
+    { env: 'test' },
+    { ticket: 'B' },
+    { version: '2' },
+    NEWER,
+  ].map(change => aRun({ ...OLD, ...change }));
+  const shown = selectSimilar(own, [dev, test, ticket, version, other], 3);
+  expect(shown).toEqual([dev, ticket, version]);
+  expect(mayHideSimilar(own, shown, [test])).toBe(false);
+  expect(mayHideSimilar(own, shown, [other])).toBe(true);
+});
+
 it('puts the runs under the same approval rule first', () => {
   const own = new Set(aRun(OLD, { rule: 'production' }).traits);
   const newer = aRun(NEWER, { rule: 'production' });
   expect(selectSimilar(own, [...staging, newer], 1)).toEqual([newer]);
   expect(mayHideSimilar(own, [newer], staging)).toBe(false);
+  const other = aRun({ ...OLD, version: '2' }, { rule: 'production' });
+  expect(mayHideSimilar(own, [newer], [other])).toBe(true);
 });
 
 it.each([

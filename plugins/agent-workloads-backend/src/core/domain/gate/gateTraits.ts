@@ -3,7 +3,8 @@ import { sha256Hex } from '../digest';
 import { listGroupsAround, type RunTrace } from '../run/runTrace';
 
 // A trait is a short digest of a gate's step, of one of its approval rules, or of one of its values. Nothing says which
-// parameter names the stage, so the runs to show are chosen such that each trait is represented.
+// parameter names the stage, so the runs to show are chosen such that each combination of shared traits is
+// represented.
 
 const STEP = 's';
 const RULE = 'r';
@@ -55,7 +56,7 @@ export function mayBeSameStep(
 }
 
 /**
- * Chooses the runs under the same approval rules, then those that share what no chosen run does, then the most similar.
+ * Chooses the runs under the same approval rules, then those that resemble the gate in a new way, then the most similar.
  * Of equal ones, the first wins.
  */
 export function selectSimilar<T extends { traits: readonly string[] }>(
@@ -65,27 +66,31 @@ export function selectSimilar<T extends { traits: readonly string[] }>(
 ): T[] {
   const unseen = new Set(own);
   const pool = runs.map(run => {
-    const shared = [...new Set(run.traits)].filter(trait => own.has(trait));
-    const rules = shared.filter(trait => trait.startsWith(RULE)).length;
-    return { run, shared, rules };
+    const shared = listShared(own, run);
+    const rules = shared.filter(isRule).length;
+    return { run, shared, rules, combination: shared.join() };
   });
+  const combinations = new Set<string>();
   const chosen: T[] = [];
   while (chosen.length < count && pool.length > 0) {
     const best = pool
       .map((each, index) => ({
         ...each,
         index,
+        isRepeat: Number(combinations.has(each.combination)),
         novel: each.shared.filter(trait => unseen.has(trait)).length,
       }))
       .reduce((a, b) =>
         (b.rules - a.rules ||
           b.novel - a.novel ||
+          a.isRepeat - b.isRepeat ||
           b.shared.length - a.shared.length) > 0
           ? b
           : a,
       );
     pool.splice(best.index, 1);
     best.shared.forEach(trait => unseen.delete(trait));
+    combinations.add(best.combination);
     chosen.push(best.run);
   }
   return chosen;
@@ -97,15 +102,25 @@ export function mayHideSimilar(
   shown: ReadonlyArray<{ traits: readonly string[] }>,
   leftOut: ReadonlyArray<{ traits: readonly string[] }>,
 ): boolean {
-  const seen = new Set(shown.flatMap(({ traits }) => traits));
-  const hasRules = [...own].some(trait => trait.startsWith(RULE));
-  // The runs under the gate's own rules are the ones that matter.
-  const isShown =
-    hasRules &&
-    [...own].every(each => !each.startsWith(RULE) || seen.has(each));
-  return leftOut.some(
-    ({ traits }) =>
-      traits.length === 0 ||
-      (!isShown && traits.some(trait => own.has(trait) && !seen.has(trait))),
-  );
+  const seen = shown.map(run => listShared(own, run));
+  const combinations = new Set(seen.map(shared => shared.join()));
+  // Once a run under one of the gate's rules is shown, those under none of them don't matter.
+  const isRuleShown = seen.some(shared => shared.some(isRule));
+  return leftOut.some(run => {
+    const shared = listShared(own, run);
+    if (run.traits.length === 0) return true;
+    if (isRuleShown && !shared.some(isRule)) return false;
+    return !combinations.has(shared.join());
+  });
+}
+
+function listShared(
+  own: ReadonlySet<string>,
+  { traits }: { traits: readonly string[] },
+): string[] {
+  return [...new Set(traits)].filter(trait => own.has(trait)).sort();
+}
+
+function isRule(trait: string): boolean {
+  return trait.startsWith(RULE);
 }
