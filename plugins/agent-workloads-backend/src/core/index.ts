@@ -617,6 +617,7 @@ export { isBypassOfAttempt } from './domain/gate/isBypassOfAttempt';
 export { computeGateTerms } from './domain/workload/gates/gateTerms';
 export {
   countStartedSteps,
+  isHeldBeforeStart,
   type Suspension,
   readSuspension,
 } from './domain/run/start/suspension';

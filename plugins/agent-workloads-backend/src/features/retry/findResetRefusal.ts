@@ -2,7 +2,6 @@ import {
   findEndingNodes,
   findFailureHandler,
   findReachable,
-  formatNodeTitle,
   getEffectiveSpec,
   hasFailed,
   isStepNode,
@@ -12,6 +11,7 @@ import {
   type NodeReset,
   type Workflow,
 } from '../../core';
+import { formatRetryStep } from './formatRetryStep';
 
 type Nodes = Readonly<Record<string, ArgoNode>>;
 
@@ -23,21 +23,21 @@ export function findResetRefusal(
   nodes: Nodes,
   reset: NodeReset,
 ): string | undefined {
-  // Callers needn't be allowed to see values, so a name has no loop item.
-  const name = (node: ArgoNode) =>
-    (
-      formatNodeTitle(workflow.metadata.name, node.name) ?? node.displayName
-    ).replace(/\(\d+:[^()]*\)/g, '');
+  const name = (node: ArgoNode) => formatRetryStep(workflow, node);
   const ending = [...findEndingNodes(workflow, nodes)].flatMap(
     id => nodes[id] ?? [],
   );
   const stuck = ending.find(
     node => isLeaf(node) && !reset.removed.has(node.id),
   );
-  const { handler, failed } = stuck
-    ? { handler: findLaterSuccess(nodes, stuck), failed: stuck }
+  const { handler, failed, alwaysRuns } = stuck
+    ? {
+        handler: findLaterSuccess(nodes, stuck),
+        failed: stuck,
+        alwaysRuns: false,
+      }
     : findFailureHandler(workflow, nodes, reset.failed) ?? {};
-  if (handler && failed)
+  if (handler && failed && !alwaysRuns)
     return `The step ${name(handler)} ran after ${name(
       failed,
     )} had failed, and may have undone work that a retry would rely on`;

@@ -3,13 +3,16 @@ import {
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  findFailureHandler,
   formatStepNames,
   isStepNode,
   listByLabel,
+  readNodes,
   type LiveWorkload,
   type NodeReset,
   type Workflow,
 } from '../../core';
+import { formatRetryStep } from './formatRetryStep';
 
 /** What a retry doesn't know or can't prevent, and the person who starts it should check. */
 export function listRetryWarnings(
@@ -17,9 +20,11 @@ export function listRetryWarnings(
   failed: Workflow,
   reset: NodeReset,
 ): string[] {
-  return [describeOtherRun(live), describeRunHooks(failed, reset)].flatMap(
-    warning => warning ?? [],
-  );
+  return [
+    describeOtherRun(live),
+    describeLaterStep(failed, reset),
+    describeRunHooks(failed, reset),
+  ].flatMap(warning => warning ?? []);
 }
 
 function describeOtherRun({
@@ -40,6 +45,21 @@ function describeOtherRun({
   return isOtherActive
     ? `Another run of the schedule ${schedule} is active. The retry would run beside it`
     : undefined;
+}
+
+function describeLaterStep(
+  workflow: Workflow,
+  reset: NodeReset,
+): string | undefined {
+  const reading = readNodes(workflow.status);
+  const found =
+    'nodes' in reading &&
+    findFailureHandler(workflow, reading.nodes, reset.failed);
+  if (!found) return undefined;
+  const [later, failed] = [found.handler, found.failed].map(node =>
+    formatRetryStep(workflow, node),
+  );
+  return `The step ${later} ran after ${failed} had failed. Check that it hasn't undone work that the retry relies on`;
 }
 
 /** A hook of the whole run usually only sends a message, so it doesn't refuse the retry. */

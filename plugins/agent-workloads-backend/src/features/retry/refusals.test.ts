@@ -1,4 +1,11 @@
-import type { ArgoNode, Workflow, WorkflowTemplate } from '../../core';
+import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  ArgoNode,
+  LiveWorkload,
+  Workflow,
+  WorkflowTemplate,
+} from '../../core';
+import { findFailureHandler } from '../../core/domain/argo/nodes/findFailureHandler';
 import { resetNodes } from '../../core/domain/argo/nodes/resetNodes';
 import type { ArgoWorkflowSpec } from '../../core/domain/argo/types';
 import {
@@ -12,6 +19,7 @@ import { aFailedJob, FAILED_AT } from './__testUtils__/aFailedJob';
 import { checkTemplateEdits } from './checkTemplateEdits';
 import { findAttemptRefusal } from './findAttemptRefusal';
 import { findResetRefusal } from './findResetRefusal';
+import { listRetryWarnings } from './listRetryWarnings';
 import { findKillTime, findPodGCRefusal } from './podCleanup';
 
 type Tasks = Parameters<typeof aFailedJob>[0];
@@ -57,6 +65,16 @@ describe('the steps of the failed attempt', () => {
     ['an HTTP rollback', undo({ node: { ...NO_POD, type: 'HTTP' } }), HANDLED],
     ['a negated result', undo({ depends: '!deploy.Succeeded' }), HANDLED],
     ['a step that always follows', undo({ depends: ALWAYS }), undefined],
+    ...['{{tasks.deploy.status}}', "{{=tasks['deploy'].exitCode}}"].map(
+      (value): [string, Tasks, string] => [
+        `a step that gets ${value}`,
+        undo({
+          depends: ALWAYS,
+          arguments: { parameters: [{ name: 'result', value }] },
+        }),
+        HANDLED,
+      ],
+    ),
     [
       'a step after a loop',
       undo({ depends: 'deploy.AnySucceeded' }),
@@ -137,6 +155,40 @@ describe('the steps of the failed attempt', () => {
     expectText(check(tasks), refusal);
   });
 
+  it('finds a rollback inside a group, and one after the last try', () => {
+    const { workflow, nodes } = aFailedJob({
+      ...undo({ template: 'group', node: { type: 'DAG', children: ['drop'] } }),
+      drop: {
+        phase: FAILED,
+        depends: 'undo',
+        node: { name: 'run.undo.drop', boundaryID: 'undo' },
+      },
+    });
+    workflow.status?.storedWorkflowTemplateSpec?.templates?.push({
+      name: 'group',
+      dag: { tasks: [{ name: 'drop', template: 'drop' }] },
+    });
+    nodes.undo.templateName = 'group';
+    nodes.deploy.type = 'Retry';
+    expect(findFailureHandler(workflow, nodes, [nodes.deploy])).toEqual({
+      handler: nodes.drop,
+      failed: nodes.deploy,
+      alwaysRuns: false,
+    });
+  });
+
+  it('warns of a step that always follows', () => {
+    const warn = (tasks: Tasks) => {
+      const { workflow, nodes } = aFailedJob(tasks);
+      const reset = resetNodes('run', nodes, FAILED_AT);
+      return listRetryWarnings({} as LiveWorkload, workflow, reset);
+    };
+    expect(warn(undo({ depends: ALWAYS }))).toEqual([
+      expect.stringContaining(HANDLED),
+    ]);
+    expect(warn(DEPLOY)).toEqual([]);
+  });
+
   it.each<[Partial<ArgoNode>, string?]>([
     [{ phase: FAILED, ...STOPPED }, undefined],
     [{ phase: OK }, undefined],
@@ -156,6 +208,22 @@ describe('the decisions about the failed attempt', () => {
     spec?: object;
     gates?: string[];
   };
+
+  it('says that a retry was stopped before it began', () => {
+    const terms = JSON.stringify({ suspension: { at: FAILED_AT } });
+    const workflow = {
+      metadata: { annotations: { [ANNOTATIONS.terms]: terms } },
+      spec: { suspend: true, shutdown: 'Terminate' },
+    } as unknown as Workflow;
+    const record = { attempt: 2, spec: {}, status: {} };
+    expect(
+      findAttemptRefusal(
+        workflow,
+        record as Parameters<typeof findAttemptRefusal>[1],
+        undefined,
+      ),
+    ).toContain('stopped before it began');
+  });
 
   it.each<[string, Change, string?]>([
     ["a user's Stop", { gates: ['Approved', 'Answered'] }, undefined],
@@ -177,7 +245,7 @@ describe('the decisions about the failed attempt', () => {
     };
     expectText(
       findAttemptRefusal(
-        { spec: { shutdown } } as Workflow,
+        { metadata: {}, spec: { shutdown } } as Workflow,
         record as Parameters<typeof findAttemptRefusal>[1],
         { ...STOP, ...stop } as Parameters<typeof findAttemptRefusal>[2],
       ),

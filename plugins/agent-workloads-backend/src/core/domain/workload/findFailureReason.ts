@@ -84,7 +84,7 @@ export function findFailureReason(
       'Stopped',
       observed.stop.by
         ? `${
-            observed.run.shutdown === 'Terminate' ? 'Terminated' : 'Stopped'
+            observed.stop.strategy === 'Terminate' ? 'Terminated' : 'Stopped'
           } by ${observed.stop.by}`
         : `The run stopped, because spec.shutdown is ${observed.run.shutdown}`,
     );

@@ -10,18 +10,26 @@ import { walkUpstream } from './upstreamNodes';
 
 type Nodes = Readonly<Record<string, ArgoNode>>;
 
+interface FailureHandler {
+  handler: ArgoNode;
+  failed: ArgoNode;
+  /** True if the step would have done the same without the failure, as far as its template shows. */
+  alwaysRuns: boolean;
+}
+
 /** The node whose lifecycle hook a step is, or is in. */
 const HOOK_OWNER = /^(.*)\.hooks\.[-\w]+(?:[.[(].*)?$/s;
 
 /**
  * Finds a step that started because another failed, such as a rollback, and that may have undone what the `retried`
- * steps rely on. One that came before all of them doesn't count, because they have already run after it.
+ * steps rely on. One that came before all of them doesn't count, because they have already run after it. If there
+ * is none, finds a step that followed a failure for another reason, such as a teardown.
  */
 export function findFailureHandler(
   workflow: Workflow,
   nodes: Nodes,
   retried: readonly ArgoNode[],
-): { handler: ArgoNode; failed: ArgoNode } | undefined {
+): FailureHandler | undefined {
   const steps = Object.values(nodes).filter(node => !isInExitHandler(node));
   const listChildren = (id: string) => nodes[id]?.children ?? [];
   const failures = steps.filter(
@@ -43,7 +51,7 @@ export function findFailureHandler(
   ];
   const byName = new Map(steps.map(node => [node.name, node]));
 
-  const findCause = (step: ArgoNode): ArgoNode | undefined => {
+  const findCause = (step: ArgoNode): FailureHandler | undefined => {
     const [, ownerName] = HOOK_OWNER.exec(step.name) ?? [];
     if (ownerName !== undefined) {
       const owner = byName.get(ownerName);
@@ -51,30 +59,27 @@ export function findFailureHandler(
       return owner?.boundaryID &&
         hasFailed(owner) &&
         !startedBefore(step, owner)
-        ? owner
+        ? { handler: step, failed: owner, alwaysRuns: false }
         : undefined;
     }
     if (!afterFailure.has(step.id)) return undefined;
     const { calls } = locateNode(workflow, nodes, step);
-    if (
-      calls &&
-      !needsFailure(
-        calls.map(({ task }) => task),
-        failedNames,
-      )
-    )
-      return undefined;
+    const tasks = calls?.map(({ task }) => task);
+    const alwaysRuns = tasks !== undefined && !needsFailure(tasks, failedNames);
     const before = walkUpstream(nodes, [step.id]);
-    return failures.findLast(({ id }) => before.has(id));
+    const failed = failures.findLast(({ id }) => before.has(id));
+    return failed && { handler: step, failed, alwaysRuns };
   };
-  for (const handler of steps.filter(hasRun)) {
-    const failed = findCause(handler);
-    if (!failed) continue;
-    const after = findReachable(listChildren(handler.id), listChildren);
-    if (hasFailed(handler) || retried.some(({ id }) => !after.has(id)))
-      return { handler, failed };
+  let following: FailureHandler | undefined;
+  for (const step of steps.filter(hasRun)) {
+    const found = findCause(step);
+    if (!found || (found.alwaysRuns && following)) continue;
+    const after = findReachable(listChildren(step.id), listChildren);
+    if (!hasFailed(step) && retried.every(({ id }) => after.has(id))) continue;
+    if (!found.alwaysRuns) return found;
+    if (retried.some(({ id }) => id === found.failed.id)) following = found;
   }
-  return undefined;
+  return following;
 }
 
 function startedBefore(hook: ArgoNode, owner: ArgoNode): boolean {
@@ -88,11 +93,20 @@ function hasRun(node: ArgoNode): boolean {
     : isStepNode(node);
 }
 
-/** False if the tasks that lead to a step would also have started it if nothing had failed. */
+/** False if the tasks that lead to a step would have started it in the same way if nothing had failed. */
 function needsFailure(
   tasks: readonly ArgoTask[],
   failedNames: readonly string[],
 ): boolean {
+  // A script that is told of the failure can decide by itself to roll back.
+  const values = JSON.stringify(tasks.map(task => task.arguments));
+  const results = failedNames.flatMap(name => [
+    `.${name}.status`,
+    `.${name}.exitCode`,
+    `['${name}'].status`,
+    `['${name}'].exitCode`,
+  ]);
+  if (results.some(result => values.includes(result))) return true;
   // An outer task can pass a status on to the condition of an inner one.
   const text = JSON.stringify(tasks.map(task => [task.when, task.arguments]));
   const readsResult =
