@@ -110,7 +110,9 @@ it('names the newer production run at the gates of later attempts, however many 
   await old.run({ build: 'Succeeded', approve: 'Running' });
   const { nodeId } = old.status().gates?.at(-1) ?? {};
   const again = await old.get(`/attempts/3/gates/${nodeId}`).expect(200);
-  const names = again.body.context.newerRuns.map(run => run.name);
+  const names = again.body.context.newerRuns.map(
+    (run: { name: string }) => run.name,
+  );
   expect(names).toContain('newer');
   expect(names).not.toContain('old');
 });

@@ -157,7 +157,11 @@ describe('the steps of the failed attempt', () => {
 
   it('finds a rollback inside a group, and one after the last try', () => {
     const { workflow, nodes } = aFailedJob({
-      ...undo({ template: 'group', node: { type: 'DAG', children: ['drop'] } }),
+      ...undo({
+        template: 'group',
+        node: { type: 'DAG', templateName: 'group', children: ['drop'] },
+      }),
+      deploy: { phase: FAILED, depends: 'build', node: { type: 'Retry' } },
       drop: {
         phase: FAILED,
         depends: 'undo',
@@ -168,9 +172,7 @@ describe('the steps of the failed attempt', () => {
       name: 'group',
       dag: { tasks: [{ name: 'drop', template: 'drop' }] },
     });
-    nodes.undo.templateName = 'group';
-    nodes.deploy.type = 'Retry';
-    expect(findFailureHandler(workflow, nodes, [nodes.deploy])).toEqual({
+    expect(findFailureHandler(workflow, nodes, [])).toEqual({
       handler: nodes.drop,
       failed: nodes.deploy,
       alwaysRuns: false,

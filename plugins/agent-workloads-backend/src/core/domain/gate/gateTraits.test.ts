@@ -46,13 +46,11 @@ it('chooses a production run among staging runs that are more similar', () => {
 
 it('shows each combination of shared values, or says that one is missing', () => {
   const own = new Set(aRun(OLD).traits);
-  const [dev, test, ticket, version, other] = [
-    { env: 'dev' },
-    { env: 'test' },
-    { ticket: 'B' },
-    { version: '2' },
-    NEWER,
-  ].map(change => aRun({ ...OLD, ...change }));
+  const dev = aRun({ ...OLD, env: 'dev' });
+  const test = aRun({ ...OLD, env: 'test' });
+  const ticket = aRun({ ...OLD, ticket: 'B' });
+  const version = aRun({ ...OLD, version: '2' });
+  const other = aRun(NEWER);
   const shown = selectSimilar(own, [dev, test, ticket, version, other], 3);
   expect(shown).toEqual([dev, ticket, version]);
   expect(mayHideSimilar(own, shown, [test])).toBe(false);

@@ -41,7 +41,7 @@ it.each([
     phase: text.endsWith('Failed')
       ? ('Failed' as const)
       : ('Completed' as const),
-    spec: specOf(text[0]),
+    spec: specOf(text.charAt(0)),
     status: {},
   }));
   const current = { attempt: archived.length + 1, spec: specOf('a') };

@@ -29,9 +29,13 @@ function aRetry({ spec, status, outcome, node, suspension }: Change): Workflow {
     suspension: suspension ?? { at: AT, retry: { keptSteps: 1 } },
   };
   return {
+    apiVersion: 'argoproj.io/v1alpha1',
+    kind: 'Workflow',
     metadata: {
       name: 'run',
       uid: 'run',
+      namespace: 'demo',
+      creationTimestamp: AT,
       resourceVersion: '7',
       annotations: {
         [ANNOTATIONS.terms]: JSON.stringify(terms),
