@@ -54,6 +54,7 @@ describe('the steps of the failed attempt', () => {
 
   it.each<[string, Tasks, string?]>([
     ['a plain failure', DEPLOY, undefined],
+    ['no failure', { build: { phase: OK } }, 'no failed step'],
     ['a rollback that succeeded', undo({ phase: OK }), HANDLED],
     ['a rollback that failed', undo({}), HANDLED],
     ['a rollback that never got a pod', undo({ node: NO_POD }), undefined],
@@ -153,6 +154,27 @@ describe('the steps of the failed attempt', () => {
     ],
   ])('judges %s', (_, tasks, refusal) => {
     expectText(check(tasks), refusal);
+  });
+
+  const COLLECT = { strategy: 'OnWorkflowCompletion' };
+  const withFile = (artifact: object): Partial<ArgoNode> => ({
+    outputs: { artifacts: [{ name: 'image', ...artifact }] },
+  });
+
+  it.each<[ArgoWorkflowSpec, Partial<ArgoNode>, string?]>([
+    [{ volumeClaimTemplates: [{}], volumeClaimGC: COLLECT }, {}, 'volumes'],
+    [{ volumeClaimTemplates: [{}] }, {}, undefined],
+    [{ volumeClaimGC: COLLECT }, {}, undefined],
+    [{ artifactGC: COLLECT }, withFile({}), 'artifacts of the step build'],
+    [{}, withFile({ artifactGC: COLLECT }), 'artifacts of the step build'],
+    [{}, withFile({ deleted: true }), 'artifacts of the step build'],
+    [{ artifactGC: COLLECT }, withFile({ name: 'main-logs' }), undefined],
+    [{}, withFile({}), undefined],
+    [{ templates: [{ name: 'build', daemon: true }] }, {}, 'build is a daemon'],
+    [{}, { phase: 'Pending' }, "didn't record how the step build ended"],
+  ])('judges %j with the finished step %j', (fields, node, refusal) => {
+    const tasks: Tasks = { ...DEPLOY, build: { phase: OK, node } };
+    expectText(check(tasks, fields), refusal);
   });
 
   it('finds a rollback inside a group, and one after the last try', () => {
@@ -306,9 +328,12 @@ describe('an edit of the templates', () => {
       listRemainingSteps(workflow, resetNodes('run', nodes, FAILED_AT).nodes),
       {
         connection: aConnectedNamespace(),
-        lookup: name =>
+        lookup: (name, clusterScope) =>
           [job, library].find(
-            each => each.metadata.name === name && each.spec.templates,
+            each =>
+              !clusterScope &&
+              each.metadata.name === name &&
+              each.spec.templates,
           ),
       },
     );
@@ -344,6 +369,11 @@ describe('an edit of the templates', () => {
   it.each<[string, Edit, Tasks?]>([
     ['the failed step', setImage('deploy'), undefined],
     ['a later step', setImage('verify'), undefined],
+    [
+      'a later step and a finished one',
+      job => ['build', 'verify'].map(name => setImage(name)(job)),
+      undefined,
+    ],
     ['the order', job => find(job, 'main').dag?.tasks.pop(), undefined],
     [
       'a finished step that became a group',

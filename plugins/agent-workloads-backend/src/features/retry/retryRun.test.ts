@@ -244,29 +244,6 @@ it.each<[string, (job: Job) => unknown]>([
     }),
   ],
   [
-    "deleted the run's volumes",
-    editStored({
-      volumeClaimTemplates: [{}],
-      volumeClaimGC: { strategy: 'OnWorkflowCompletion' },
-    }),
-  ],
-  [
-    'artifacts of the step build',
-    editStored({ artifactGC: { strategy: 'OnWorkflowCompletion' } }),
-  ],
-  [
-    'build is a daemon',
-    edit(({ status }) => {
-      Object.assign(status.nodes?.['job-1-build'] ?? {}, {
-        templateName: 'server',
-      });
-      status.storedWorkflowTemplateSpec?.templates?.push({
-        name: 'server',
-        daemon: true,
-      });
-    }),
-  ],
-  [
     "aren't enabled in demo",
     ({ store }) => Object.assign(store, { hasRetryRole: false }),
   ],
