@@ -284,6 +284,14 @@ describe('with the role for retries', () => {
       );
       await decide(holder, 'reject');
       expect(await untilEnded(next)).toMatchObject({ phase: 'Completed' });
+      // The namespace has no role for Argo's collector, so the run that has artifacts couldn't be deleted.
+      await team.kubectl([
+        'patch',
+        'workflow',
+        next.workflow,
+        '--type=merge',
+        '--patch={"metadata":{"finalizers":null}}',
+      ]);
     });
 
     it("doesn't use up the template's deadline", async () => {
