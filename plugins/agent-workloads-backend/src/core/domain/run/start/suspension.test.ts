@@ -168,6 +168,34 @@ it.each<[string, Change, 'waits' | 'held' | 'started', ArgoNode['phase']]>([
   }).toEqual({ waits: state === 'waits', isHeld: state !== 'started', phase });
 });
 
+it("gives a start gate the run's values, and the entrypoint's defaults", () => {
+  const region = {
+    name: 'region',
+    valueFrom: { configMapKeyRef: { name: 'settings', key: 'region' } },
+  };
+  const inputs = {
+    parameters: [
+      { name: 'env', default: 'staging' },
+      { name: 'mode', default: 'plan' },
+    ],
+  };
+  const workflow = aRetry({
+    spec: {
+      entrypoint: 'main',
+      templates: [{ name: 'main', inputs }],
+      arguments: { parameters: [{ name: 'env', value: 'production' }, region] },
+    },
+    status: { storedWorkflowTemplateSpec: undefined },
+  });
+  expect(
+    buildStartGateNode(workflow, {}, { attempt: 2, at: AT }).inputs?.parameters,
+  ).toEqual([
+    { name: 'env', value: 'production' },
+    { name: 'mode', value: 'plan' },
+    region,
+  ]);
+});
+
 describe('a stop', () => {
   const VERSION = { op: 'test', path: '/metadata/resourceVersion', value: '7' };
   const RESUME = { op: 'remove', path: '/spec/suspend' };
