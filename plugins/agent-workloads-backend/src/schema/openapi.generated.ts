@@ -8644,7 +8644,7 @@ export const spec = {
           "finishedAt": {
             "type": "string",
             "format": "date-time",
-            "description": "When it ended."
+            "description": "When the attempt ended."
           },
           "rejectedBy": {
             "type": "string",

@@ -2403,7 +2403,7 @@ components:
       properties:
         attempt: { type: integer, description: The number of that attempt. }
         state: { allOf: [{ $ref: '#/components/schemas/ShownState' }], description: "Its result. Absent if the archive doesn't have it, which doesn't mean that nothing ran." }
-        finishedAt: { type: string, format: date-time, description: When it ended. }
+        finishedAt: { type: string, format: date-time, description: When the attempt ended. }
         rejectedBy: { type: string, description: The entity ref of the user who rejected it or sent it back. }
         wasSentBack: { type: boolean, description: True if that user asked for a better proposal. }
         comment: { type: string, description: "The comment of the rejection, with secrets masked. Absent in previews, and if the caller may not see that attempt's values." }

@@ -2997,7 +2997,7 @@ export interface components {
             state?: components["schemas"]["ShownState"];
             /**
              * Format: date-time
-             * @description When it ended.
+             * @description When the attempt ended.
              */
             finishedAt?: string;
             /** @description The entity ref of the user who rejected it or sent it back. */

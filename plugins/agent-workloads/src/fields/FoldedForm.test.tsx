@@ -222,7 +222,7 @@ describe('the environment template', () => {
     await waitFor(() => expect(listOpenFolds()).toEqual([]));
   });
 
-  it('says that it changes something, keeps the name, and asks about each loss', async () => {
+  it('says that it changes something, keeps the name, and asks about each loss @exhaustive', async () => {
     const { created } = await renderTemplate('pipeline-environment', {
       ...WITH_PRICES,
       initial: { ...PRICES, basis: form.basis, bucket: 'other' },

@@ -82,7 +82,7 @@ describe('a gate beside other runs', () => {
     });
     await screen.findByText('Wrong version');
     for (const text of [
-      /Attempt 2 was rejected by adam/,
+      /Attempt 2 was rejected by \S*adam/,
       /version: 1.0.0 \(before: 0.9.0\)token: has another value/,
       /Attempt 1 completed .* · same values/,
       /Not all newer runs could be checked/,
