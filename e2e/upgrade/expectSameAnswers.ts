@@ -97,6 +97,9 @@ const updated = (file: string, answer: unknown) =>
     }
     if (value?.runs && ONLY_REQUESTS.includes(value.pipeline ?? value.owner))
       return { ...value, isCostLowerBound: undefined };
+    // The viewer launched the run that a colleague retried, and is now told that first.
+    if (value?.nodeId === 'start_2' && value.viewer?.code === 'not-approver')
+      return { ...value, viewer: { mayDecide: false, code: 'self-approval' } };
     if (value?.mayDecide === false) {
       const [before, now] =
         REWORDED_REASONS.find(([old]) => value.reason?.includes(old)) ?? [];

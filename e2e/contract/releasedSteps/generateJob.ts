@@ -43,19 +43,28 @@ export function generateJob(seed: number): Job {
   ): { task: Task; isPod: boolean } {
     const name = `t${(names += 1)}`;
     const kind = pick([
-      ...['work', 'work', 'work'],
+      'work',
+      'work',
+      'work',
       ...(hasGates ? ['gate'] : []),
       ...(depth > 0 ? ['group', 'group', 'library'] : []),
     ]);
     const loop = pick([
-      ...[undefined, undefined, undefined, undefined],
+      undefined,
+      undefined,
+      undefined,
+      undefined,
       { withItems: ['a', 'b'] },
       { withItems: ['c'] },
       { withParam: '{{workflow.parameters.items}}' },
       { withSequence: { count: '2' } },
     ]);
     const when = pick([
-      ...[undefined, undefined, undefined, undefined, undefined],
+      undefined,
+      undefined,
+      undefined,
+      undefined,
+      undefined,
       '{{workflow.parameters.env}} == production',
       '{{workflow.parameters.env}} == staging',
       earlier && `{{${earlier}.status}} == Failed`,
@@ -123,7 +132,11 @@ export function generateJob(seed: number): Job {
         const depends = before
           .map(({ name: other }) =>
             pick([
-              ...[other, other, other, other, other],
+              other,
+              other,
+              other,
+              other,
+              other,
               `${other}.Failed`,
               `(${other}.Succeeded || ${other}.Failed)`,
             ]),
