@@ -6,6 +6,7 @@ const ENDINGS: Partial<Record<NonNullable<PreviousAttempt['state']>, string>> =
     Rejected: 'was rejected',
     Expired: 'expired at its gate',
     Stopped: 'was stopped',
+    Differs: 'completed, but its result differs from the decision',
   };
 
 /** Has no comment or value, because notifications leave Backstage. */
