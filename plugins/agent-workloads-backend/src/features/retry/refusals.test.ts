@@ -66,16 +66,6 @@ describe('the steps of the failed attempt', () => {
     ['an HTTP rollback', undo({ node: { ...NO_POD, type: 'HTTP' } }), HANDLED],
     ['a negated result', undo({ depends: '!deploy.Succeeded' }), HANDLED],
     ['a step that always follows', undo({ depends: ALWAYS }), undefined],
-    ...['{{tasks.deploy.status}}', "{{=tasks['deploy'].exitCode}}"].map(
-      (value): [string, Tasks, string] => [
-        `a step that gets ${value}`,
-        undo({
-          depends: ALWAYS,
-          arguments: { parameters: [{ name: 'result', value }] },
-        }),
-        HANDLED,
-      ],
-    ),
     [
       'a step after a loop',
       undo({ depends: 'deploy.AnySucceeded' }),
@@ -207,9 +197,10 @@ describe('the steps of the failed attempt', () => {
       const reset = resetNodes('run', nodes, FAILED_AT);
       return listRetryWarnings({} as LiveWorkload, workflow, reset);
     };
-    expect(warn(undo({ depends: ALWAYS }))).toEqual([
-      expect.stringContaining(HANDLED),
-    ]);
+    const parameters = [{ name: 'result', value: '{{tasks.deploy.status}}' }];
+    const report = undo({ depends: ALWAYS, arguments: { parameters } });
+    expect(check(report)).toBeUndefined();
+    expect(warn(report)).toEqual([expect.stringContaining(HANDLED)]);
     expect(warn(DEPLOY)).toEqual([]);
   });
 

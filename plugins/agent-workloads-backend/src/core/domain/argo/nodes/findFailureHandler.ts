@@ -13,7 +13,7 @@ type Nodes = Readonly<Record<string, ArgoNode>>;
 interface FailureHandler {
   handler: ArgoNode;
   failed: ArgoNode;
-  /** True if the step would have done the same without the failure, as far as its template shows. */
+  /** True if the step would also have started without the failure. Its script may still react to it. */
   alwaysRuns: boolean;
 }
 
@@ -93,20 +93,11 @@ function hasRun(node: ArgoNode): boolean {
     : isStepNode(node);
 }
 
-/** False if the tasks that lead to a step would have started it in the same way if nothing had failed. */
+/** False if the tasks that lead to a step would also have started it if nothing had failed. */
 function needsFailure(
   tasks: readonly ArgoTask[],
   failedNames: readonly string[],
 ): boolean {
-  // A script that is told of the failure can decide by itself to roll back.
-  const values = JSON.stringify(tasks.map(task => task.arguments));
-  const results = failedNames.flatMap(name => [
-    `.${name}.status`,
-    `.${name}.exitCode`,
-    `['${name}'].status`,
-    `['${name}'].exitCode`,
-  ]);
-  if (results.some(result => values.includes(result))) return true;
   // An outer task can pass a status on to the condition of an inner one.
   const text = JSON.stringify(tasks.map(task => [task.when, task.arguments]));
   const readsResult =
