@@ -24,10 +24,10 @@ export {
   type ClusterObjects,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube';
 export { createProvisioning } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/createProvisioning';
-export { runPrepareJob } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/prepareJob';
-export { getEnvironment } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/getEnvironment';
+export { runPrepareJob } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/environments/prepareJob';
+export { getEnvironment } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/environments/getEnvironment';
 export { PLATFORM_MANAGER } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/fieldManagers';
-export { extractEnvironmentValues } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/extractEnvironmentValues';
+export { extractEnvironmentValues } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/environments/extractEnvironmentValues';
 export { createWorkloadSeals } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/workload/seals/WorkloadSeals';
 export { reconcileSchedule } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/schedules/reconcileSchedule';
 export {

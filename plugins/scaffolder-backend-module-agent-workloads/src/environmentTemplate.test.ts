@@ -24,14 +24,14 @@ import { parse, stringify } from 'yaml';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import { lintTemplate } from '../../agent-workloads-backend/src/core/domain/pipeline/lint';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
-import { buildEnvironmentForm } from '../../agent-workloads-backend/src/features/provisioning/buildEnvironmentForm';
+import { buildEnvironmentForm } from '../../agent-workloads-backend/src/features/provisioning/environments/buildEnvironmentForm';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import {
   checkAllowlist,
   checkManifestSafety,
-} from '../../agent-workloads-backend/src/features/provisioning/manifestRestrictions';
+} from '../../agent-workloads-backend/src/features/provisioning/apply/manifestRestrictions';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
-import { readManifests } from '../../agent-workloads-backend/src/features/provisioning/readManifests';
+import { readManifests } from '../../agent-workloads-backend/src/features/provisioning/apply/readManifests';
 import { createEnvironmentValuesAction } from './actions';
 import { readSharedServices } from './environment/sharedServices';
 import { readWorkspace } from './manifests';

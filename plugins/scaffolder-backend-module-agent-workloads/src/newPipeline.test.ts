@@ -15,12 +15,12 @@ import { parse } from 'yaml';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import { lintTemplate } from '../../agent-workloads-backend/src/core/domain/pipeline/lint';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
-import { applyLaunchAnswers } from '../../agent-workloads-backend/src/features/provisioning/applyLaunchAnswers';
+import { applyLaunchAnswers } from '../../agent-workloads-backend/src/features/provisioning/pipelines/applyLaunchAnswers';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import {
   buildPipelineForm,
   splitPipelineSpec,
-} from '../../agent-workloads-backend/src/features/provisioning/buildPipelineForm';
+} from '../../agent-workloads-backend/src/features/provisioning/pipelines/buildPipelineForm';
 import { createPipelineValuesAction } from './actions/pipelineValues';
 
 const TEMPLATE = join(__dirname, '../../../templates/new-pipeline');

@@ -1,8 +1,15 @@
-import type { SharedValues } from './buildEnvironmentForm';
-import { EnvironmentRemover } from './EnvironmentRemover';
-import { Provisioner, type ProvisionerOptions } from './Provisioner';
-import type { ClusterObjects, CoreServices } from '../../core';
-import { withPipelineInheritance } from './withPipelineInheritance';
+import { NotImplementedError } from '@backstage/errors';
+import type { SharedValues } from './environments/buildEnvironmentForm';
+import { EnvironmentRemover } from './environments/EnvironmentRemover';
+import { Provisioner, type ProvisionerOptions } from './apply/Provisioner';
+import {
+  assertNotConnected,
+  type CallContext,
+  type ClusterObjects,
+  type CoreServices,
+  getClusterOrThrow,
+} from '../../core';
+import { withPipelineInheritance } from './pipelines/withPipelineInheritance';
 
 /** The provisioning services of one cluster. */
 export interface ClusterProvisioning {
@@ -12,6 +19,22 @@ export interface ClusterProvisioning {
   objects: ClusterObjects;
   /** What the platform shares with environments. */
   sharedValues: SharedValues;
+}
+
+/** Every operation gets the provisioner here, so that none can use it in a connected namespace. */
+export function getProvisioning(
+  context: CallContext,
+  cluster: string,
+  targets: ReadonlyArray<{ namespace: string }>,
+): ClusterProvisioning {
+  const store = getClusterOrThrow(context.clusters, cluster);
+  for (const { namespace } of targets) assertNotConnected(store, namespace);
+  const provisioning = findProvisioning(context, cluster);
+  if (!provisioning)
+    throw new NotImplementedError(
+      `Can't create environments in cluster "${cluster}", because it has no provisioner. Set agentWorkloads.clusters[].provisioner in app-config`,
+    );
+  return provisioning;
 }
 
 /** Undefined if the cluster has no provisioner account. */

@@ -1,6 +1,6 @@
-import { findMissingPrerequisites } from './checkEnvironment';
-import { addPipelineFormRoutes } from './pipelineForms';
-import { registerDeleteEnvironment } from './registerDeleteEnvironment';
+import { findMissingPrerequisites } from './environments/checkEnvironment';
+import { addPipelineFormRoutes } from './pipelines/pipelineForms';
+import { registerDeleteEnvironment } from './environments/registerDeleteEnvironment';
 import { addProvisioningRoutes } from './router';
 import {
   type CoreServices,
@@ -8,7 +8,7 @@ import {
   readBudget,
 } from '../../core';
 import { findProvisioning } from './createProvisioning';
-import { describeInheritance } from './pipelineDependents';
+import { describeInheritance } from './pipelines/pipelineDependents';
 
 /** Creates, checks and removes environments, in clusters with a provisioner account. */
 export function initProvisioning(

@@ -1,6 +1,6 @@
-export { checkEnvironment } from './checkEnvironment';
-export { checkRecordedLitellm } from './checkLitellm';
-export { toCheckResults, skippedCheck } from './environmentChecks';
-export { kubeCallOrThrow } from './kubeFailures';
-export { TRIAL_TEMPLATE } from './operations';
-export { isPrepareJobRunning } from './prepareJob';
+export { checkEnvironment } from './environments/checkEnvironment';
+export { checkRecordedLitellm } from './environments/checkLitellm';
+export { toCheckResults, skippedCheck } from './environments/environmentChecks';
+export { kubeCallOrThrow } from './apply/kubeFailures';
+export { TRIAL_TEMPLATE } from './apply/operations';
+export { isPrepareJobRunning } from './environments/prepareJob';

@@ -12,16 +12,18 @@ import {
   type RouteHelpers,
 } from '../../core';
 import { findProvisioning } from './createProvisioning';
-import { getEnvironment } from './getEnvironment';
+import { getEnvironment } from './environments/getEnvironment';
 import {
   applyManifests,
   planManifests,
-  prepareEnvironment,
   readManifestStatus,
+} from './apply/operations';
+import {
+  prepareEnvironment,
   removeEnvironment,
-} from './operations';
-import { previewPipelineChange } from './previewPipelineChange';
-import { removePipeline } from './removePipeline';
+} from './environments/operations';
+import { previewPipelineChange } from './pipelines/previewPipelineChange';
+import { removePipeline } from './pipelines/removePipeline';
 
 const MAX_AUDITED_OBJECTS = 50;
 

@@ -33,8 +33,8 @@ import {
   createTestBackend,
 } from '../../../testUtils/createTestBackend';
 import type { aBackstage } from '../../execution/__testUtils__/aBackstage';
-import { Provisioner } from '../../../features/provisioning/Provisioner';
-import { EnvironmentRemover } from '../../../features/provisioning/EnvironmentRemover';
+import { Provisioner } from '../../../features/provisioning/apply/Provisioner';
+import { EnvironmentRemover } from '../../../features/provisioning/environments/EnvironmentRemover';
 import { WorkloadSignals } from '../../api/workloads/WorkloadSignals';
 import { InventoryEvents } from '../../api/inventory/InventoryEvents';
 import type { ClusterProvisioning } from '../../../features/provisioning/createProvisioning';

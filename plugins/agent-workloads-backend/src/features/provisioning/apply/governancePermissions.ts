@@ -1,0 +1,87 @@
+import { NotAllowedError } from '@backstage/errors';
+import {
+  agentWorkloadPipelineGovernPermission,
+  ANNOTATIONS,
+  ENVIRONMENT_CONFIGMAP,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  type ClusterObjects,
+  type KubeObject,
+  loosensBudget,
+  KINDS,
+} from '../../../core';
+import { kubeCallOrThrow } from './kubeFailures';
+import { containsOnlyPipelines, hasSameContent } from './manifests';
+import { listGovernanceChanges } from './pipelineGovernance';
+import type { ManifestAuthor } from './ApplyPlan';
+
+/** Throws if the gates, the floor or the budget of a pipeline would change, and the author may not change them. */
+export function assertGovernanceChangeAllowed(
+  before: KubeObject,
+  after: KubeObject,
+  author: ManifestAuthor,
+): void {
+  const { namespace } = before.metadata;
+  assertBudgetKept(before, after, author);
+  if (author.mayGovern(namespace)) return;
+  const changed = hasSameContent(before, after)
+    ? []
+    : listGovernanceChanges(before, after);
+  if (changed.length > 0)
+    throw new NotAllowedError(
+      `This changes ${changed.join(', ')}. ${formatGovernPermissionHint(
+        namespace,
+      )}`,
+    );
+}
+
+/** Throws if the author may not remove a pipeline: one without its gates could take its place. */
+export function assertRemovable(
+  object: KubeObject,
+  author: ManifestAuthor,
+): void {
+  const { namespace } = object.metadata;
+  if (containsOnlyPipelines([object]) && !author.mayGovern(namespace))
+    throw new NotAllowedError(
+      `This removes a pipeline. ${formatGovernPermissionHint(namespace)}`,
+    );
+  assertBudgetKept(object, undefined, author);
+}
+
+function assertBudgetKept(
+  before: KubeObject,
+  after: KubeObject | undefined,
+  author: ManifestAuthor,
+): void {
+  if (!containsOnlyPipelines([before]) || !loosensBudget(before, after)) return;
+  const { namespace } = before.metadata;
+  const what =
+    "This raises or removes the pipeline's budget, or changes who approves more";
+  if (!author.mayGovern(namespace))
+    throw new NotAllowedError(
+      `${what}. ${formatGovernPermissionHint(namespace)}`,
+    );
+  if (author.isDelegated)
+    throw new NotAllowedError(
+      `${what}. Only a person can do that, not an MCP client or a plugin. Use the form in Backstage`,
+    );
+}
+
+/** Throws if only governors may apply pipelines in the environment. It asks the cluster, because a cache can lack a new one. */
+export async function assertPipelinesUnrestricted(
+  objects: ClusterObjects,
+  namespace: string,
+): Promise<void> {
+  const environment = await kubeCallOrThrow(() =>
+    objects.read(KINDS.configMaps, { namespace, name: ENVIRONMENT_CONFIGMAP }),
+  );
+  const { annotations = {} } = environment?.metadata ?? {};
+  if (annotations[ANNOTATIONS.restrictPipelines] === 'true')
+    throw new NotAllowedError(
+      `Pipelines can read all Secrets of ${namespace}, so creating or changing one there requires the permission ${agentWorkloadPipelineGovernPermission.name}. Choose another environment, or ask its owner`,
+    );
+}
+
+export function formatGovernPermissionHint(namespace: string): string {
+  return `You need the permission ${agentWorkloadPipelineGovernPermission.name} in ${namespace} for that. Ask somebody who has this permission, or create a pipeline with another name`;
+}

@@ -1,0 +1,145 @@
+import type { ManifestOutcome } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  type ClusterObjects,
+  type KubeObject,
+  KINDS,
+  type KindInfo,
+} from '../../../core';
+import { assertRemovable } from './governancePermissions';
+import { CONTENT_KINDS } from './environmentKinds';
+import { hasOtherWriters } from './fieldManagers';
+import type { ProvisioningAllowlist } from './manifestRestrictions';
+import {
+  getObjectIdentity,
+  toObjectKey,
+  containsOnlyPipelines,
+} from './manifests';
+import type { AccessByNamespace } from './namespaceAccess';
+import { tryKubeCallAfterWrite, type KubeFailure } from './kubeFailures';
+import type { ApplyItem, ApplyPlan } from './ApplyPlan';
+
+const isStateful = ({ kind }: { kind: string }) => kind === 'StatefulSet';
+
+/** Deletes objects with these labels that the same field manager applied and the request lacks. Stops at a failure. */
+export async function prune(
+  objects: ClusterObjects,
+  { items, prune: request, author }: ApplyPlan,
+  options: {
+    limits: ProvisioningAllowlist;
+    access: AccessByNamespace;
+    dryRun: boolean;
+  },
+): Promise<ManifestOutcome[]> {
+  if (!request) return [];
+  const identities = new Set(items.map(({ key }) => getObjectIdentity(key)));
+  const outcomes: ManifestOutcome[] = [];
+  const dataServices: string[] = [];
+  const kinds = await listPrunableKinds(objects, items, options.limits);
+  // A service's objects are named after it. StatefulSets come first, because they show which services have data.
+  kinds.sort((a, b) => Number(isStateful(b)) - Number(isStateful(a)));
+  for (const kind of kinds) {
+    for (const [namespace, state] of options.access) {
+      if (state !== 'ready') continue;
+      const listing = await tryKubeCallAfterWrite(() =>
+        objects.list(kind, { namespace, labelSelector: request.labelSelector }),
+      );
+      if ('failure' in listing)
+        return [...outcomes, toListFailure(kind, namespace, listing.failure)];
+      for (const object of listing.value) {
+        const key = toObjectKey(object);
+        if (
+          identities.has(getObjectIdentity(key)) ||
+          !isAppliedBy(object, author.fieldManager) ||
+          hasExternalSecretValues(object) ||
+          dataServices.includes(key.name)
+        )
+          continue;
+        if (request.data === 'keep' && isStateful(kind)) {
+          dataServices.push(key.name);
+          continue;
+        }
+        const removal = await tryKubeCallAfterWrite(async () => {
+          assertRemovable(object, author);
+          if (options.dryRun) return;
+          await objects.remove(kind, key, object.metadata.uid);
+          if (request.data === 'delete') await removeVolumes(objects, object);
+        });
+        outcomes.push(
+          'failure' in removal
+            ? { ...key, outcome: 'failed', message: removal.failure.message }
+            : { ...key, outcome: 'pruned' },
+        );
+        if ('failure' in removal) return outcomes;
+      }
+    }
+  }
+  return outcomes;
+}
+
+/** True if someone else wrote values into a Secret that the provisioner created. */
+function hasExternalSecretValues(object: KubeObject): boolean {
+  return object.kind === 'Secret' && hasOtherWriters(object);
+}
+
+/** Kubernetes keeps the volumes of a StatefulSet that is deleted. */
+async function removeVolumes(
+  objects: ClusterObjects,
+  { kind, metadata: { namespace = '', name }, spec }: KubeObject,
+): Promise<void> {
+  if (!isStateful({ kind })) return;
+  const { claims } = KINDS;
+  const { volumeClaimTemplates = [] } = (spec ?? {}) as {
+    volumeClaimTemplates?: Array<{ metadata: { name: string } }>;
+  };
+  const prefixes = volumeClaimTemplates.map(
+    ({ metadata }) => `${metadata.name}-${name}-`,
+  );
+  for (const { metadata } of await objects.list(claims, { namespace }))
+    if (
+      prefixes.some(
+        prefix =>
+          metadata.name.startsWith(prefix) &&
+          /^[0-9]+$/.test(metadata.name.slice(prefix.length)),
+      )
+    )
+      await objects.remove(claims, metadata, metadata.uid);
+}
+
+/** A request with only pipelines deletes only pipelines. Namespaces are deleted only with their environment. */
+async function listPrunableKinds(
+  objects: ClusterObjects,
+  items: readonly ApplyItem[],
+  limits: ProvisioningAllowlist,
+): Promise<KindInfo[]> {
+  const kinds = items.map(({ kind }) => kind);
+  if (containsOnlyPipelines(kinds)) return kinds.slice(0, 1);
+  const extra = await Promise.all(
+    limits.kinds.map(kind => objects.discoverKind(kind)),
+  );
+  return [
+    ...CONTENT_KINDS,
+    ...extra.flatMap(kind => (kind?.namespaced ? kind : [])),
+  ];
+}
+
+function toListFailure(
+  { apiVersion, kind }: KindInfo,
+  namespace: string,
+  { message }: KubeFailure,
+): ManifestOutcome {
+  return {
+    apiVersion,
+    kind,
+    namespace,
+    name: '*',
+    outcome: 'failed',
+    message: `Can't list the objects that are no longer in the manifests: ${message}`,
+  };
+}
+
+function isAppliedBy({ metadata }: KubeObject, fieldManager: string): boolean {
+  return (metadata.managedFields ?? []).some(
+    ({ manager, operation }) =>
+      manager === fieldManager && operation === 'Apply',
+  );
+}

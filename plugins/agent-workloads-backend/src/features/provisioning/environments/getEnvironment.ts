@@ -1,0 +1,176 @@
+import {
+  agentWorkloadCreatePermission,
+  agentWorkloadEnvironmentDeletePermission,
+  agentWorkloadEnvironmentReadPermission,
+  agentWorkloadManifestApplyPermission,
+  ANNOTATIONS,
+  ENVIRONMENT_CONFIGMAP,
+  hasRunEnded,
+  TEMPLATE_VERSION,
+  type EnvironmentContent,
+  type EnvironmentDetail,
+  type ObjectMeta,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { NotFoundError } from '@backstage/errors';
+import {
+  computeStanding,
+  findEnvironment,
+  getClusterOrThrow,
+  toEnvironmentView,
+  type CallContext,
+  type ClusterObjects,
+  type ClusterStore,
+  type KubeObject,
+  type NamespaceRef,
+} from '../../../core';
+import { checkEnvironment } from './checkEnvironment';
+import {
+  buildEnvironmentForm,
+  type SharedValues,
+} from './buildEnvironmentForm';
+import { tryKubeCall } from '../apply/kubeFailures';
+import type { ClusterProvisioning } from '../createProvisioning';
+import { CONTENT_KINDS } from '../apply/environmentKinds';
+import { describeDataLoss } from './dataLoss';
+import { describeManager } from '../apply/fieldManagers';
+
+const MAX_LISTED_NAMES = 50;
+
+/** The same error for missing environments and for those that the caller may not see. */
+const environmentNotFoundError = ({ cluster, namespace }: NamespaceRef) =>
+  new NotFoundError(
+    `There is no environment ${cluster}/${namespace}, or you don't have permission to view it`,
+  );
+
+const find = (
+  objects: readonly KubeObject[] | undefined,
+  kind: string,
+  name: string,
+) =>
+  objects?.find(
+    object => object.kind === kind && object.metadata.name === name,
+  );
+
+/** Shows an environment as it is in its cluster. */
+export async function getEnvironment(
+  { credentials, clusters, config, namespacePermissions }: CallContext,
+  ref: NamespaceRef,
+  provisioning:
+    | Pick<ClusterProvisioning, 'objects' | 'sharedValues'>
+    | undefined,
+): Promise<EnvironmentDetail> {
+  const store = getClusterOrThrow(clusters, ref.cluster);
+  const allowed = await namespacePermissions.authorize(credentials, {
+    visible: agentWorkloadEnvironmentReadPermission,
+    launchable: agentWorkloadCreatePermission,
+    changeable: agentWorkloadManifestApplyPermission,
+    removable: agentWorkloadEnvironmentDeletePermission,
+  });
+  if (!allowed.visible.includes(ref) || store.connections.has(ref.namespace))
+    throw environmentNotFoundError(ref);
+
+  const { namespace } = ref;
+  const checks = checkEnvironment(provisioning?.objects, namespace, store, {
+    config: config.provisioning,
+  });
+  // If the provisioner account can't read the objects, the checks report why.
+  const reading =
+    provisioning &&
+    (await tryKubeCall(() => readEnvironment(provisioning.objects, namespace)));
+  const objects = reading && 'value' in reading ? reading.value : undefined;
+  const configMap =
+    find(objects, 'ConfigMap', ENVIRONMENT_CONFIGMAP) ??
+    findEnvironment(store, namespace);
+  if (!configMap) throw environmentNotFoundError(ref);
+
+  const mayChange = allowed.changeable.includes(ref);
+  return {
+    ...toEnvironmentView(store, configMap),
+    mayLaunch: allowed.launchable.includes(ref),
+    version: getTemplateVersionState(configMap, provisioning?.sharedValues),
+    limits: readQuotaLimits(find(objects, 'ResourceQuota', 'agent-workloads')),
+    ...((mayChange || allowed.removable.includes(ref)) && {
+      managedBy: describeManager(configMap),
+      content: summarizeContent(store, namespace),
+      dataLoss: describeDataLoss(store, namespace, objects),
+    }),
+    ...(mayChange &&
+      provisioning &&
+      objects && {
+        form: buildEnvironmentForm(ref, objects, provisioning.sharedValues),
+        dataServices: objects.flatMap(({ kind, metadata }) =>
+          kind === 'StatefulSet' ? metadata.name : [],
+        ),
+      }),
+    checks: await checks,
+  };
+}
+
+/** The template makes its objects with the image that the platform shares. */
+function getTemplateVersionState(
+  { metadata, data }: { metadata: ObjectMeta; data?: unknown },
+  { agentImage }: SharedValues = {},
+): EnvironmentDetail['version'] {
+  const { agent_image: image } = (data ?? {}) as Record<string, string>;
+  return metadata.annotations?.[ANNOTATIONS.templateVersion] ===
+    TEMPLATE_VERSION &&
+    (agentImage === undefined || agentImage === image)
+    ? 'current'
+    : 'older';
+}
+
+const QUOTA_KEYS = {
+  cpu: 'limits.cpu',
+  memory: 'limits.memory',
+  pods: 'pods',
+  storage: 'requests.storage',
+};
+
+function readQuotaLimits(
+  quota: KubeObject | undefined,
+): EnvironmentDetail['limits'] {
+  const { hard = {} } = quota?.spec ?? {};
+  const { used = {} } = quota?.status ?? {};
+  return Object.fromEntries(
+    Object.entries(QUOTA_KEYS).flatMap(([name, key]) => {
+      const limit = hard[key];
+      return limit === undefined ? [] : [[name, { limit, used: used[key] }]];
+    }),
+  );
+}
+
+/** Read from the backend's caches, which have everything that it runs. */
+function summarizeContent(
+  store: ClusterStore,
+  namespace: string,
+): EnvironmentContent {
+  const active = store.workloads
+    .list(namespace)
+    .filter(({ status }) => !hasRunEnded(computeStanding(status)));
+  const waiting = active.filter(({ status }) =>
+    status?.gates?.some(({ state }) => state === 'Waiting'),
+  );
+  const names = (objects: ReadonlyArray<{ metadata: { name: string } }>) =>
+    objects.map(({ metadata }) => metadata.name).sort();
+  const schedules = store.schedules.cache
+    .list(namespace)
+    .filter(({ spec }) => !spec.suspend);
+  return {
+    waiting: names(waiting).slice(0, MAX_LISTED_NAMES),
+    running: active.length - waiting.length,
+    schedules: names(schedules).slice(0, MAX_LISTED_NAMES),
+  };
+}
+
+/** All objects that an environment is made of. Secrets come without their values. */
+async function readEnvironment(
+  objects: ClusterObjects,
+  namespace: string,
+): Promise<KubeObject[]> {
+  const lists = CONTENT_KINDS.map(kind => objects.list(kind, { namespace }));
+  return (await Promise.all(lists))
+    .flat()
+    .map(object =>
+      object.kind === 'Secret' ? { ...object, data: undefined } : object,
+    );
+}

@@ -1,0 +1,283 @@
+import { isDeepStrictEqual } from 'node:util';
+import {
+  ANNOTATIONS,
+  isReadSecretName,
+  LABELS,
+  shortDigest,
+  type TemplateForm,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { z } from 'zod';
+import {
+  type ArgoParameter,
+  type ArgoTemplate,
+  canonicalJson,
+  isExecutorPatch,
+  type KubeObject,
+  HANDED_OVER_ANNOTATION,
+  listEditableManagers,
+  listPipelineManagers,
+  type PipelineEditor,
+  readBudget,
+  readParameterTypes,
+  readPipelineApproval,
+  splitCommaList,
+  type WorkflowTemplate,
+} from '../../../core';
+import { describeFormRestrictions } from './describeFormRestrictions';
+import { formatFieldManager } from '../apply/kubeFailures';
+import { omitPlatformFields } from './omitPlatformFields';
+
+/**
+ * Digests of what `templates/new-pipeline/skeleton` writes besides the answers. Anything else was added by someone
+ * else, and the template would overwrite it. After a change to the skeleton, a test lists the parts with new digests.
+ */
+const SKELETON_DIGESTS: readonly string[] = [
+  '17360bac',
+  '0b40205e',
+  'df951328',
+  '65d87e70',
+  '5bdfe98b',
+  'aa8ffdd1',
+  'a12d3b52',
+  '8a7c3ad8',
+  'ee6291f9',
+  '9c83bd31',
+  '57060c20',
+  '59871ebc',
+  '3c9da667',
+  '7c618a3f',
+  '468aa8da',
+  '4c3535ae',
+  'c1242c87',
+  '205ad002',
+  'a745e45a',
+  'e601cfb8',
+  '61ab533e',
+  'a48d2acc',
+  '157e3da2',
+  '4508e60d',
+];
+
+/** The form shows them, or kubectl or the backend writes them. */
+const KNOWN_METADATA: readonly string[] = [
+  LABELS.pipeline,
+  ANNOTATIONS.title,
+  ANNOTATIONS.description,
+  ANNOTATIONS.owner,
+  HANDED_OVER_ANNOTATION,
+  ANNOTATIONS.approvalFloor,
+  ANNOTATIONS.approvalDefaults,
+  ANNOTATIONS.budget,
+  ANNOTATIONS.userParameters,
+  ANNOTATIONS.parameterTypes,
+  'kubectl.kubernetes.io/last-applied-configuration',
+];
+
+const shellSchema = z.tuple([z.literal('sh'), z.literal('-c'), z.string()]);
+const shellStepSchema = z.looseObject({
+  container: z.union([
+    // In a step that calls the model, the command completes the model's URL, and then runs the arguments.
+    z
+      .looseObject({ image: z.string(), args: shellSchema })
+      .transform(({ args, ...rest }) => ({ script: args[2], rest })),
+    z
+      .looseObject({ image: z.string(), command: shellSchema })
+      .transform(({ command, ...rest }) => ({ script: command[2], rest })),
+  ]),
+  metadata: z
+    .looseObject({ labels: z.record(z.string(), z.string()).optional() })
+    .optional(),
+});
+/** Each step gets the variables of the company's proxy. */
+const proxyRef = z.looseObject({ name: z.literal('agent-workloads-proxy') });
+const proxySchema = z.union([
+  z.strictObject({ configMapRef: proxyRef }),
+  z.strictObject({ secretRef: proxyRef }),
+]);
+const secretSchema = z.tuple([
+  z.strictObject({ secretRef: z.strictObject({ name: z.string() }) }),
+]);
+
+/** Converts a pipeline to form values for `templates/new-pipeline`. */
+export function buildPipelineForm(
+  cluster: string,
+  template: WorkflowTemplate & Pick<KubeObject, 'metadata'>,
+  editor: PipelineEditor,
+): TemplateForm {
+  const { metadata, spec } = template;
+  const { name, namespace, annotations = {}, labels = {} } = metadata;
+  const own = omitPlatformFields(template);
+  const { steps, questions, others } = splitPipelineSpec(own);
+  const [propose, act] = ['propose', 'act'].map(
+    step => steps.find(({ rest }) => rest.name === step)?.answers,
+  );
+  const { floor, defaults, unreadable } = readPipelineApproval(template);
+  const { mode, approvers, requiredApprovals, ...rules } = floor;
+  const { budget, problem } = readBudget(template);
+  const hasOwnRules =
+    Object.keys(rules).length + unreadable.length > 0 ||
+    canonicalJson(floor) !== canonicalJson(defaults);
+  const editable = [
+    editor.fieldManager,
+    ...listEditableManagers(template, editor),
+  ];
+  const answers = {
+    cluster,
+    namespace,
+    name,
+    title: annotations[ANNOTATIONS.title],
+    description: annotations[ANNOTATIONS.description],
+    owner: annotations[ANNOTATIONS.owner],
+    propose: { ...propose },
+    act: {
+      ...act,
+      model: undefined,
+      // Without an answer, both steps have the same image.
+      image: act?.image === propose?.image ? undefined : act?.image,
+    },
+    parameters: questions.answers,
+    mode,
+    approvers,
+    requiredApprovals,
+    ...budget,
+  };
+  return {
+    template: 'template:default/new-pipeline',
+    answers: JSON.parse(JSON.stringify(answers)),
+    basis: shortDigest(canonicalJson({ annotations, labels, spec })),
+    managers: listPipelineManagers(template)
+      .filter(manager => !editable.includes(manager))
+      .map(formatFieldManager),
+    ...describeFormRestrictions(template, editor),
+    notInForm: [
+      ...others.map(({ title }) => title),
+      ...Object.keys({ ...own.metadata.annotations, ...own.metadata.labels })
+        .filter(key => !KNOWN_METADATA.includes(key))
+        .map(key => `“${key}”`),
+      // The first releases kept an empty choice, even as the default. Today's skeleton drops it.
+      ...(spec.arguments?.parameters ?? [])
+        .filter(parameter => parameter.enum?.includes(''))
+        .map(parameter => `the empty choice of “${parameter.name}”`),
+      ...(hasOwnRules ? ['other rules for approvals'] : []),
+      ...(problem ? ['an invalid budget'] : []),
+    ],
+  };
+}
+
+const toDigestedPart = (title: string, value: unknown) => ({
+  title,
+  digest: shortDigest(canonicalJson([title, value])),
+});
+
+/** Splits a pipeline's spec into what the form asks for, and the parts that the template would not write. */
+export function splitPipelineSpec(template: WorkflowTemplate) {
+  const { templates = [], arguments: given, ...settings } = template.spec;
+  const steps = templates.map(readStep);
+  const questions = readQuestions(template, given?.parameters);
+  const parts = [
+    ...steps.map(({ rest }) => toDigestedPart(`the step “${rest.name}”`, rest)),
+    ...Object.entries(settings).map(([key, value]) =>
+      toDigestedPart(`“${key}”`, value),
+    ),
+    ...questions.rest.map(rest =>
+      toDigestedPart(`the parameter “${rest.name}”`, rest),
+    ),
+  ];
+  const others = parts.filter(
+    ({ digest }) => !SKELETON_DIGESTS.includes(digest),
+  );
+  return { steps, questions, others };
+}
+
+interface StepAnswers {
+  image?: string;
+  command?: string;
+  secret?: string;
+  model?: boolean;
+  internet?: boolean;
+}
+
+/** What the form asks about a step, and the rest of it. */
+function readStep(step: ArgoTemplate): {
+  answers: StepAnswers;
+  rest: ArgoTemplate;
+} {
+  const program = shellStepSchema.safeParse(step).data;
+  if (!program) return { answers: {}, rest: step };
+  const { image, envFrom, ...container } = program.container.rest;
+  const { [LABELS.reachesInternet]: internet, ...labels } =
+    program.metadata?.labels ?? {};
+  const own = z.array(z.unknown()).safeParse(envFrom).data ?? [];
+  const name = secretSchema.safeParse(
+    own.filter(source => !proxySchema.safeParse(source).success),
+  ).data?.[0].secretRef.name;
+  const secret =
+    name && (step.name === 'act' || isReadSecretName(name)) ? name : undefined;
+  return {
+    answers: {
+      image,
+      command: program.container.script,
+      secret,
+      model: labels[LABELS.reachesModel] === 'true',
+      internet: internet === 'true',
+    },
+    rest: {
+      ...step,
+      container,
+      metadata: { ...program.metadata, labels },
+      // Pipelines of older versions lack the patch, and get it with their next change.
+      podSpecPatch: isExecutorPatch(program.podSpecPatch)
+        ? undefined
+        : program.podSpecPatch,
+      // The same goes for the opt-out from Argo's default retries.
+      retryStrategy:
+        step.name === 'act' &&
+        isDeepStrictEqual(step.retryStrategy, { limit: '0' })
+          ? undefined
+          : step.retryStrategy,
+      ...(secret ? {} : { envFrom }),
+    },
+  };
+}
+
+/** The questions of the launch page, and the other parameters. */
+function readQuestions(
+  template: WorkflowTemplate,
+  parameters: readonly ArgoParameter[] = [],
+) {
+  const types = readParameterTypes(template);
+  const asked = splitCommaList(
+    template.metadata.annotations?.[ANNOTATIONS.userParameters],
+  );
+  const read = parameters.map(parameter => ({
+    parameter,
+    question: asked.includes(parameter.name)
+      ? toFormQuestion(parameter, types.get(parameter.name))
+      : undefined,
+  }));
+  return {
+    answers: read.flatMap(({ question }) => question ?? []),
+    rest: read.flatMap(entry => (entry.question ? [] : entry.parameter)),
+  };
+}
+
+function toFormQuestion(
+  { name, value, enum: choices, ...rest }: ArgoParameter,
+  type = 'string',
+) {
+  if (Object.keys(rest).length > 0) return undefined;
+  if (type === 'boolean') return { name, type: 'yesNo', yes: value === 'true' };
+  if (type === 'number' && !choices)
+    return { name, type, number: value === undefined ? value : Number(value) };
+  if (type !== 'string') return undefined;
+  if (!choices)
+    return value === ''
+      ? { name, type: 'text', optional: true }
+      : { name, type: 'text', text: value };
+  const [first = ''] = choices;
+  // The form splits a single line at its commas.
+  const isPlain = choices.length > 1 || !first.includes(',');
+  return value === first && isPlain
+    ? { name, type: 'choice', choices: choices.join('\n') }
+    : undefined;
+}

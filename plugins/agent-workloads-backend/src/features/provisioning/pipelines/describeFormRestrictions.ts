@@ -1,0 +1,35 @@
+import type { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  findPipelineManager,
+  type KubeObject,
+  isOnlyAuthor,
+  mayEditPipeline,
+  type PipelineEditor,
+  readBudget,
+} from '../../../core';
+
+/** What `changePipeline` would refuse, so that the form can say so before the user applies it. */
+export function describeFormRestrictions(
+  pipeline: Pick<KubeObject, 'metadata'>,
+  editor: PipelineEditor,
+): Pick<TemplateForm, 'locked' | 'lockedFields' | 'cappedFields'> {
+  // For a GitOps tool, the form only writes a manifest.
+  if (
+    findPipelineManager(pipeline) ||
+    editor.mayGovern(pipeline.metadata.namespace)
+  )
+    return {};
+  if (!mayEditPipeline(pipeline, editor)) return { locked: true };
+  const { budget } = readBudget(pipeline);
+  const mayChangeOwner =
+    isOnlyAuthor(pipeline, editor) && budget.monthUsd === undefined;
+  return {
+    lockedFields: [
+      'mode',
+      'approvers',
+      'requiredApprovals',
+      ...(mayChangeOwner ? [] : ['owner']),
+    ],
+    cappedFields: Object.keys(budget),
+  };
+}

@@ -1,0 +1,49 @@
+import { NotFoundError } from '@backstage/errors';
+import type { Router } from 'express';
+import { agentWorkloadPipelineApplyPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  assertNamespacesAllowed,
+  assertNotConnected,
+  authorizePipelineEditor,
+  type CoreServices,
+  getClusterOrThrow,
+  parseObjectRefParams,
+  type RouteHelpers,
+  toPipelineEditor,
+} from '../../../core';
+import { buildPipelineForm } from './buildPipelineForm';
+
+/** Serves pipelines as form values for the template that creates them, to callers who may change them. */
+export function addPipelineFormRoutes(
+  services: CoreServices,
+  router: Router,
+  { readAsUser }: RouteHelpers,
+): void {
+  router.get(
+    '/pipelines/:cluster/:namespace/:name/form',
+    readAsUser(async (req, { credentials }) => {
+      const ref = parseObjectRefParams(req);
+      const store = getClusterOrThrow(services.clusters, ref.cluster);
+      const applying = agentWorkloadPipelineApplyPermission;
+      const access = await authorizePipelineEditor(services, credentials);
+      assertNamespacesAllowed([ref], access.pipelines, applying);
+      assertNotConnected(store, ref.namespace);
+      // The cache may not have the last change.
+      const template = await store.readTemplate(ref);
+      if (!template)
+        throw new NotFoundError(
+          `There is no pipeline "${ref.name}" in ${ref.namespace}`,
+        );
+      return buildPipelineForm(
+        store.name,
+        template,
+        toPipelineEditor(
+          store,
+          [ref],
+          credentials.principal.userEntityRef,
+          access,
+        ),
+      );
+    }),
+  );
+}
