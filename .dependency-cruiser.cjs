@@ -1,4 +1,7 @@
 // Who may import whom. ARCHITECTURE.md has the most important rules in words.
+const assert = require('node:assert/strict');
+const { readdirSync } = require('node:fs');
+
 const BACKEND = '^plugins/agent-workloads-backend/src';
 const CORE = `${BACKEND}/core`;
 const FEATURES = `${BACKEND}/features`;
@@ -13,9 +16,18 @@ const DOMAIN_LAYERS =
   'argo contract pipeline run actions rules gate workload'.split(' ');
 // The features. Each may import the index.ts of those before it.
 const FEATURE_ORDER =
-  'cost pullRequests batches notifications schedules requests budgets policies provisioning network cleanup setup attestation logs mcp emergencyStop externalRuns insights'.split(
+  'cost pullRequests batches notifications schedules requests budgets policies provisioning network cleanup setup attestation logs mcp emergencyStop externalRuns insights retry'.split(
     ' ',
   );
+// A feature that isn't listed could import any other.
+assert.deepEqual(
+  [...FEATURE_ORDER].sort(),
+  readdirSync(`${__dirname}/${FEATURES.slice(1)}`, { withFileTypes: true })
+    .filter(entry => entry.isDirectory())
+    .map(({ name }) => name)
+    .sort(),
+  'FEATURE_ORDER must list every folder of features/',
+);
 const COMMON = '^plugins/agent-workloads-common/';
 const NODE = '^plugins/agent-workloads-node/';
 const PAGES = '^plugins/agent-workloads/src';
