@@ -16,6 +16,7 @@ export * from './digest';
 export * from './limits';
 export * from './neededSecrets';
 export * from './readSecrets';
+export * from './services';
 export type { NetworkValues } from './networkValues';
 export type { PlatformValues } from './platformValues';
 /** @internal */

@@ -1,16 +1,12 @@
-import { CHANGE_PIPELINE } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  CHANGE_PIPELINE,
+  ENVIRONMENT_SERVICES,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useServerQuery } from '../shared/hooks/useServerQuery';
 import { useDebouncedValue } from '../shared/hooks/useDebouncedValue';
 import { useText } from '../shared/hooks/useText';
 import { readLinkedValues } from './fieldProps';
 import type { Answers } from './listChanges';
-
-const ADDRESSES = {
-  s3: 's3Endpoint',
-  postgres: 'postgresDsn',
-  browserless: 'browserlessUrl',
-  litellm: 'litellmUrl',
-};
 
 /** The answers that affect the network rules, as the template passes them on. The backend adds the platform's. */
 function toNetworkValues(answers: Answers, kept: Answers): Answers {
@@ -29,7 +25,7 @@ function toNetworkValues(answers: Answers, kept: Answers): Answers {
     noProxy: answers.noProxy || undefined,
     installS3: answers.s3 === 'install' || answers.s3 === 'versitygw',
   };
-  for (const [service, address] of Object.entries(ADDRESSES)) {
+  for (const { name: service, address } of ENVIRONMENT_SERVICES) {
     if (answers[service] === 'shared') continue;
     const isOwn = answers[service] === 'bring';
     values[address] = isOwn ? answers[address] : '';

@@ -1,6 +1,9 @@
 import { InputError } from '@backstage/errors';
 import type { JsonObject, JsonValue } from '@backstage/types';
-import { PLATFORM_KEYS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  ENVIRONMENT_SERVICES,
+  PLATFORM_KEYS,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { toJsonObject } from '../support/jsonObject';
 
 /**
@@ -8,52 +11,8 @@ import { toJsonObject } from '../support/jsonObject';
  */
 export type ServiceSource = 'shared' | 'bring' | 'install' | 'none';
 
-interface Service {
-  title: string;
-  /** Name of the skeleton's value for the address. */
-  address: string;
-  /** Name of the skeleton's value that installs the service. */
-  install: string;
-  /** Names of the other values that belong to a shared service. */
-  relatedKeys: readonly string[];
-}
-
-/** Services of an environment, by their names in templates. */
-export const SERVICES = {
-  s3: {
-    title: 'S3 storage',
-    address: 's3Endpoint',
-    install: 'installS3',
-    relatedKeys: [
-      's3Region',
-      's3TemporaryKeys',
-      's3OwnAuthority',
-      's3Cidrs',
-      's3Identity',
-    ],
-  },
-  postgres: {
-    title: 'PostgreSQL',
-    address: 'postgresDsn',
-    install: 'installPostgres',
-    relatedKeys: ['postgresCidrs'],
-  },
-  browserless: {
-    title: 'browser',
-    address: 'browserlessUrl',
-    install: 'installBrowserless',
-    relatedKeys: ['browserlessCidrs'],
-  },
-  litellm: {
-    title: 'model',
-    address: 'litellmUrl',
-    install: 'installLitellm',
-    relatedKeys: ['modelName', 'litellmCidrs'],
-  },
-} as const satisfies Record<string, Service>;
-
 /** Name of a service in templates. */
-export type ServiceName = keyof typeof SERVICES;
+export type ServiceName = (typeof ENVIRONMENT_SERVICES)[number]['name'];
 
 /** A team's entries add to the platform's, so that shared services stay reachable. */
 const MERGED_LISTS = ['serviceNamespaces', 'serviceCidrs'];
@@ -89,7 +48,8 @@ export function chooseServices(options: {
       values[key] = [...new Set([...platform, ...team])];
   }
   const secrets = withoutEmpty(toJsonObject(answers.secrets));
-  for (const [name, service] of listServices()) {
+  for (const service of ENVIRONMENT_SERVICES) {
+    const { name } = service;
     const source = sources[name] ?? 'bring';
     values[service.install] = source === 'install';
     // The form, or the existing environment, may still have the address of a deselected service.
@@ -103,7 +63,7 @@ export function chooseServices(options: {
       throw new InputError(
         `The platform shares no ${service.title} in cluster ${cluster} (agentWorkloads.provisioning.sharedServices in app-config); bring one or have it installed`,
       );
-    for (const key of [service.address, ...service.relatedKeys])
+    for (const key of listServiceKeys(service))
       if (isFilled(shared[key])) values[key] = shared[key];
     delete secrets[name];
     if (isFilled(sharedSecrets[name])) secrets[name] = sharedSecrets[name];
@@ -111,8 +71,13 @@ export function chooseServices(options: {
   return { ...values, cluster, secrets };
 }
 
-function listServices(): Array<[ServiceName, Service]> {
-  return Object.entries(SERVICES) as Array<[ServiceName, Service]>;
+/** The values that belong to a shared service. */
+function listServiceKeys({
+  name,
+  address,
+  settings,
+}: (typeof ENVIRONMENT_SERVICES)[number]): string[] {
+  return [address, ...settings, ...(name === 's3' ? ['s3Identity'] : [])];
 }
 
 export function withoutEmpty(values: JsonObject): JsonObject {
@@ -122,13 +87,10 @@ export function withoutEmpty(values: JsonObject): JsonObject {
 }
 
 function withoutServices(shared: JsonObject): JsonObject {
-  const services = listServices().flatMap(
-    ([, { address, install, relatedKeys }]) => [
-      address,
-      install,
-      ...relatedKeys,
-    ],
-  );
+  const services = ENVIRONMENT_SERVICES.flatMap(service => [
+    service.install,
+    ...listServiceKeys(service),
+  ]);
   return Object.fromEntries(
     Object.entries(withoutEmpty(shared)).filter(
       ([key]) => key !== 'secrets' && !services.includes(key),

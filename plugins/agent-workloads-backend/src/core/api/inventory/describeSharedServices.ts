@@ -1,11 +1,6 @@
+import { ENVIRONMENT_SERVICES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ProvisioningConfig } from '../../config/provisioningConfig';
 
-const ADDRESS_BY_SERVICE = {
-  s3: 's3Endpoint',
-  postgres: 'postgresDsn',
-  browserless: 'browserlessUrl',
-  litellm: 'litellmUrl',
-};
 const DEFAULTS_IN_FORM = ['allowedHosts', 'proxyUrl', 'noProxy', 'changeImage'];
 
 /** What the environment form can offer in a cluster. */
@@ -20,8 +15,8 @@ export function describeSharedServices(
     name => [name, String(values[name])] as const,
   );
   return {
-    sharedServices: Object.entries(ADDRESS_BY_SERVICE).flatMap(
-      ([service, address]) => (values[address] ? service : []),
+    sharedServices: ENVIRONMENT_SERVICES.flatMap(({ name, address }) =>
+      values[address] ? name : [],
     ),
     offerInstall: shared?.offerInstall ?? true,
     ...(withDefaults && { environmentDefaults: Object.fromEntries(defaults) }),

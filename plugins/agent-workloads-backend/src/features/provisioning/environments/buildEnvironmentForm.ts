@@ -2,6 +2,7 @@ import {
   CHANGE_PIPELINE,
   ENVIRONMENT_CONFIGMAP,
   ENVIRONMENT_IMAGES,
+  ENVIRONMENT_SERVICES,
   listReadSecrets,
   NO_PIPELINE,
   readQuantity,
@@ -21,34 +22,6 @@ import {
 import { compareWithShipped, updateLitellmImage } from './litellmImage';
 import { toObjectKey, formatKindAndName } from '../apply/manifests';
 import { findMissingObjects } from './findMissingObjects';
-
-/** Services with the names of their values. */
-const SERVICES = [
-  {
-    name: 's3',
-    install: 'installS3',
-    address: 's3Endpoint',
-    beside: ['s3Region', 's3TemporaryKeys', 's3OwnAuthority', 's3Cidrs'],
-  },
-  {
-    name: 'postgres',
-    install: 'installPostgres',
-    address: 'postgresDsn',
-    beside: ['postgresCidrs'],
-  },
-  {
-    name: 'browserless',
-    install: 'installBrowserless',
-    address: 'browserlessUrl',
-    beside: ['browserlessCidrs'],
-  },
-  {
-    name: 'litellm',
-    install: 'installLitellm',
-    address: 'litellmUrl',
-    beside: ['modelName', 'litellmCidrs'],
-  },
-] as const;
 
 /** What the platform shares in a cluster, as values for environments. */
 export type SharedValues = Readonly<Record<string, unknown>>;
@@ -290,7 +263,7 @@ function buildFormAnswers(
     });
     namespaces = undefined;
   }
-  for (const { name, install, address, beside } of SERVICES) {
+  for (const { name, install, address, settings } of ENVIRONMENT_SERVICES) {
     const isShared =
       shared[address] !== undefined &&
       normalizeAddress(values[address]) === normalizeAddress(shared[address]);
@@ -301,7 +274,7 @@ function buildFormAnswers(
     }
     answers[name] = isShared ? 'shared' : 'bring';
     if (isShared) continue;
-    for (const key of [address, ...beside]) answers[key] = values[key];
+    for (const key of [address, ...settings]) answers[key] = values[key];
     answers[`${name}Secret`] = secrets?.[name];
     answers[`${name}Namespaces`] = namespaces;
     namespaces = undefined;
@@ -318,7 +291,8 @@ function buildHiddenValues(
   const { loadBalancers, nodePorts } = values.quota;
   const isChange = values.pipeline === CHANGE_PIPELINE;
   const showsNamespaces =
-    isChange || SERVICES.some(({ name }) => answers[name] === 'bring');
+    isChange ||
+    ENVIRONMENT_SERVICES.some(({ name }) => answers[name] === 'bring');
   return withoutEmpty({
     approvers: values.approvers,
     external: values.external || undefined,
@@ -336,7 +310,7 @@ function buildHiddenValues(
     litellmModels: values.litellmModels,
     // The form only asks for the keys of services that the user brings.
     secrets: Object.fromEntries(
-      SERVICES.flatMap(({ name, install }) => {
+      ENVIRONMENT_SERVICES.flatMap(({ name, install }) => {
         const source = values.secrets?.[name];
         const isKept = values[install] && source?.startsWith('config:');
         return isKept ? [[name, source]] : [];
