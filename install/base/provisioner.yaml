@@ -32,6 +32,7 @@ rules:
       - agent-workloads-portal-environment
       - agent-workloads-portal-object-store
       - agent-workloads-provisioner-environment
+      - agent-workloads-reader
       - agent-workloads-viewer
       - agent-workloads-workflow
     verbs: [bind, get]

@@ -136,7 +136,7 @@ export interface Config {
        * Named sets of keys and values for the Secrets of environments, so that credentials stay out
        * of templates. When the backend applies a Secret with the annotation
        * `agent-workloads.io/secret-source: config:<name>`, it fills it from the set with that name.
-       * Changing a value here doesn't update Secrets that already have that key. The values are
+       * After you change a value here, **Update all** renews those Secrets. The values are
        * masked in runs, except those of the keys `user` and `username`. Default: none.
        * @deepVisibility secret
        */

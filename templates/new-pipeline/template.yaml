@@ -38,7 +38,7 @@ spec:
           ui:field: AgentWorkloadChanges
           ui:options: &changes
             pipelineField: name
-            ignoredFields: [basis, summary, delivery, repoUrl]
+            ignoredFields: [basis, summary, delivery, repoUrl, unattended]
           ui:backstage: { review: { show: false } }
         summary:
           title: What changes
@@ -258,9 +258,9 @@ spec:
           minItems: 1
           maxItems: 16
           uniqueItems: true
-          default: ['group:default/approvers']
           ui:field: AgentWorkloadEntityPicker
           ui:options:
+            defaultApprovers: true
             catalogFilter: { kind: [Group, User] }
           items:
             type: string
@@ -297,6 +297,8 @@ spec:
             - Apply the pipeline now
             - Open a pull request for your GitOps tool to apply
           ui:widget: radio
+        # "Update all" sets this. The task then refuses to overwrite anything that the form doesn't show.
+        unattended: { type: boolean, ui:widget: hidden, ui:backstage: { review: { show: false } } }
         draft: { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
       dependencies:
         delivery:
@@ -327,6 +329,8 @@ spec:
       action: agent-workload:pipeline:values
       input:
         cluster: ${{ parameters.cluster }}
+        namespace: ${{ parameters.namespace }}
+        owner: ${{ parameters.owner }}
     - id: render
       name: Write the pipeline
       action: fetch:template
@@ -360,6 +364,7 @@ spec:
         namespace: ${{ parameters.namespace }}
         path: pipelines/${{ parameters.name }}/pipeline.yaml
         basis: ${{ parameters.basis }}
+        unattended: ${{ parameters.unattended }}
         owner: ${{ parameters.owner }}
     - id: publish
       name: Open a pull request

@@ -22,7 +22,7 @@ spec:
         basisField: basis
         fixedFields: [pipeline]
         folds:
-          - { title: Details, fields: [namespace, description, system] }
+          - { title: Details, fields: [namespace, description, system, readerGroup] }
           - { title: Limits, fields: [cpu, memory, pods, storage, runUsd, runTokens, monthUsd] }
           - title: Git
             fields: [gitApiUrl, githubAppId, gitReadSecret, gitWriteSecret, gitNamespaces, commit*, branchPrefix, sign*, maxDiffKib, changeImage, codingAgent*]
@@ -40,6 +40,7 @@ spec:
         - namespace
         - description
         - system
+        - readerGroup
         - cpu
         - memory
         - pods
@@ -103,6 +104,9 @@ spec:
         - serviceCidrs
         - delivery
         - repoUrl
+        - platformValues
+        - teamValues
+        - unattended
         - '*'
         - basis
         - summary
@@ -114,7 +118,7 @@ spec:
           type: string
           ui:field: AgentWorkloadChanges
           ui:options: &changes
-            ignoredFields: [basis, summary, removeData, delivery, repoUrl]
+            ignoredFields: [basis, summary, removeData, delivery, repoUrl, platformValues, teamValues, unattended]
             dataFields: [bucket, s3, s3Endpoint, postgres, postgresDsn]
           ui:backstage: { review: { show: false } }
         summary:
@@ -153,6 +157,14 @@ spec:
           ui:options:
             catalogFilter:
               kind: System
+        readerGroup:
+          title: Kubernetes group with read access
+          ui:backstage: { review: { name: Kubernetes group } }
+          description: Its members can read workloads, Workflows, pods and logs with kubectl, but no Secrets.
+          type: string
+          maxLength: 253
+          pattern: '^((?!system:)\S(.*\S)?)?$'
+          errorMessage: { pattern: 'Enter the group''s name without spaces around it. Groups that start with system: aren''t allowed.' }
         pipeline:
           title: What will run here?
           type: string
@@ -278,6 +290,11 @@ spec:
             - Open a pull request for your GitOps tool to apply
             - Show the manifests, to apply them with kubectl
           ui:widget: radio
+        # The answers to the questions that "Change" and "Update all" ask about values of unknown origin.
+        platformValues: &valueIds { type: array, items: { type: string }, ui:widget: hidden, ui:backstage: { review: { show: false } } }
+        teamValues: *valueIds
+        # "Update all" sets this. The task then refuses whatever needs a review, and fails if the trial run does.
+        unattended: { type: boolean, ui:widget: hidden, ui:backstage: { review: { show: false } } }
         draft: { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
       # When a user changes a choice, the form keeps the values of fields that no longer apply. They have no effect, so
       # this pattern hides them on the review page.
@@ -664,11 +681,11 @@ spec:
                     pipeline: { enum: [visual-analysis-template] }
                     approvers:
                       title: Approvers
-                      description: They decide what the policy doesn't auto-approve.
+                      description: They decide what the policy doesn't auto-approve. Leave empty for the platform's default approvers.
                       type: string
-                      default: group:default/approvers
                       ui:field: AgentWorkloadEntityPicker
                       ui:options:
+                        defaultApprovers: true
                         catalogFilter:
                           kind: Group
                 - properties:
@@ -772,6 +789,9 @@ spec:
       input:
         cluster: ${{ parameters.cluster }}
         basis: ${{ parameters.basis or "" }}
+        platformValues: ${{ parameters.platformValues }}
+        teamValues: ${{ parameters.teamValues }}
+        unattended: ${{ parameters.unattended }}
         readSecrets: ${{ parameters.readSecrets }}
         services:
           s3: ${{ "install" if parameters.s3 == "versitygw" else parameters.s3 }}
@@ -784,7 +804,8 @@ spec:
           description: ${{ parameters.description }}
           owner: ${{ parameters.owner }}
           system: ${{ parameters.system }}
-          approvers: ['${{ parameters.approvers or "group:default/approvers" }}']
+          readerGroup: ${{ parameters.readerGroup }}
+          approvers: ${{ [parameters.approvers] if parameters.approvers else [] }}
           pipeline: ${{ parameters.pipeline }}
           gitProvider: ${{ parameters.gitProvider }}
           gitApiUrl: ${{ parameters.gitApiUrl }}
@@ -860,6 +881,7 @@ spec:
         cluster: ${{ parameters.cluster }}
         path: environment
         basis: ${{ steps.values.output.basis }}
+        unattended: ${{ parameters.unattended }}
         prune:
           labelSelector: app.kubernetes.io/part-of=agent-workloads
           data: ${{ "delete" if parameters.removeData else "keep" }}
@@ -906,6 +928,7 @@ spec:
       input:
         cluster: ${{ parameters.cluster }}
         namespace: ${{ parameters.namespace }}
+        mustPass: ${{ parameters.unattended }}
   output:
     links:
       - title: Add a pipeline
@@ -951,6 +974,9 @@ spec:
           {% elif parameters.pipeline == "none" %}
           To run your agent here, select **Add a pipeline**.
           {% endif %}
+          {% for warning in steps.values.output.undecided %}
+          - **Warning:** ${{ warning }}.
+          {%- endfor %}
           {% if steps.apply.output.lacking.length %}
           **Before runs can work:**
           {% for each in steps.apply.output.lacking %}

@@ -11,6 +11,7 @@ import {
 } from '../../../scripts/lib/renderEnvironment';
 import {
   createProvisioning,
+  createRecords,
   PLATFORM_MANAGER,
   systemClock,
 } from '../../contract/engine/backend';
@@ -110,6 +111,7 @@ async function createKubeconfig(user: string): Promise<string> {
 async function provision(namespace: string, access: Access, sharedValues = {}) {
   const path = adminKubeconfig();
   const { provisioner } = createProvisioning({
+    ...createRecords(),
     objects: connectAs(path, access, await uidOf(connectAdmin(path))),
     config: {
       namespaces: [namespace],

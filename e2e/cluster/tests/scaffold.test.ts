@@ -1,10 +1,14 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { EXTERNAL_SECRET_CRD } from '../../companyManifests';
+import { readCodeBlocks } from '../../readCodeBlocks';
 import type { TcpProxy } from './support/faults/TcpProxy';
 import { report } from './support/faults/report';
 import { KubeApi } from './support/KubeApi';
+import { kubectl } from './support/kubectl';
 import { PortalApi, USERS } from './support/portalApi';
 import { PortalProcess } from './support/portalProcess';
 import { CLUSTER } from './support/portalSettings';
+import { runTemplate } from './support/scaffold';
 import {
   proxyEnvironmentS3,
   getProvisioningSettings,
@@ -122,6 +126,105 @@ describe('an environment whose quota is too small for its services', () => {
     );
     expect(form).toMatchObject({ status: 200 });
   });
+
+  it("follows the platform's new values unattended, with the shipped roles", async () => {
+    await portal.stop();
+    portal = await PortalProcess.start(admin, PORT, {
+      ...(await getProvisioningSettings(admin, {
+        values: { labels: { 'cost-center': '{owner}' } },
+        kinds: ['external-secrets.io/v1/ExternalSecret'],
+      })),
+      environmentEndpoint: `http://${s3Proxy.host}`,
+    });
+    const petra = await PortalApi.signIn(portal.url, USERS.petra);
+    const read = async () =>
+      (await petra.get(`/environments/${CLUSTER}/${namespace}`)).body;
+    const { form, outdated } = await read();
+    expect(outdated).toEqual([expect.objectContaining({ name: 'labels' })]);
+    const task = await runTemplate(
+      portal.url,
+      USERS.petra,
+      'pipeline-environment',
+      {
+        ...form.answers,
+        readerGroup: 'market',
+        basis: form.basis,
+        delivery: 'apply',
+        unattended: true,
+      },
+    );
+    expect(task.status, task.log.join('\n')).toBe('completed');
+    expect((await read()).outdated).toBeUndefined();
+    const { body } = await admin.get(
+      `/api/v1/namespaces/${namespace}/pods/postgres-0`,
+    );
+    expect(body.metadata.labels['cost-center']).toBe('market-research');
+  }, 600_000);
+
+  it.each([
+    ['list agentworkloads', true],
+    ['list workflows', true],
+    ['get pods --subresource=log', true],
+    ['get secrets', false],
+    ['patch workflows', false],
+    ['create pods --subresource=exec', false],
+  ])("lets the team's group %s: %s", async (action, isAllowed) => {
+    const { code } = await kubectl([
+      'auth',
+      'can-i',
+      ...action.split(' '),
+      '-n',
+      namespace,
+      '--as=somebody',
+      '--as-group=market',
+    ]);
+    expect(code === 0).toBe(isAllowed);
+  });
+
+  it("takes a company's own kind after the commands of the guide", async () => {
+    const petra = await PortalApi.signIn(portal.url, USERS.petra);
+    const manifests = [
+      {
+        apiVersion: 'external-secrets.io/v1',
+        kind: 'ExternalSecret',
+        metadata: { name: 'tracker-read' },
+      },
+    ];
+    const apply = async () =>
+      (
+        await petra.post(`/clusters/${CLUSTER}/manifests/apply`, {
+          namespace,
+          manifests,
+        })
+      ).body;
+    try {
+      await kubectl(['apply', '-f', '-'], EXTERNAL_SECRET_CRD);
+      await kubectl([
+        'wait',
+        '--for=condition=Established',
+        `crd/${EXTERNAL_SECRET_CRD.metadata.name}`,
+      ]);
+      expect(await apply()).toMatchObject({ complete: false });
+      for (const command of readCodeBlocks('how-to/provisioning.md', 'sh')
+        .join('')
+        .trim()
+        .split('\n'))
+        expect(await kubectl(command.split(' ').slice(1))).toMatchObject({
+          code: 0,
+        });
+      await until(
+        'the provisioner applies it',
+        async () => (await apply()).complete,
+      );
+    } finally {
+      await kubectl([
+        'delete',
+        'clusterrole,clusterrolebinding',
+        'agent-workloads-provisioner-company',
+      ]);
+      await kubectl(['delete', 'crd', EXTERNAL_SECRET_CRD.metadata.name]);
+    }
+  }, 120_000);
 
   it('is removed together with its namespace', async () => {
     const task = await removeEnvironment(portal.url, namespace);

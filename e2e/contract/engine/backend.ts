@@ -24,6 +24,7 @@ export {
   type ClusterObjects,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube';
 export { createProvisioning } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/createProvisioning';
+export { createRecords } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/__testUtils__/createRecords';
 export { runPrepareJob } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/environments/prepareJob';
 export { getEnvironment } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/environments/getEnvironment';
 export { PLATFORM_MANAGER } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/fieldManagers';

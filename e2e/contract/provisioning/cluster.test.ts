@@ -6,7 +6,8 @@ import { KubeApi } from '../../cluster/tests/support/KubeApi';
 import { IMAGES } from '../../cluster/tests/support/scaffoldedEnvironment';
 import { teamValues } from '../../cluster/tests/support/teamValues';
 import { connectAdmin, connectAs, provisionerToken, uidOf } from './connect';
-import { describeLife } from './describeLife';
+import { describeLife, type LifeCluster } from './describeLife';
+import { describeUpdates } from './describeUpdates';
 import { describeProvisioning } from './describeProvisioning';
 
 // To run this suite on the cluster of e2e/cluster, with the provisioner's own account, set this to an administrator's
@@ -27,7 +28,7 @@ if (path) {
   };
   describeProvisioning(path, open);
 
-  describeLife('a real cluster', { enforces: true }, async () => {
+  const openWithServices = async (): Promise<LifeCluster> => {
     const api = KubeApi.asAdmin(path);
     const secrets = SERVICES.map(async name => [
       name,
@@ -64,7 +65,9 @@ if (path) {
         await promisify(execFile)('sh', ['-c', command], { env });
       },
     };
-  });
+  };
+  describeLife('a real cluster', { enforces: true }, openWithServices);
+  describeUpdates('a real cluster', openWithServices);
 
   it('says what to do about a token that has ended', async () => {
     const objects = connectAs(

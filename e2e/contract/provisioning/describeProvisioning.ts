@@ -5,6 +5,7 @@ import { parse } from 'yaml';
 import {
   type ClusterObjects,
   createProvisioning,
+  createRecords,
   findPipelineManager,
   KINDS,
   type KubeHttp,
@@ -70,6 +71,7 @@ export function describeProvisioning(
 
     const partsWith = (objects: ClusterObjects) =>
       createProvisioning({
+        ...createRecords(),
         objects,
         config: CONFIG,
         clock: systemClock,

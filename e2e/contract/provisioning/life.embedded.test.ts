@@ -9,7 +9,8 @@ import {
 import { freeBase } from '@agent-workloads/dev-cluster/test/ports';
 import { afterAll } from 'vitest';
 import { connectAdmin, connectAs, uidOf } from './connect';
-import { describeLife } from './describeLife';
+import { describeLife, type LifeCluster } from './describeLife';
+import { describeUpdates } from './describeUpdates';
 
 const dataDir = mkdtempSync(join(tmpdir(), 'contract-life-'));
 let cluster: DevCluster | undefined;
@@ -18,7 +19,7 @@ afterAll(async () => {
   rmSync(dataDir, { recursive: true });
 });
 
-describeLife('the embedded cluster', { enforces: false }, async () => {
+async function open(): Promise<LifeCluster> {
   cluster ??= await startDevCluster({
     dataDir,
     ports: portsFrom(await freeBase()),
@@ -84,4 +85,7 @@ describeLife('the embedded cluster', { enforces: false }, async () => {
       );
     },
   };
-});
+}
+
+describeLife('the embedded cluster', { enforces: false }, open);
+describeUpdates('the embedded cluster', open);

@@ -15,6 +15,7 @@ import {
 import {
   getEnvironment,
   createProvisioning,
+  createRecords,
   PLATFORM_MANAGER,
   previewNetwork,
   systemClock,
@@ -61,8 +62,16 @@ export function openForms(options: {
   objects: ClusterObjects;
   store: ClusterConnection['store'];
   shared: SharedServices;
+  /** What an earlier backend has recorded. */
+  records?: ReturnType<typeof createRecords>;
 }) {
-  const { namespace, objects, store, shared } = options;
+  const {
+    namespace,
+    objects,
+    store,
+    shared,
+    records = createRecords(),
+  } = options;
   const config = {
     namespaces: [namespace],
     kinds: [],
@@ -70,6 +79,7 @@ export function openForms(options: {
     sharedServices: [],
   };
   const { provisioner, remover, ...provisioning } = createProvisioning({
+    ...records,
     objects,
     config,
     clock: systemClock,
@@ -78,6 +88,7 @@ export function openForms(options: {
   });
   const all = { includes: () => true };
   const context = {
+    sealer: records.sealer,
     clusters: new Map([[cluster, store]]),
     config: {
       artifacts: { stores: [] },
@@ -93,8 +104,15 @@ export function openForms(options: {
     },
   } as unknown as Context;
   /** What the page of the environment shows. */
-  const read = () =>
-    getEnvironment(context, { cluster, namespace }, provisioning);
+  const read = ({ platformValues }: { platformValues?: string[] } = {}) =>
+    getEnvironment(
+      context,
+      { cluster, namespace },
+      provisioning,
+      platformValues,
+    );
+  /** The warnings of the backend's last answer. */
+  let warnings: string[] = [];
   const portal = {
     auth: { getPluginRequestToken: async () => ({ token: '' }) },
     api: {
@@ -102,7 +120,13 @@ export function openForms(options: {
       previewEnvironmentNetwork: (ref, { values }) =>
         previewNetwork(context, ref, JSON.parse(JSON.stringify(values))),
       planManifests: (_, request) => provisioner.plan(request, PETRA),
-      applyManifests: (_, request) => provisioner.apply(request, PETRA),
+      async applyManifests(_, request) {
+        const result = await provisioner.apply(request, PETRA);
+        warnings = result.objects.flatMap(({ name, message }) =>
+          message ? `${name}: ${message}` : [],
+        );
+        return result;
+      },
       readManifestStatus: (_, keys) => provisioner.status(keys),
       deleteEnvironment: (_, { dryRun = false } = {}) =>
         remover.remove(namespace, { dryRun }),
@@ -130,7 +154,7 @@ export function openForms(options: {
 
   /** Opens the form, changes some answers, and creates. */
   async function submit(changes: object, wait: boolean): Promise<string[]> {
-    const present = await read().catch(error => {
+    const present = await read(changes).catch(error => {
       if (error.name === 'NotFoundError') return undefined;
       throw error;
     });
@@ -165,5 +189,5 @@ export function openForms(options: {
     return log.join('\n');
   }
 
-  return { read, apply, submit, remove };
+  return { read, apply, submit, remove, getWarnings: () => warnings };
 }

@@ -112,6 +112,10 @@ export const ANNOTATIONS = {
   secretSource: `${GROUP}/secret-source`,
   /** On an environment's ConfigMap: the version of the template that made it. */
   templateVersion: `${GROUP}/template-version`,
+  /** On an environment's ConfigMap: which of its values came from the platform's config, as JSON. */
+  platformValues: `${GROUP}/platform-values`,
+  /** On an environment's ConfigMap: HMACs of the Secrets that the backend filled from app-config, as JSON. */
+  secretDigests: `${GROUP}/secret-digests`,
   /** On an environment's ConfigMap: the image of the LiteLLM that the environment installs. */
   litellmImage: `${GROUP}/litellm-image`,
   /** On a Secret with the source `generate`: comma-separated keys. Each gets its own random value. */
@@ -177,8 +181,8 @@ export const POLICIES_CONFIGMAP = 'agent-workloads-policies';
 /**
  * The values of `ANNOTATIONS.secretSource`, which tell the backend how to fill a Secret that it applies.
  * `generate` creates random values, and `config:<name>` copies `agentWorkloads.provisioning.secrets.<name>` from
- * app-config. Existing values are kept, unless the Secret's source changes and the request sets `replaceEdits`, as
- * the edit form does. Then all of them are replaced.
+ * app-config. Existing values are kept, unless the request sets `renewSecrets`, or the Secret's source changes and the
+ * request sets `overwrite` or `replaceEdits`.
  * @public
  */
 export const SECRET_SOURCES = {

@@ -61,6 +61,10 @@ const PAGES = {
     import('./fields/ChangePage').then(m => m.ChangePage),
   ),
 
+  '/pipelines/update': lazyPage(() =>
+    import('./pipelines/updates/UpdateAllPage').then(m => m.UpdateAllPage),
+  ),
+
   '/retry/:task': lazyPage(() =>
     import('./tasks/RetryPage').then(m => m.RetryPage),
   ),

@@ -8,6 +8,7 @@ import { insightMessages } from './insights/texts';
 import { launchMessages } from './launch/texts';
 import { listMessages } from './list/texts';
 import { pipelineMessages } from './pipelines/texts';
+import { updateMessages } from './pipelines/updates/texts';
 import { policyMessages } from './policies/texts';
 import { controlMessages } from './run/controlTexts';
 import { workloadMessages } from './run/texts';
@@ -29,6 +30,7 @@ export const messages = {
   approvals: approvalMessages,
   insights: insightMessages,
   pipelines: pipelineMessages,
+  updates: updateMessages,
   policy: policyMessages,
   fields: fieldMessages,
   entity: entityMessages,

@@ -459,7 +459,9 @@ describe('templates/pipeline-environment', () => {
     expect([...page['ui:order']].sort()).toEqual(['*', ...names].sort());
     const titles = [
       ...new Set(
-        fields.filter(([name]) => name !== 'summary').map(([, field]) => field),
+        fields
+          .filter(([, field]) => field['ui:widget'] !== 'hidden')
+          .map(([, field]) => field),
       ),
     ].map(({ title }) => title);
     expect(titles).toEqual([...new Set(titles)]);

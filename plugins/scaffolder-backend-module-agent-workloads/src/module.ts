@@ -27,7 +27,10 @@ import {
   repeatsSteps,
   supportsTaskRecovery,
 } from './approval';
-import { readSharedServices } from './environment/sharedServices';
+import {
+  readDefaultApprovers,
+  readSharedServices,
+} from './environment/sharedServices';
 import { recheckApprovalsOnResume } from './resume/recheckApprovalsOnResume';
 
 /**
@@ -82,6 +85,7 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
           createEnvironmentValuesAction({
             ...backend,
             shared,
+            getDefaultApprovers: () => readDefaultApprovers(config),
           }),
           createLaunchAction(backend),
           createPipelineValuesAction({ shared }),

@@ -15,6 +15,8 @@ import { parse } from 'yaml';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import { lintTemplate } from '../../agent-workloads-backend/src/core/domain/pipeline/lint';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
+import { listPipelineContainers } from '../../agent-workloads-backend/src/core/domain/pipeline/listPipelineContainers';
+// eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import { applyLaunchAnswers } from '../../agent-workloads-backend/src/features/provisioning/pipelines/applyLaunchAnswers';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
 import {
@@ -242,7 +244,7 @@ describe('what templates/new-pipeline makes', () => {
       'agent-workloads.io/title': HOSTILE,
       'agent-workloads.io/description': HOSTILE_DESCRIPTION,
     });
-    expect(step('propose').container.command).toEqual(['sh', '-c', HOSTILE]);
+    expect(step('propose').container.args).toEqual(['sh', '-c', HOSTILE]);
     expect(pipeline.spec.arguments.parameters).toEqual([
       { name: 'reason', value: HOSTILE },
       { name: 'team' },
@@ -289,7 +291,7 @@ describe('what templates/new-pipeline makes', () => {
     const { act, propose } = { act: step('act'), propose: step('propose') };
     expect(act.container).toEqual({
       image: PROPOSE.image,
-      command: ['sh', '-c', ACT.command],
+      args: ['sh', '-c', ACT.command],
       envFrom: [
         { configMapRef: { name: 'agent-workloads-proxy', optional: true } },
         { secretRef: { name: 'agent-workloads-proxy', optional: true } },
@@ -400,6 +402,12 @@ describe('a pipeline that the template made', () => {
       expect(JSON.stringify(pipeline)).toContain('/agent/out/usage.json');
       // Write the digests of a changed skeleton into `SKELETON_DIGESTS`.
       expect(splitPipelineSpec(pipeline).others).toEqual([]);
+      // And those of its wrappers into `FORM_WRAPPER_DIGESTS`.
+      const { items } = listPipelineContainers(pipeline, () => undefined);
+      expect(items.map(({ command }) => command)).toEqual([
+        PROPOSE.command,
+        ACT.command,
+      ]);
     },
   );
 

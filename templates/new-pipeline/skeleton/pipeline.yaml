@@ -2,16 +2,10 @@
 {% set types = { text: "string", number: "number", choice: "string", yesNo: "boolean" } %}
 {% set hasBudget = values.runUsd or values.runTokens or values.monthUsd %}
 {% set platform = values.platform or { labels: {}, spec: {} } %}
+{% macro trustCa() %}if [ -s "$CA_FILE" ]; then ca=$HOME/.ca.crt; for file in "${SSL_CERT_FILE:-/etc/ssl/certs/ca-certificates.crt}" /etc/pki/tls/certs/ca-bundle.crt "$NODE_EXTRA_CA_CERTS" "$CA_FILE"; do [ -r "$file" ] && cat "$file" && echo; done > "$ca"; export SSL_CERT_FILE="$ca" NODE_EXTRA_CA_CERTS="$ca" REQUESTS_CA_BUNDLE="$ca" CURL_CA_BUNDLE="$ca" GIT_SSL_CAINFO="$ca"; fi{% endmacro %}
 {% macro program(step) %}
 {% if step.model or step.internet %}
-      metadata:
-        labels:
-{% if step.model %}
-          agent-workloads.io/reaches-model: 'true'
-{% endif %}
-{% if step.internet %}
-          agent-workloads.io/reaches-internet: 'true'
-{% endif %}
+      metadata: { labels: { ${{ "agent-workloads.io/reaches-model: 'true'" if step.model else "" }}${{ ", " if step.model and step.internet else "" }}${{ "agent-workloads.io/reaches-internet: 'true'" if step.internet else "" }} } }
 {% endif %}
       podSpecPatch: | # Without this, Pod Security refuses the containers that Argo adds.
         initContainers: [{ name: init, securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } } }]
@@ -19,10 +13,11 @@
       container:
         image: ${{ (step.image or values.propose.image) | dump }}
 {% if step.model %}
-        command: # Appends /v1 to the model's URL unless it has a query or ends with a version, and then runs `args`.
+        command: # Also appends /v1 to the model's URL unless it has a query or ends with a version, and then runs `args`.
           - sh
           - -c
           - |
+            ${{ trustCa() }}
             OPENAI_BASE_URL=${OPENAI_BASE_URL%/}
             case ${OPENAI_BASE_URL%/openai} in
               *[?]*) ;;
@@ -31,10 +26,8 @@
               *) OPENAI_BASE_URL=$OPENAI_BASE_URL/v1 ;;
             esac
             exec "$0" "$@"
-        args: [sh, -c, ${{ step.command | dump }}]
-{% else %}
-        command: [sh, -c, ${{ step.command | dump }}]
 {% endif %}
+        args: [sh, -c, ${{ step.command | dump }}]
 {% if step.secret %}
         envFrom:
           - configMapRef: { name: agent-workloads-proxy, optional: true }
@@ -60,8 +53,7 @@ metadata:
     agent-workloads.io/description: ${{ values.description | dump }}
 {% endif %}
     agent-workloads.io/owner: ${{ values.owner | dump }}
-    # The minimum approval rules for every run of this pipeline. A workload can make them stricter, never looser.
-    agent-workloads.io/approval-floor: &terms '{"mode":${{ values.mode | dump }},"approvers":${{ values.approvers | dump }},"requiredApprovals":${{ values.requiredApprovals }}}'
+    agent-workloads.io/approval-floor: &terms '{"mode":${{ values.mode | dump }},"approvers":${{ values.approvers | dump }},"requiredApprovals":${{ values.requiredApprovals }}}' # A workload can make these rules stricter, never looser.
     agent-workloads.io/approval-defaults: *terms
 {% if hasBudget %}
     agent-workloads.io/budget: '${{ { runUsd: values.runUsd, runTokens: values.runTokens, monthUsd: values.monthUsd } | dump }}'
@@ -112,6 +104,7 @@ spec:
   volumes:
     - { name: tmp, emptyDir: {} }
     - { name: out, emptyDir: {} }
+    - { name: ca, configMap: { name: agent-workloads-ca, optional: true } } # The environment's private CA. Each step's `command` trusts it, and then runs `args`.
     - name: in
       projected:
         sources:
@@ -122,10 +115,10 @@ spec:
   templateDefaults:
     activeDeadlineSeconds: 1800
     container:
-      env: [{ name: AGENT_DIR, value: /agent }, { name: HOME, value: /tmp }, { name: NODE_USE_ENV_PROXY, value: '1' }, { name: PYTHONUNBUFFERED, value: '1' }]
-      # Sets HTTPS_PROXY, NO_PROXY and related variables if the namespace is configured with an HTTP proxy.
-      envFrom: [{ configMapRef: { name: agent-workloads-proxy, optional: true } }, { secretRef: { name: agent-workloads-proxy, optional: true } }]
-      volumeMounts: [{ name: in, mountPath: /agent/in }, { name: out, mountPath: /agent/out }, { name: tmp, mountPath: /tmp }]
+      command: [sh, -c, '${{ trustCa() }}; exec "$0" "$@"']
+      env: [{ name: AGENT_DIR, value: /agent }, { name: HOME, value: /tmp }, { name: NODE_USE_ENV_PROXY, value: '1' }, { name: PYTHONUNBUFFERED, value: '1' }, { name: CA_FILE, value: /etc/agent-workloads-ca/ca.crt }]
+      envFrom: [{ configMapRef: { name: agent-workloads-proxy, optional: true } }, { secretRef: { name: agent-workloads-proxy, optional: true } }] # Sets HTTPS_PROXY and related variables, if there is a proxy.
+      volumeMounts: [{ name: in, mountPath: /agent/in }, { name: out, mountPath: /agent/out }, { name: tmp, mountPath: /tmp }, { name: ca, mountPath: /etc/agent-workloads-ca }]
       resources: { requests: { cpu: 100m, memory: 256Mi }, limits: { cpu: '1', memory: 1Gi } }
       terminationMessagePolicy: FallbackToLogsOnError
       securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }

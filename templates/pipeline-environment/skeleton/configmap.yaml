@@ -22,6 +22,8 @@ metadata:
     agent-workloads.io/catalog: external
 {%- endif %}
     agent-workloads.io/template-version: ${{ values.templateVersion | dump }}
+    # The values that came from the platform's config. An update replaces them with its current ones.
+    agent-workloads.io/platform-values: ${{ (values.platformRecord or "{}") | dump }}
 {%- if values.installLitellm %}
     # Records the image of the LiteLLM model gateway, so that the backend can warn about a vulnerable version without
     # permission to read Deployments.

@@ -58,6 +58,24 @@ subjects:
     name: agent-workloads-provisioner
     namespace: ${{ values.portalNamespace }}
 {%- endif %}
+{%- if values.readerGroup %}
+---
+# Lets the team read its workloads, Workflows, pods and logs with kubectl, but no Secrets.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: agent-workloads-reader
+  labels:
+    app.kubernetes.io/part-of: agent-workloads
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: agent-workloads-reader
+subjects:
+  - apiGroup: rbac.authorization.k8s.io
+    kind: Group
+    name: ${{ values.readerGroup | dump }}
+{%- endif %}
 {%- if values.installS3 %}
 ---
 # Lets the backend read the steps' S3 credentials, to show artifacts from this environment's own store.

@@ -1,6 +1,5 @@
 # The environment's Secrets, without values, so that this file is safe to commit. When Backstage applies them, it fills in
-# missing values as the annotations say, and keeps existing ones, unless a Secret's source changes in a call with
-# replaceEdits. If you apply them another way, create the values first.
+# the values as the annotations say. If you apply them another way, create the values first.
 {%- macro shell(name, source, keys, type) %}
 ---
 apiVersion: v1

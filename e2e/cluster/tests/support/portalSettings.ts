@@ -25,6 +25,7 @@ export interface PortalChanges {
     /** Values for Secrets with the source `config:<name>`. */
     secrets: Record<string, Record<string, string>>;
     sharedServices?: object[];
+    kinds?: string[];
   };
   /** The address pattern for object stores that were installed with environments. */
   environmentEndpoint?: string;

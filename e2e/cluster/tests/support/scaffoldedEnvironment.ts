@@ -26,6 +26,7 @@ const NAMESPACES = 'scaffolded-*';
 /** The settings of a portal on which platform engineers create environments. The platform shares the browser and the models. */
 export async function getProvisioningSettings(
   admin: KubeApi,
+  { values = {}, kinds }: { values?: object; kinds?: string[] } = {},
 ): Promise<PortalChanges> {
   const [browserless, litellm] = await Promise.all([
     credentialsOf(admin, 'browserless'),
@@ -35,6 +36,7 @@ export async function getProvisioningSettings(
   return {
     provisioning: {
       namespaces: [NAMESPACES],
+      kinds,
       secrets: { browserless, litellm },
       sharedServices: [
         {
@@ -50,6 +52,7 @@ export async function getProvisioningSettings(
               browserless: 'config:browserless',
               litellm: 'config:litellm',
             },
+            ...values,
           },
         },
       ],

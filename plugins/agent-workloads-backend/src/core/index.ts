@@ -276,6 +276,7 @@ export { readAuthors, listAttemptAuthors } from './domain/gate/authors';
 export {
   findPipelineManager,
   isPartOfEnvironment,
+  listPipelineEditors,
   listPipelineManagers,
 } from './domain/pipeline/findPipelineManager';
 export {
@@ -291,8 +292,11 @@ export {
   type PipelineEditor,
 } from './domain/pipeline/pipelineEditor';
 export {
+  findManifestSource,
   isBackendFieldManager,
+  isGitOpsManager,
   isManualEditManager,
+  LAST_APPLIED_ANNOTATION,
   PLATFORM_MANAGER,
 } from './domain/fieldManagers';
 export { FALLBACK_GATE_SECONDS } from './domain/pipeline/gateSeconds';
@@ -654,3 +658,4 @@ export { limitToConnection } from './api/artifacts/limitToConnection';
 export { TRIGGER_LABELS } from './domain/run/triggerLabels';
 export { WatermarkStore, type Watermark } from './storage/WatermarkStore';
 export { listSkippedRuns } from './api/inventory/listSkippedRuns';
+export { getSharedValues } from './config/provisioningConfig';

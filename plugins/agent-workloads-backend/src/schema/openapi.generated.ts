@@ -1864,6 +1864,21 @@ export const spec = {
         ],
         "summary": "Get an environment",
         "description": "Returns an environment's current state in the cluster. `form` is included only for callers who may change the environment.",
+        "parameters": [
+          {
+            "name": "platformValues",
+            "in": "query",
+            "description": "The IDs of those entries in `form.questions` whose values came from the platform. `form` then follows the platform's current values for them.",
+            "schema": {
+              "type": "array",
+              "maxItems": 150,
+              "items": {
+                "type": "string",
+                "maxLength": 8
+              }
+            }
+          }
+        ],
         "responses": {
           "200": {
             "description": "The environment with its quotas, health checks and contents.",
@@ -5817,6 +5832,13 @@ export const spec = {
             "type": "boolean",
             "description": "Whether the form for creating an environment offers to install services, such as S3 storage or PostgreSQL, in the environment's namespace. It doesn't restrict what the API accepts."
           },
+          "defaultApprovers": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "The entity refs in `agentWorkloads.defaults.approvers`, with which the forms for environments and pipelines start. Absent if the caller may not view any environment."
+          },
           "environmentDefaults": {
             "type": "object",
             "additionalProperties": {
@@ -5921,7 +5943,7 @@ export const spec = {
               "type": "object",
               "additionalProperties": true
             },
-            "description": "The complete Kubernetes objects to apply. A Secret can omit its values if it has the annotation `agent-workloads.io/secret-source`. The backend then generates the missing ones, or copies them from app-config. It keeps existing values."
+            "description": "The complete Kubernetes objects to apply. A Secret can omit its values if it has the annotation `agent-workloads.io/secret-source`. The backend then generates the missing ones, or copies them from app-config. By default, it keeps existing values."
           },
           "namespace": {
             "type": "string",
@@ -5954,6 +5976,18 @@ export const spec = {
           "replaceEdits": {
             "type": "boolean",
             "description": "If true, overwrites manual edits made with commands such as `kubectl edit` or `kubectl patch`, but not with `kubectl apply`. Also replaces all values of a Secret whose `agent-workloads.io/secret-source` annotation has changed. Fields that another tool manages are still protected."
+          },
+          "overwrite": {
+            "type": "array",
+            "maxItems": 1000,
+            "items": {
+              "$ref": "#/components/schemas/ManualEdit"
+            },
+            "description": "The manual edits that the user has reviewed, from an environment's `form.edits`. If set, the backend overwrites them and the fields that the form shows, and replaces all values of a Secret whose source has changed. Requires `agentworkload.manifest.apply`. Objects that a GitOps tool manages are still protected."
+          },
+          "renewSecrets": {
+            "type": "boolean",
+            "description": "If true, Secrets from app-config get its current values. A Secret is kept, with a warning, if somebody else wrote its values, or if it is for a service that isn't the platform's. Requires `agentworkload.manifest.apply`."
           }
         }
       },
@@ -6164,6 +6198,132 @@ export const spec = {
           "mayRemove": {
             "type": "boolean",
             "description": "Whether the caller may remove the environment. Returned only by `GET /environments`."
+          },
+          "outdated": {
+            "type": "array",
+            "items": {
+              "$ref": "#/components/schemas/OutdatedReason"
+            },
+            "description": "Why the environment needs an update. Absent if it is up to date."
+          },
+          "outdatedPipelines": {
+            "type": "array",
+            "description": "The pipelines from the software template `new-pipeline` that need an update. Absent if there are none.",
+            "items": {
+              "type": "object",
+              "required": [
+                "name",
+                "reasons"
+              ],
+              "properties": {
+                "name": {
+                  "type": "string",
+                  "description": "The name of the WorkflowTemplate."
+                },
+                "reasons": {
+                  "type": "array",
+                  "items": {
+                    "$ref": "#/components/schemas/OutdatedReason"
+                  },
+                  "description": "Why the pipeline needs an update."
+                }
+              }
+            }
+          }
+        }
+      },
+      "OutdatedReason": {
+        "type": "object",
+        "description": "Why an environment or a generated pipeline differs from what its software template would create today.",
+        "required": [
+          "type"
+        ],
+        "properties": {
+          "type": {
+            "type": "string",
+            "enum": [
+              "template",
+              "value",
+              "secret",
+              "undecided"
+            ],
+            "description": "`template`: an earlier version of the template created it. `value`: a value of the platform has changed. `secret`: the values of a Secret have changed in app-config. `undecided`: nobody has said yet whether a value is the platform's or the team's."
+          },
+          "name": {
+            "type": "string",
+            "description": "The name of the value, such as `agentImage`, or of the Secret."
+          },
+          "before": {
+            "type": "string",
+            "description": "The value that the environment or pipeline has. Empty if it has none. Returned only to callers who may change the environment."
+          },
+          "after": {
+            "type": "string",
+            "description": "The platform's current value. Empty if it was withdrawn. Returned only to callers who may change the environment."
+          }
+        }
+      },
+      "ValueQuestion": {
+        "type": "object",
+        "description": "A value of an environment that may be an old one of the platform, or the team's own. It stays as it is until somebody says which.",
+        "required": [
+          "id",
+          "name",
+          "value",
+          "platformValue"
+        ],
+        "properties": {
+          "id": {
+            "type": "string",
+            "description": "Identifies the name and the value. Pass it in the template's parameter `platformValues` or `teamValues` to answer the question."
+          },
+          "name": {
+            "type": "string",
+            "description": "The name of the value, such as `allowedHosts`."
+          },
+          "value": {
+            "type": "string",
+            "description": "The environment's value, or one entry of a list."
+          },
+          "platformValue": {
+            "type": "string",
+            "description": "What the environment gets instead if it follows the platform. Empty if the value is then removed."
+          },
+          "movesData": {
+            "type": "boolean",
+            "description": "True if following the platform switches to another S3 server or database. Existing data isn't migrated."
+          }
+        }
+      },
+      "ManualEdit": {
+        "type": "object",
+        "description": "A field of a Kubernetes object that another client has changed.",
+        "required": [
+          "kind",
+          "name",
+          "field",
+          "manager"
+        ],
+        "properties": {
+          "kind": {
+            "type": "string",
+            "maxLength": 253,
+            "description": "The kind of the edited object."
+          },
+          "name": {
+            "type": "string",
+            "maxLength": 253,
+            "description": "The name of the edited object."
+          },
+          "field": {
+            "type": "string",
+            "maxLength": 2000,
+            "description": "The path of the field, such as `.data.agent_image`."
+          },
+          "manager": {
+            "type": "string",
+            "maxLength": 128,
+            "description": "The Kubernetes field manager that changed the field, such as `kubectl-edit`."
           }
         }
       },
@@ -6300,7 +6460,7 @@ export const spec = {
                   "current",
                   "older"
                 ],
-                "description": "`current` if the environment is up to date. `older` if it was set up with an earlier version of the software template for environments, or uses an earlier agent image."
+                "description": "`current` if the environment is up to date. `older` if it needs an update, for the reasons in `outdated`."
               },
               "content": {
                 "$ref": "#/components/schemas/EnvironmentContent"
@@ -6526,7 +6686,7 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "The external tools that manage the environment or pipeline in the cluster, such as `argocd-controller`. If there are any, make edits through that tool. The edit form doesn't apply edits to such a pipeline. For an environment, it refuses only changes to fields that the tool owns."
+            "description": "The external tools that manage the environment or pipeline in the cluster, such as `argocd-controller`. If there are any, make edits through that tool. The edit form doesn't apply edits to such a pipeline. For an environment, it refuses changes to fields that the tool owns, unless they are in `edits`."
           },
           "secretUses": {
             "type": "array",
@@ -6560,6 +6720,34 @@ export const spec = {
               "type": "string"
             },
             "description": "Customizations of the environment or pipeline that its edit form can't represent, such as a step added with `kubectl`, as text for display. Show them as a warning, because submitting the form overwrites them."
+          },
+          "edits": {
+            "type": "array",
+            "items": {
+              "$ref": "#/components/schemas/ManualEdit"
+            },
+            "description": "The manual edits of an environment that submitting its form overwrites. `notInForm` has them as text."
+          },
+          "questions": {
+            "type": "array",
+            "items": {
+              "$ref": "#/components/schemas/ValueQuestion"
+            },
+            "description": "The values of an environment that may be old ones of the platform, or the team's own."
+          },
+          "outdated": {
+            "type": "array",
+            "items": {
+              "$ref": "#/components/schemas/OutdatedReason"
+            },
+            "description": "What submitting the form updates even if no answer changes."
+          },
+          "needsReview": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "Why a person must review this update in the form, as text for display. If there are any reasons, a task with the parameter `unattended` refuses it."
           },
           "missing": {
             "type": "array",

@@ -400,6 +400,12 @@ export type NetworkPreview = Schemas['NetworkPreview'];
 export type EnvironmentContent = Schemas['EnvironmentContent'];
 /** An existing environment or pipeline, expressed as form values of the software template that creates it. @public */
 export type TemplateForm = Schemas['TemplateForm'];
+/** Why an environment or a generated pipeline differs from what its software template would create today. @public */
+export type OutdatedReason = Schemas['OutdatedReason'];
+/** A value of an environment that may be an old one of the platform, or the team's own. @public */
+export type ValueQuestion = Schemas['ValueQuestion'];
+/** A field of a Kubernetes object that another client has changed. @public */
+export type ManualEdit = Schemas['ManualEdit'];
 /**
  * The progress of deleting a pipeline environment (`Planned`, `Removing` or `Removed`), with some of the Kubernetes
  * objects that remain, and sentences that say which stored data is deleted and which is kept.

@@ -1874,6 +1874,8 @@ export interface components {
             sharedServices?: string[];
             /** @description Whether the form for creating an environment offers to install services, such as S3 storage or PostgreSQL, in the environment's namespace. It doesn't restrict what the API accepts. */
             offerInstall?: boolean;
+            /** @description The entity refs in `agentWorkloads.defaults.approvers`, with which the forms for environments and pipelines start. Absent if the caller may not view any environment. */
+            defaultApprovers?: string[];
             /** @description The values that an environment in this cluster gets if the fields `allowedHosts`, `proxyUrl`, `noProxy` or `changeImage` are left empty in the form for creating it. Returned only to callers who may apply manifests. */
             environmentDefaults?: {
                 [key: string]: string;
@@ -1912,7 +1914,7 @@ export interface components {
         };
         /** @description Kubernetes objects to apply, and options for applying them. */
         ManifestRequest: {
-            /** @description The complete Kubernetes objects to apply. A Secret can omit its values if it has the annotation `agent-workloads.io/secret-source`. The backend then generates the missing ones, or copies them from app-config. It keeps existing values. */
+            /** @description The complete Kubernetes objects to apply. A Secret can omit its values if it has the annotation `agent-workloads.io/secret-source`. The backend then generates the missing ones, or copies them from app-config. By default, it keeps existing values. */
             manifests: {
                 [key: string]: unknown;
             }[];
@@ -1930,6 +1932,10 @@ export interface components {
             };
             /** @description If true, overwrites manual edits made with commands such as `kubectl edit` or `kubectl patch`, but not with `kubectl apply`. Also replaces all values of a Secret whose `agent-workloads.io/secret-source` annotation has changed. Fields that another tool manages are still protected. */
             replaceEdits?: boolean;
+            /** @description The manual edits that the user has reviewed, from an environment's `form.edits`. If set, the backend overwrites them and the fields that the form shows, and replaces all values of a Secret whose source has changed. Requires `agentworkload.manifest.apply`. Objects that a GitOps tool manages are still protected. */
+            overwrite?: components["schemas"]["ManualEdit"][];
+            /** @description If true, Secrets from app-config get its current values. A Secret is kept, with a warning, if somebody else wrote its values, or if it is for a service that isn't the platform's. Requires `agentworkload.manifest.apply`. */
+            renewSecrets?: boolean;
         };
         /** @description What applying manifests did, or would do in a dry run. */
         ManifestResult: {
@@ -2009,6 +2015,53 @@ export interface components {
             mayAddPipeline?: boolean;
             /** @description Whether the caller may remove the environment. Returned only by `GET /environments`. */
             mayRemove?: boolean;
+            /** @description Why the environment needs an update. Absent if it is up to date. */
+            outdated?: components["schemas"]["OutdatedReason"][];
+            /** @description The pipelines from the software template `new-pipeline` that need an update. Absent if there are none. */
+            outdatedPipelines?: {
+                /** @description The name of the WorkflowTemplate. */
+                name: string;
+                /** @description Why the pipeline needs an update. */
+                reasons: components["schemas"]["OutdatedReason"][];
+            }[];
+        };
+        /** @description Why an environment or a generated pipeline differs from what its software template would create today. */
+        OutdatedReason: {
+            /**
+             * @description `template`: an earlier version of the template created it. `value`: a value of the platform has changed. `secret`: the values of a Secret have changed in app-config. `undecided`: nobody has said yet whether a value is the platform's or the team's.
+             * @enum {string}
+             */
+            type: "template" | "value" | "secret" | "undecided";
+            /** @description The name of the value, such as `agentImage`, or of the Secret. */
+            name?: string;
+            /** @description The value that the environment or pipeline has. Empty if it has none. Returned only to callers who may change the environment. */
+            before?: string;
+            /** @description The platform's current value. Empty if it was withdrawn. Returned only to callers who may change the environment. */
+            after?: string;
+        };
+        /** @description A value of an environment that may be an old one of the platform, or the team's own. It stays as it is until somebody says which. */
+        ValueQuestion: {
+            /** @description Identifies the name and the value. Pass it in the template's parameter `platformValues` or `teamValues` to answer the question. */
+            id: string;
+            /** @description The name of the value, such as `allowedHosts`. */
+            name: string;
+            /** @description The environment's value, or one entry of a list. */
+            value: string;
+            /** @description What the environment gets instead if it follows the platform. Empty if the value is then removed. */
+            platformValue: string;
+            /** @description True if following the platform switches to another S3 server or database. Existing data isn't migrated. */
+            movesData?: boolean;
+        };
+        /** @description A field of a Kubernetes object that another client has changed. */
+        ManualEdit: {
+            /** @description The kind of the edited object. */
+            kind: string;
+            /** @description The name of the edited object. */
+            name: string;
+            /** @description The path of the field, such as `.data.agent_image`. */
+            field: string;
+            /** @description The Kubernetes field manager that changed the field, such as `kubectl-edit`. */
+            manager: string;
         };
         /** @description The unfinished and recent runs of several pipelines. */
         PipelineActivityList: {
@@ -2055,7 +2108,7 @@ export interface components {
                 [key: string]: components["schemas"]["EnvironmentLimit"];
             };
             /**
-             * @description `current` if the environment is up to date. `older` if it was set up with an earlier version of the software template for environments, or uses an earlier agent image.
+             * @description `current` if the environment is up to date. `older` if it needs an update, for the reasons in `outdated`.
              * @enum {string}
              */
             version?: "current" | "older";
@@ -2141,7 +2194,7 @@ export interface components {
             };
             /** @description A hash of the current settings of the environment or pipeline. Pass it as the parameter `basis` to the software template in `template`, which then refuses the edit if somebody has changed the settings in the meantime. */
             basis: string;
-            /** @description The external tools that manage the environment or pipeline in the cluster, such as `argocd-controller`. If there are any, make edits through that tool. The edit form doesn't apply edits to such a pipeline. For an environment, it refuses only changes to fields that the tool owns. */
+            /** @description The external tools that manage the environment or pipeline in the cluster, such as `argocd-controller`. If there are any, make edits through that tool. The edit form doesn't apply edits to such a pipeline. For an environment, it refuses changes to fields that the tool owns, unless they are in `edits`. */
             managers: string[];
             /** @description For an environment, which of its WorkflowTemplates use which Secrets, except those of its services and of Git. */
             secretUses?: {
@@ -2154,6 +2207,14 @@ export interface components {
             }[];
             /** @description Customizations of the environment or pipeline that its edit form can't represent, such as a step added with `kubectl`, as text for display. Show them as a warning, because submitting the form overwrites them. */
             notInForm: string[];
+            /** @description The manual edits of an environment that submitting its form overwrites. `notInForm` has them as text. */
+            edits?: components["schemas"]["ManualEdit"][];
+            /** @description The values of an environment that may be old ones of the platform, or the team's own. */
+            questions?: components["schemas"]["ValueQuestion"][];
+            /** @description What submitting the form updates even if no answer changes. */
+            outdated?: components["schemas"]["OutdatedReason"][];
+            /** @description Why a person must review this update in the form, as text for display. If there are any reasons, a task with the parameter `unattended` refuses it. */
+            needsReview?: string[];
             /** @description Kubernetes objects that the environment needs, but that were deleted from the cluster, such as `NetworkPolicy default-deny`. Submitting the environment's edit form recreates them. */
             missing?: string[];
             /** @description True if the caller may not edit the pipeline, which requires being its author, belonging to its owner, or having `agentworkload.pipeline.govern`. Absent if a GitOps tool manages it. */
@@ -5827,7 +5888,10 @@ export interface operations {
     };
     getEnvironment: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The IDs of those entries in `form.questions` whose values came from the platform. `form` then follows the platform's current values for them. */
+                platformValues?: string[];
+            };
             header?: never;
             path: {
                 /** @description The name of the cluster, as configured in app-config. */

@@ -218,11 +218,16 @@ export class AgentWorkloadsClient {
 
   /** Returns the current configuration and health checks of an environment. */
   getEnvironment(
-    path: EnvironmentRef,
+    { platformValues, ...path }: EnvironmentRef & { platformValues?: string[] },
     options?: RequestOptions,
   ): Promise<EnvironmentDetail> {
     const route = '/environments/{cluster}/{namespace}';
-    return this.#json('get', route, { path }, options);
+    return this.#json(
+      'get',
+      route,
+      { path, query: { platformValues } },
+      options,
+    );
   }
 
   /** Repeats the preparation of an environment's S3 bucket and database. */

@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import { isRecord } from '../isRecord';
 import { fieldOf } from '../proposal/problemOf';
 import { validateBucket } from '../validation';
@@ -11,6 +12,7 @@ import {
 } from './changeValues';
 import { inventoryEntityName, shortDigest } from './digest';
 import { portOf } from './endpoints';
+import { fillPlaceholders } from './fillPlaceholders';
 import { NETWORK_FIELDS, type NetworkValues } from './networkValues';
 import { hostOf, isInNoProxy, noProxyOf } from './noProxy';
 import { planEgress } from './planEgress';
@@ -81,6 +83,13 @@ export interface EnvironmentValues
   pipeline?: string;
   /** Whether applying a pipeline requires the permission `agentworkload.pipeline.govern`. */
   restrictPipelines?: boolean;
+  /** The Kubernetes group that may read the namespace's workloads, Workflows, pods and logs. Default: none. */
+  readerGroup?: string;
+  /**
+   * Which values came from the platform's config, as JSON for an annotation. The action
+   * `agent-workload:environment:values` sets it, so that later updates can tell them from the team's own.
+   */
+  platformRecord?: string;
   /** Limits for the model usage of the first pipeline. */
   budget?: { runUsd?: number; runTokens?: number; monthUsd?: number };
   /**
@@ -286,6 +295,14 @@ export const ENVIRONMENT_FIELDS = {
     'visual-analysis-template',
   ),
   restrictPipelines: flag,
+  platformRecord: z.string('must be text').optional(),
+  readerGroup: checkedText(
+    name =>
+      name.startsWith('system:')
+        ? "can't start with system:, because those groups include service accounts or all users"
+        : undefined,
+    '',
+  ),
   budget: object({
     runUsd: limit,
     runTokens: limit.refine(
@@ -419,6 +436,7 @@ export function completeEnvironmentValues(
   const testIsolation = data.testIsolation && data.networkRules === 'strict';
   const values = {
     ...data,
+    ...fillPlaceholders(data, data),
     // The service account's token would reach the sandbox in which a change is made.
     s3Identity: isChange || data.installS3 ? undefined : data.s3Identity,
     testIsolation,

@@ -8,6 +8,8 @@ export {
   type EnvironmentService,
   type EnvironmentValues,
 } from './completeEnvironmentValues';
+export * from './buildPlatformFields';
+export * from './fillPlaceholders';
 export * from './isInternetRange';
 export * from './listNetworkWarnings';
 export * from './listValueProblems';
@@ -15,6 +17,7 @@ export * from './templateVersion.generated';
 export * from './digest';
 export * from './limits';
 export * from './neededSecrets';
+export * from './platformRecord';
 export * from './readSecrets';
 export * from './services';
 export type { NetworkValues } from './networkValues';

@@ -11,12 +11,12 @@ import { CIDR, flag, list, object, objects, text, url } from './valueSchemas';
 export interface PlatformValues {
   /**
    * Labels for the Namespace and every pod. Keys that the environment's rules, Argo or Pod Security depend on are
-   * refused.
+   * refused. In values, `{namespace}` and `{owner}` stand for the namespace and the owner's name.
    */
   labels: Record<string, string>;
   /**
-   * Annotations for the Namespace and every pod. The same keys as in `labels` are refused, and so are values that
-   * contain `{{`.
+   * Annotations for the Namespace and every pod. They have the same reserved keys and placeholders as `labels`.
+   * Values that contain `{{` are refused.
    */
   annotations: Record<string, string>;
   /** The labels that a node must have to run the environment's pods. If empty, any node can. */
@@ -49,6 +49,8 @@ export interface PlatformValues {
 const KEY =
   /^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\/)?[a-zA-Z0-9]([-\w.]{0,61}[a-zA-Z0-9])?$/;
 const LABEL_VALUE = /^[a-zA-Z0-9]([-\w.]{0,61}[a-zA-Z0-9])?$/;
+const LABEL_WITH_PLACEHOLDERS =
+  /^(?![-_.]|.*[-_.]$)([-\w.]|\{(namespace|owner)\}){1,63}$/;
 /** Network policies, Services, pruning, Pod Security and Argo select objects by these keys. */
 const RESERVED_KEY =
   /^((agent-workloads\.io|workflows\.argoproj\.io|pod-security\.kubernetes\.io)\/|app\.kubernetes\.io\/(name|part-of)$|kubernetes\.io\/metadata\.name$)/;
@@ -76,7 +78,7 @@ const stringMap = (form: RegExp, reserved?: RegExp) =>
     .default({});
 
 export const PLATFORM_FIELDS = {
-  labels: stringMap(LABEL_VALUE, RESERVED_KEY),
+  labels: stringMap(LABEL_WITH_PLACEHOLDERS, RESERVED_KEY),
   annotations: stringMap(/^/, RESERVED_KEY).refine(
     map => !Object.values(map).some(value => value.includes('{{')),
     "can't contain {{, because Argo would treat it as a template expression",

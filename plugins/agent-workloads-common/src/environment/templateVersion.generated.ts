@@ -5,4 +5,4 @@
  * with the hash recorded on an environment to tell whether that environment is out of date.
  * @public
  */
-export const TEMPLATE_VERSION = '50b3d1a0';
+export const TEMPLATE_VERSION = '826d54c2';

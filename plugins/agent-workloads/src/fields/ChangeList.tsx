@@ -12,7 +12,11 @@ import type { ExistingResource } from './useExistingResource';
 const MAX_LINES = 6;
 
 const useStyles = makeStyles(theme => ({
-  list: { margin: theme.spacing(1, 0), paddingLeft: theme.spacing(2.5) },
+  list: {
+    margin: theme.spacing(1, 0),
+    paddingLeft: theme.spacing(2.5),
+    overflowWrap: 'anywhere',
+  },
   text: {
     display: 'inline-block',
     verticalAlign: 'top',
@@ -33,6 +37,7 @@ type Props = Pick<
   changes: readonly Change[];
   /** What happens to a pipeline's runs and schedules. */
   effects?: readonly string[];
+  valueWarnings?: readonly string[];
 };
 
 export const formatChangesTitle = (
@@ -51,11 +56,14 @@ export function listChangeWarnings(
     uses: { waiting = [], schedules = [] },
     changes,
     effects = [],
+    valueWarnings = [],
   }: Props,
 ): string[] {
   const { missing = [], notInForm } = form;
-  if (changes.length + notInForm.length + missing.length === 0) return [];
+  if (changes.length + notInForm.length + missing.length === 0)
+    return [...valueWarnings];
   return [
+    ...valueWarnings,
     missing.length > 0 &&
       t('fields.changes.missing', { parts: missing.join(', ') }),
     notInForm.length > 0 &&

@@ -1,9 +1,15 @@
 import { useRouteRef } from '@backstage/core-plugin-api';
 import { parseEntityRef } from '@backstage/catalog-model';
+import Button from '@material-ui/core/Button';
 import Alert from '@material-ui/lab/Alert';
+import { useState } from 'react';
 import { Navigate, useSearchParams } from 'react-router-dom';
 import { templateRouteRef } from '../routes';
 import { Await } from '../shared/components/Await';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
+import { PageHeader } from '../shared/components/PageHeader';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useServerMutation } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
 import { readLinkedValues } from './fieldProps';
 import { toInitialAnswers } from './toInitialAnswers';
@@ -11,6 +17,8 @@ import {
   type ExistingResource,
   useExistingResource,
 } from './useExistingResource';
+import { splitAnswers, toQuestionKey, type ValueAnswers } from './valueAnswers';
+import { ValueQuestions } from './ValueQuestions';
 
 /** Opens the form of a template with the values of the environment or pipeline in the URL. */
 export const ChangePage = () => {
@@ -24,7 +32,7 @@ export const ChangePage = () => {
     <Await query={query} errorTitle={t('fields.changes.failed')} skeleton={360}>
       {({ existing, refusal }) =>
         existing ? (
-          <RedirectToForm {...existing} />
+          <AskAndRedirect existing={existing} />
         ) : (
           <Alert severity="warning">
             {refusal ?? t('fields.changes.gone')}
@@ -34,6 +42,60 @@ export const ChangePage = () => {
     </Await>
   );
 };
+
+/** The answers decide with which values the form starts, so they come first. */
+function AskAndRedirect({ existing }: { existing: ExistingResource }) {
+  const {
+    questions = [],
+    answers: { title, cluster, namespace },
+  } = existing.form;
+  const t = useText();
+  const links = useLinks();
+  const [answers, setAnswers] = useState<ValueAnswers>({});
+  const ids = splitAnswers(questions, answers);
+  const reload = useServerMutation(async api => {
+    const ref = { cluster: String(cluster), namespace: String(namespace) };
+    const { form } = await api.getEnvironment({
+      ...ref,
+      platformValues: ids.platformValues,
+    });
+    if (!form) throw new Error(t('fields.changes.refused'));
+    return { ...form, answers: { ...form.answers, ...ids } };
+  });
+  const form = questions.length > 0 ? reload.data : existing.form;
+  if (form) return <RedirectToForm {...existing} form={form} />;
+  return (
+    <>
+      <PageHeader
+        title={String(title ?? namespace)}
+        back={{ to: links.pipelines(), label: t('pipelines.back') }}
+      />
+      <ValueQuestions
+        items={questions.map(question => ({ question }))}
+        answers={answers}
+        onChange={setAnswers}
+      />
+      {reload.error && (
+        <ErrorAlert
+          title={t('fields.changes.failed')}
+          error={reload.error}
+          gutterBottom
+        />
+      )}
+      <Button
+        variant="contained"
+        color="primary"
+        disabled={
+          reload.isPending ||
+          questions.some(question => !answers[toQuestionKey(question)])
+        }
+        onClick={() => reload.mutate()}
+      >
+        {t('updates.questions.continue')}
+      </Button>
+    </>
+  );
+}
 
 function RedirectToForm(existing: ExistingResource) {
   const t = useText();

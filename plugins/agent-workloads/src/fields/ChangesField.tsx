@@ -51,8 +51,15 @@ export const ChangesField = (
   } = options;
   const isPipeline = pipelineField !== undefined;
   const t = useText();
-  const { query, answers, unused, changes, effects, isChecking } =
-    useChanges(props);
+  const {
+    query,
+    answers,
+    unused,
+    changes,
+    effects,
+    valueWarnings,
+    isChecking,
+  } = useChanges(props);
   const { existing, refusal } = query.data ?? {};
   const linked = readLinkedValues(answers, options);
   const [opened] = useState({ ...linked, basis: formData });
@@ -122,7 +129,12 @@ export const ChangesField = (
         {() =>
           existing ? (
             <>
-              <ChangeList {...existing} changes={changes} effects={effects} />
+              <ChangeList
+                {...existing}
+                changes={changes}
+                effects={effects}
+                valueWarnings={valueWarnings}
+              />
               {isOutdated && (
                 <Alert severity="warning">{t('fields.changes.outdated')}</Alert>
               )}

@@ -6,6 +6,7 @@ import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { useMissingEntities } from '../shared/hooks/useMissingEntities';
 import { useOwnGroup } from '../shared/hooks/usePeople';
+import { useServerQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
 import { getTextFieldProps } from './fieldProps';
 import { useDerivedValue } from './useDerivedValue';
@@ -14,6 +15,8 @@ type Options = {
   catalogFilter?: PeopleFilter[number];
   /** Starts with the group of the user. */
   ownGroup?: boolean;
+  /** Starts with `agentWorkloads.defaults.approvers`. A field for one entity stays empty if there are several. */
+  defaultApprovers?: boolean;
 };
 
 /** Selects entities by their names. The value is a ref, or a list of refs if the schema says so. */
@@ -21,17 +24,34 @@ export const EntityField = (
   props: FieldExtensionComponentProps<string | string[], Options>,
 ) => {
   const { schema, uiSchema, formData = [], onChange } = props;
-  const { catalogFilter = {}, ownGroup = false } = uiSchema['ui:options'] ?? {};
+  const {
+    catalogFilter = {},
+    ownGroup,
+    defaultApprovers,
+  } = uiSchema['ui:options'] ?? {};
   const t = useText();
-  const value = [formData].flat();
+  const value = [formData].flat().filter(Boolean);
   // A template's default can name a group that this catalog doesn't have. Only full refs can be looked up.
   const missing = useMissingEntities(value.filter(ref => /:.+\//.test(ref)));
   const group = useOwnGroup();
+  const { data: approvers = [] } = useServerQuery(
+    ['default-approvers'],
+    async (api, options) =>
+      (await api.listClusters(options))[0]?.defaultApprovers ?? [],
+    { enabled: defaultApprovers === true },
+  );
+  const getInitialValue = () => {
+    if (!defaultApprovers) return ownGroup ? group : undefined;
+    if (schema.type === 'array')
+      return approvers.length > 0 ? approvers : undefined;
+    return approvers.length === 1 ? approvers[0] : undefined;
+  };
   const hadValue = useRef(false);
-  hadValue.current ||= props.formData !== undefined;
+  // The form fills a required list with empty items.
+  hadValue.current ||= value.length > 0;
   useDerivedValue(
     props,
-    ownGroup && !hadValue.current ? group : props.formData,
+    (!hadValue.current && getInitialValue()) || props.formData,
   );
   const { helperText, error, ...inputProps } = getTextFieldProps(props, {
     title: props.name,

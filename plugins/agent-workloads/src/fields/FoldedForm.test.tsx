@@ -1,6 +1,6 @@
 // eslint-disable-next-line no-restricted-imports
 import { readFileSync } from 'node:fs';
-import { screen, waitFor } from '@testing-library/react';
+import { fireEvent, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { parse } from 'yaml';
 import { anEnvironment } from '../../dev/examples';
@@ -251,6 +251,7 @@ it('the pipeline template needs a title, an image and two commands', async () =>
   await fill(/^Image\W*$/, 'python:3');
   await fill(/^Command\W*$/, 'propose');
   await fill(/^Command after/, 'act');
+  fireEvent.click(screen.getByText(/^Approvers:/));
   expect(screen.getByLabelText('Secret after the gate')).not.toBeVisible();
   await press('Review');
   await press('Create');

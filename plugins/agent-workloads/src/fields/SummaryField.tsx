@@ -43,7 +43,7 @@ function RemovalSummary(props: Props) {
 
 function ChangeSummary(props: Props) {
   const t = useText();
-  const { query, answers, changes, effects } = useChanges(props);
+  const { query, answers, changes, effects, valueWarnings } = useChanges(props);
   const { existing, refusal } = query.data ?? {};
   // The review can open before the lookup ends, but only if the name is free.
   const isNew = query.data !== undefined || answers.basis === NEW;
@@ -69,7 +69,12 @@ function ChangeSummary(props: Props) {
       }),
       ...listSecretConflicts(t, existing.form, answers),
       ...(existing.isOlder ? [t('fields.changes.renews')] : []),
-      ...listChangeWarnings(t, { ...existing, changes, effects }),
+      ...listChangeWarnings(t, {
+        ...existing,
+        changes,
+        effects,
+        valueWarnings,
+      }),
     ];
     return lines.length > 0
       ? [formatChangesTitle(t, existing.form), ...lines]

@@ -65,7 +65,7 @@ export const fieldMessages = {
       'An earlier environment had this name. If the bucket name is also the same, the new environment inherits its files.',
     none: 'Nothing changes.',
     renews:
-      'This updates what an older version of the template created, such as the first pipeline.',
+      'This updates what an older version of the template created, and applies the platform’s current values.',
     some: 'Changes to {{name}}:',
     nothing: 'empty',
     gone: 'This no longer exists.',

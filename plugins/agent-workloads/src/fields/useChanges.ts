@@ -1,6 +1,7 @@
 import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
 import { useText } from '../shared/hooks/useText';
 import { type FormSources, readLinkedValues } from './fieldProps';
+import { describePlatformChanges } from './describePlatformChanges';
 import { type Answers, type Change, listChanges } from './listChanges';
 import { rewordParameterChange } from './parameterChanges';
 import { type ChangeEffects, useChangeEffects } from './useChangeEffects';
@@ -25,6 +26,8 @@ export function useChanges<T>({
   /** Services with data that nothing uses after the change. */
   unused: string[];
   changes: Change[];
+  /** The doubtful values that the change keeps. */
+  valueWarnings: string[];
 } {
   const options: ChangeOptions = uiSchema['ui:options'] ?? {};
   const ignored = [name, ...(options.ignoredFields ?? [])];
@@ -57,11 +60,21 @@ export function useChanges<T>({
     before: t('fields.changes.kept'),
     after: t('fields.changes.deleted'),
   }));
+  const platform =
+    existing && describePlatformChanges(t, existing.form, answers);
+  const updates = (platform?.changes ?? []).map(sentence => ({
+    field: '',
+    title: sentence,
+    before: '',
+    after: '',
+    sentence,
+  }));
   return {
     ...effects,
+    valueWarnings: platform?.warnings ?? [],
     query,
     answers,
     unused,
-    changes: [...edits, ...deletions],
+    changes: [...edits, ...deletions, ...updates],
   };
 }

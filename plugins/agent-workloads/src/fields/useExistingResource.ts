@@ -77,7 +77,8 @@ export function useExistingResource(
         form.template,
       );
       const pages = steps.map(step => step.schema as SchemaNode);
-      return { existing: { form, pages, ...rest } };
+      const isOlder = form.outdated?.some(({ type }) => type === 'template');
+      return { existing: { form, pages, isOlder, ...rest } };
     },
     { enabled: isSettled && key !== undefined },
   );
@@ -107,7 +108,7 @@ export function isAbsent(
 
 type ReadResult = Pick<LookupResult, 'refusal'> &
   Partial<Pick<ExistingResource, 'form'>> &
-  Pick<ExistingResource, 'uses' | 'isOlder' | 'dataServices' | 'managedBy'>;
+  Pick<ExistingResource, 'uses' | 'dataServices' | 'managedBy'>;
 
 async function readEnvironment(
   api: AgentWorkloadsApi,
@@ -115,14 +116,12 @@ async function readEnvironment(
   options: RequestOptions,
 ): Promise<ReadResult> {
   const path = { cluster, namespace };
-  const { form, content, version, checks, dataServices, managedBy } =
+  const { form, content, checks, dataServices, managedBy } =
     await api.getEnvironment(path, options);
   const refusal = checks.find(({ unchecked }) => unchecked)?.reason;
-  const isOlder = version === 'older';
   return {
     form,
     uses: content ?? {},
-    isOlder,
     refusal,
     dataServices,
     managedBy,

@@ -14,6 +14,7 @@ import {
   EnvironmentHealth,
   EnvironmentHealthDetails,
 } from './EnvironmentHealth';
+import { OutdatedLabel } from './OutdatedLabel';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { EntityLink } from '../shared/components/EntityLink';
@@ -113,6 +114,11 @@ export function EnvironmentSection(props: {
         </Muted>
         <LaunchHint environmentRef={environment} />
       </ButtonRow>
+      {environment.outdated && (
+        <Box px={2} pb={1.5}>
+          <OutdatedLabel reasons={environment.outdated} />
+        </Box>
+      )}
       {isOpen && (
         <Box p={2} borderTop={1} borderColor="divider">
           {trial.error && (

@@ -1,7 +1,8 @@
 import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { canLaunch } from '../shared/canLaunch';
 import { type Column, DataTable } from '../shared/components/DataTable';
-import type { PipelineGroup } from './groupPipelines';
+import { findOutdatedReasons, type PipelineGroup } from './groupPipelines';
+import { OutdatedLabel } from './OutdatedLabel';
 import { ActiveRuns, LastResults } from './PipelineActivity';
 import type { ActivityQuery } from './usePipelineActivity';
 import { ButtonLink } from '../shared/components/ButtonLink';
@@ -41,6 +42,7 @@ export function PipelineTable(props: {
           <Muted>
             <TruncatedText text={description} />
           </Muted>
+          <OutdatedLabel reasons={findOutdatedReasons(group, pipeline)} />
           {mayLaunch &&
             problem &&
             (pipeline.isLauncher === false ? (

@@ -49,6 +49,32 @@ it('lists each environment with its pipelines, and leads to their budgets', asyn
   ).toBeVisible();
 });
 
+it('says why an environment or pipeline is outdated, and can show only those', async () => {
+  const reasons = [{ type: 'value' as const, name: 'tolerations' }];
+  const environments = [
+    {
+      ...anEnvironment('a'),
+      outdatedPipelines: [{ name: 'refunds', reasons }],
+    },
+    anEnvironment('b'),
+    {
+      ...anEnvironment('c'),
+      outdated: [{ type: 'secret' as const, name: 's3' }],
+    },
+  ];
+  await renderPages('/pipelines', { ...INVENTORY, environments });
+  await userEvent.click(await screen.findByLabelText('Only outdated (2)'));
+  expect(
+    screen.getByText('Outdated. The platform has changed tolerations'),
+  ).toBeVisible();
+  expect(
+    screen.getByText(/^Outdated. The Secret s3 has new values/),
+  ).toBeVisible();
+  expect(screen.queryByText('Team b')).toBeNull();
+  // This user may change none of them.
+  expect(screen.queryByText('Update all')).toBeNull();
+});
+
 it('preselects the only pipeline that the user can launch', async () => {
   await renderPages('/launch', INVENTORY);
   expect(await screen.findByDisplayValue('refunds · Team a')).toBeVisible();

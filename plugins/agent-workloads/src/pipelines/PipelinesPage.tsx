@@ -1,3 +1,5 @@
+import Checkbox from '@material-ui/core/Checkbox';
+import FormControlLabel from '@material-ui/core/FormControlLabel';
 import { useSearchParams } from 'react-router-dom';
 import { Await } from '../shared/components/Await';
 import { ButtonLink } from '../shared/components/ButtonLink';
@@ -5,35 +7,91 @@ import { ButtonRow } from '../shared/components/ButtonRow';
 import { EmptyState } from '../shared/components/EmptyState';
 import { SearchField } from '../shared/components/SearchField';
 import { useEnvironments } from '../shared/hooks/useEnvironments';
+import { useLinks } from '../shared/hooks/useLinks';
 import { usePipelines } from '../shared/hooks/usePipelines';
 import { useTemplateLink } from '../shared/hooks/useTemplateLink';
 import { useText } from '../shared/hooks/useText';
 import { PipelineList } from './PipelineList';
-import { groupPipelines } from './groupPipelines';
+import { filterOutdated, groupPipelines } from './groupPipelines';
 
 /** Each environment with its pipelines. */
 export const PipelinesPage = () => {
   const t = useText();
+  const links = useLinks();
   const [params, setParams] = useSearchParams();
   const search = params.get('q') ?? '';
   const newEnvironmentLink = useTemplateLink('pipeline-environment');
   const environments = useEnvironments();
   const pipelines = usePipelines();
-  const groups = groupPipelines(
+  const found = groupPipelines(
     environments.data?.items ?? [],
     pipelines.data?.items ?? [],
     search,
   );
+  const onlyOutdated = params.has('outdated');
+  const groups = onlyOutdated ? filterOutdated(found) : found;
+  const outdated = (environments.data?.items ?? []).filter(
+    each => each.outdated ?? each.outdatedPipelines,
+  );
+  const count = outdated.reduce(
+    (sum, each) =>
+      sum +
+      Number(Boolean(each.outdated)) +
+      (each.outdatedPipelines?.length ?? 0),
+    0,
+  );
+  const setFilters = (q: string, isOutdated: boolean) =>
+    setParams(
+      { ...(q && { q }), ...(isOutdated && { outdated: 'true' }) },
+      { replace: true },
+    );
   const mayCreate = environments.data?.mayCreate;
   const loading = { errorTitle: t('launch.pipeline.failed'), skeleton: 240 };
+  const getEmptyState = () => {
+    if (search)
+      return {
+        title: t('launch.pipeline.noMatch'),
+        text: t('list.noMatch.text'),
+      };
+    if (onlyOutdated)
+      return { title: t('updates.none'), text: t('updates.noneText') };
+    return {
+      title: t('pipelines.empty'),
+      text: t('pipelines.emptyText'),
+      action: !mayCreate && t('pipelines.emptyAsk'),
+    };
+  };
   return (
     <>
       <ButtonRow style={{ justifyContent: 'space-between', marginBottom: 16 }}>
         <SearchField
           label={t('pipelines.search')}
           value={search}
-          onChange={q => setParams(q ? { q } : {}, { replace: true })}
+          onChange={q => setFilters(q, onlyOutdated)}
         />
+        {(count > 0 || onlyOutdated) && (
+          <FormControlLabel
+            style={{ margin: '0 auto 0 0' }}
+            label={t('updates.onlyOutdated', { count })}
+            control={
+              <Checkbox
+                color="primary"
+                size="small"
+                checked={onlyOutdated}
+                onChange={(_, checked) => setFilters(search, checked)}
+              />
+            }
+          />
+        )}
+        {outdated.some(({ mayChange }) => mayChange) && (
+          <ButtonLink
+            to={links.updateAll()}
+            variant="contained"
+            color="primary"
+          >
+            {t('updates.title')}
+          </ButtonLink>
+        )}
         {mayCreate && newEnvironmentLink && (
           <ButtonLink
             to={newEnvironmentLink}
@@ -56,17 +114,7 @@ export const PipelinesPage = () => {
                 {groups.length +
                   incomplete.length +
                   loaded.incomplete.length ===
-                  0 && (
-                  <EmptyState
-                    title={t(
-                      search ? 'launch.pipeline.noMatch' : 'pipelines.empty',
-                    )}
-                    text={t(
-                      search ? 'list.noMatch.text' : 'pipelines.emptyText',
-                    )}
-                    action={!search && !mayCreate && t('pipelines.emptyAsk')}
-                  />
-                )}
+                  0 && <EmptyState {...getEmptyState()} />}
               </>
             )}
           </Await>

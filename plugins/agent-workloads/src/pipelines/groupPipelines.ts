@@ -1,6 +1,7 @@
 import {
   type EnvironmentRef,
   type EnvironmentView,
+  type OutdatedReason,
   type PipelineView,
   toSearchText,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -51,4 +52,26 @@ export function groupPipelines(
         ),
     )
     .sort(byTitle);
+}
+
+export function findOutdatedReasons(
+  { environment }: PipelineGroup,
+  { kind, name }: Pick<PipelineView, 'kind' | 'name'>,
+): OutdatedReason[] | undefined {
+  return kind === 'WorkflowTemplate'
+    ? environment?.outdatedPipelines?.find(each => each.name === name)?.reasons
+    : undefined;
+}
+
+/** The outdated environments with all their pipelines, and the outdated pipelines of the others. */
+export function filterOutdated(
+  groups: readonly PipelineGroup[],
+): PipelineGroup[] {
+  return groups.flatMap(group => {
+    if (group.environment?.outdated) return group;
+    const pipelines = group.pipelines.filter(pipeline =>
+      findOutdatedReasons(group, pipeline),
+    );
+    return pipelines.length > 0 ? { ...group, pipelines } : [];
+  });
 }

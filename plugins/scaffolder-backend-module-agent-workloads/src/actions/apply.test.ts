@@ -530,12 +530,12 @@ describe('with the version that the author saw', () => {
     return action.handler(context);
   };
 
-  it('applies to that version, and replaces edits', async () => {
+  it('applies to that version, renews its Secrets, and overwrites the edits that it named', async () => {
     const calls = backend();
     present('seen');
     await applyTo('seen');
     expect(calls.apply).toEqual([
-      expect.objectContaining({ replaceEdits: true }),
+      expect.objectContaining({ renewSecrets: true, overwrite: [] }),
     ]);
   });
 

@@ -2,9 +2,11 @@ import { InputError, isError } from '@backstage/errors';
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import type { JsonObject } from '@backstage/types';
 import {
+  ANNOTATIONS,
   ENVIRONMENT_CONFIGMAP,
   type EnvironmentRef,
   type ManifestRequest,
+  type ManualEdit,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   MAX_OBJECTS,
@@ -109,7 +111,14 @@ export const createApplyAction = (
             .string()
             .min(1)
             .describe(
-              'Guards against concurrent changes to a pipeline environment. Pass the `basis` output of `agent-workload:environment:values`, which identifies the version that the user reviewed. If set, the step fails if the environment has changed since, and otherwise overwrites edits made with kubectl.',
+              'Guards against concurrent changes to a pipeline environment. Pass the `basis` output of `agent-workload:environment:values`, which identifies the version that the user reviewed. If set, the step fails if the environment has changed since. Otherwise it overwrites the manual edits that the form named, and renews the Secrets from app-config.',
+            )
+            .optional(),
+        unattended: z =>
+          z
+            .boolean()
+            .describe(
+              "If true, nobody has reviewed this environment's form, as with **Update all**. The step then overwrites no manual edit, and fails with a `ConflictError` that names the fields. Default: `false`.",
             )
             .optional(),
         wait: z =>
@@ -219,12 +228,25 @@ export const createApplyAction = (
             cluster,
             namespace: request.namespace ?? '',
           };
+          if (input.unattended) assertHasPlatformRecord(request);
+          let edits: ManualEdit[] = [];
+          const readForm = async () => {
+            const form = await readExistingEnvironment(
+              options,
+              ctx,
+              environmentRef,
+            );
+            edits = form?.edits ?? [];
+            return form;
+          };
+          // A dry run checks no version, but must not fail at the edits that the real run would overwrite.
+          if (basis && isDryRun) await readForm().catch(() => undefined);
           if (basis && !isDryRun)
             await checkBasis(
               ctx,
               { basis },
               `the environment ${environmentRef.namespace}`,
-              () => readExistingEnvironment(options, ctx, environmentRef),
+              readForm,
               () =>
                 claimEnvironment(ctx, options, cluster, request).catch(
                   error => {
@@ -232,10 +254,22 @@ export const createApplyAction = (
                   },
                 ),
             );
+          if (basis && !input.unattended) {
+            // A retried task must not overwrite edits that were made after the review.
+            request.overwrite = await ctx.checkpoint({
+              key: `edits.${environmentRef.namespace}`,
+              fn: () => edits,
+            });
+            for (const { kind, name, field, manager } of request.overwrite)
+              ctx.logger.warn(
+                `Overwriting ${field} of ${kind} ${name}, edited with ${manager}`,
+              );
+          }
           const objects = await applyManifests(ctx, {
             ...options,
             cluster,
             request,
+            unattended: input.unattended,
             dryRun: isDryRun,
             wait: getWaitSeconds(input.wait),
           }).catch(error => {
@@ -290,6 +324,19 @@ async function claimEnvironment(
     await getInitiatorOptions(backend, ctx),
   );
   if (!result.complete) throw createApplyError(result, cluster);
+}
+
+/** Otherwise the environment would stay outdated, however often it is updated. */
+function assertHasPlatformRecord({ manifests }: ManifestRequest): void {
+  const hasRecord = manifests.some(
+    ({ metadata }) =>
+      ANNOTATIONS.platformValues in
+      toJsonObject(toJsonObject(metadata).annotations),
+  );
+  if (!hasRecord)
+    throw new InputError(
+      "Nothing was changed. The template's skeleton is from an earlier release, so it doesn't record the platform's values. Copy the current skeleton into your template",
+    );
 }
 
 /** Lists the environment's failed checks, and the warnings that a command can fix. */
@@ -353,7 +400,7 @@ async function buildManifestRequest(
     manifests: manifests.map(({ object }) => object),
     ...(namespace && { namespace }),
     ...(input.prune && { prune: input.prune }),
-    ...(input.basis && { replaceEdits: true }),
+    ...(input.basis && { renewSecrets: true }),
   };
   return { request, sources: manifests.map(({ source }) => source) };
 }

@@ -16,11 +16,13 @@ import {
   type Backoff,
   type BackendOptions,
 } from '../support';
+import { assertNoReviewNeeded } from './checkBasis';
 import {
   createApplyError,
   ManifestsFailedError,
   formatObjectName,
   createPlanError,
+  listEditedFields,
   listMessages,
   summarizeOutcomes,
   formatOutcomeTable,
@@ -38,6 +40,8 @@ export interface ApplyOptions extends BackendOptions {
   request: ManifestRequest;
   /** Plan only, change nothing. */
   dryRun: boolean;
+  /** Reports conflicts as a `ConflictError`, so that the caller can tell them from other failures. */
+  unattended?: boolean;
   /** Seconds to wait until all objects are ready, or false to skip waiting. */
   wait: number | false;
 }
@@ -82,7 +86,8 @@ async function planManifests(
   const requestOptions = await getDirectUserOptions(options, ctx);
   const result = await api.planManifests(cluster, request, requestOptions);
   logResult(ctx, `Plan for ${cluster}, nothing is changed yet`, result);
-  if (!result.complete) throw createPlanError(result);
+  if (options.unattended) assertNoReviewNeeded(listEditedFields(result));
+  if (!result.complete) throw createPlanError(result, request);
   return result.objects;
 }
 

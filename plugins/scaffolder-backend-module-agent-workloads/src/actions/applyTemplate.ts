@@ -20,7 +20,7 @@ import type { CatalogOptions } from '../support/displayNames';
 import { toJsonObject } from '../support/jsonObject';
 import { examples } from './applyTemplate.examples';
 import { applyManifests } from './applyManifests';
-import { checkBasis } from './checkBasis';
+import { assertNoReviewNeeded, checkBasis } from './checkBasis';
 import { readAccess } from './readAccess';
 
 /** Lints a WorkflowTemplate and applies it if there are no errors. */
@@ -83,7 +83,14 @@ export const createApplyTemplateAction = (
           z
             .string()
             .describe(
-              'Guards against concurrent changes to the pipeline. Pass the value of the form field `AgentWorkloadChanges`, which identifies the version that the user reviewed, or `new` if the pipeline must not exist yet. The step fails if the pipeline was created, changed or removed since, and otherwise overwrites edits made with kubectl.',
+              'Guards against concurrent changes to the pipeline. Pass the value of the form field `AgentWorkloadChanges`, which identifies the version that the user reviewed, or `new` if the pipeline must not exist yet. The step fails if the pipeline was created, changed or removed since, and otherwise overwrites manual edits.',
+            )
+            .optional(),
+        unattended: z =>
+          z
+            .boolean()
+            .describe(
+              "If true, nobody has reviewed this pipeline's form, as with **Update all**. The step then fails with a `ConflictError` if it would overwrite a manual edit, or anything that the form can't show. Default: `false`.",
             )
             .optional(),
         owner: z =>
@@ -197,12 +204,14 @@ export const createApplyTemplateAction = (
           ctx.output('mayLaunch', access.mayLaunch);
           ctx.output('environmentOwner', access.environmentOwner);
           const subject = `the pipeline ${name}`;
-          const tools = await checkBasis(ctx, input, subject, async () =>
-            backend.api.getPipelineForm(
+          const tools = await checkBasis(ctx, input, subject, async () => {
+            const form = await backend.api.getPipelineForm(
               { cluster, namespace, name },
               await getInitiatorOptions(backend, ctx),
-            ),
-          );
+            );
+            if (input.unattended) assertNoReviewNeeded(form.needsReview);
+            return form;
+          });
           const managers = tools.join(' and ');
           ctx.output('managers', managers);
           if (managers !== '') {
@@ -216,9 +225,10 @@ export const createApplyTemplateAction = (
             request: {
               manifests: [manifest.object],
               namespace,
-              // The form was prefilled with any kubectl edits, so the user has seen them.
-              ...(input.basis && { replaceEdits: true }),
+              // The form was prefilled with any manual edits, so the user has seen them.
+              ...(input.basis && !input.unattended && { replaceEdits: true }),
             },
+            unattended: input.unattended,
             dryRun: Boolean(ctx.isDryRun || input.dryRun),
             wait: false,
           });

@@ -68,3 +68,9 @@ function assertUnchanged(
     } ${subject} after you opened the form, so nothing is changed. Select “Start over”: the form shows the difference`,
   );
 }
+
+/** An unattended task skips what a person must look at. Its caller tells that from a failure by the error's name. */
+export function assertNoReviewNeeded(reasons: readonly string[] = []): void {
+  if (reasons.length > 0)
+    throw new ConflictError(`Nothing was changed. ${reasons.join('. ')}`);
+}

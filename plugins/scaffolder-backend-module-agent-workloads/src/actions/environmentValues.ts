@@ -1,4 +1,4 @@
-import { InputError } from '@backstage/errors';
+import { ConflictError, InputError } from '@backstage/errors';
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import type { JsonObject } from '@backstage/types';
 import {
@@ -7,15 +7,14 @@ import {
   type EnvironmentValues,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { escapeMarkdown } from '../approval/escapeMarkdown';
-import {
-  chooseNetwork,
-  withoutReplacedLists,
-} from '../environment/chooseNetwork';
+import { buildPlatformRecord } from '../environment/buildPlatformRecord';
+import { chooseNetwork, listReplacedLists } from '../environment/chooseNetwork';
 import { chooseSecretsBeforeGate } from '../environment/chooseSecretsBeforeGate';
 import { chooseServices, withoutEmpty } from '../environment/chooseServices';
 import {
   assertSamePipeline,
   assertSameOwnerAndStorage,
+  describeUndecided,
   readExistingEnvironment,
   withExistingValues,
 } from '../environment/existingEnvironment';
@@ -26,7 +25,7 @@ import {
   type BackendOptions,
 } from '../support';
 import { hasErrorName } from '../support/hasErrorName';
-import { NEW_BASIS } from './checkBasis';
+import { assertNoReviewNeeded, NEW_BASIS } from './checkBasis';
 import { examples } from './environmentValues.examples';
 
 function completeOrThrow(formValues: JsonObject): EnvironmentValues {
@@ -41,7 +40,10 @@ function completeOrThrow(formValues: JsonObject): EnvironmentValues {
 
 /** Builds the values for an environment's skeleton from the form values and the shared services. */
 export const createEnvironmentValuesAction = (
-  options: BackendOptions & { shared: SharedServices },
+  options: BackendOptions & {
+    shared: SharedServices;
+    getDefaultApprovers?(): string[];
+  },
 ) =>
   createTemplateAction({
     id: 'agent-workload:environment:values',
@@ -108,8 +110,35 @@ export const createEnvironmentValuesAction = (
               "Identifies the version of the environment that the user reviewed, so that concurrent changes are detected. Pass the value of the form field `AgentWorkloadChanges`. If set, an existing environment keeps the settings that the form doesn't show. API clients can pass an empty string, but the step then fails if it would change the owner, bucket, S3 endpoint or database.",
             )
             .optional(),
+        platformValues: z =>
+          z
+            .array(z.string())
+            .describe(
+              "The IDs of those questions in an existing environment's form whose values came from the platform. They are replaced with the platform's current values.",
+            )
+            .optional(),
+        teamValues: z =>
+          z
+            .array(z.string())
+            .describe(
+              "The IDs of those questions in an existing environment's form whose values are the team's own. They stay, and aren't asked about again. A value without an answer stays too, with a warning.",
+            )
+            .optional(),
+        unattended: z =>
+          z
+            .boolean()
+            .describe(
+              "If true, nobody has reviewed this environment's form, as with **Update all**. The step then fails with a `ConflictError` if the change needs a review, for example because it moves data. Default: `false`.",
+            )
+            .optional(),
       },
       output: {
+        undecided: z =>
+          z
+            .array(z.string())
+            .describe(
+              'Warnings, escaped for Markdown, about values that stay although they may be old ones of the platform. They are also in `warnings`.',
+            ),
         values: z =>
           z
             .record(z.unknown())
@@ -134,11 +163,19 @@ export const createEnvironmentValuesAction = (
     handler: ctx =>
       withReadableErrors(ctx.signal, 'Nothing was changed.', async () => {
         const cluster = resolveClusterName(ctx.input);
-        const { services: sources = {}, basis, readSecrets } = ctx.input;
+        const {
+          services: sources = {},
+          basis,
+          readSecrets,
+          platformValues,
+          teamValues = [],
+          unattended,
+        } = ctx.input;
         const formValues = withoutEmpty(ctx.input.values as JsonObject);
         const environmentRef = {
           cluster,
           namespace: String(formValues.namespace),
+          ...(platformValues && { platformValues }),
         };
         const existing =
           basis === undefined
@@ -155,14 +192,28 @@ export const createEnvironmentValuesAction = (
                 },
               );
         if (existing) assertSamePipeline(formValues, existing);
-        const shared = options.shared.get(cluster);
+        const questions = (existing?.questions ?? []).filter(
+          ({ id }) => !teamValues.includes(id),
+        );
+        const undecided = questions.map(describeUndecided);
+        if (unattended)
+          assertNoReviewNeeded(existing?.needsReview ?? undecided);
+        const shared = options.shared.get(cluster) ?? {};
+        formValues.approvers ??=
+          shared.approvers ?? options.getDefaultApprovers?.() ?? [];
+        const own = withoutEmpty(
+          existing ? withExistingValues(formValues, existing) : formValues,
+        );
+        const replacedLists = listReplacedLists(formValues, existing);
         const chosen = chooseServices({
           cluster,
-          answers: existing
-            ? withExistingValues(formValues, existing)
-            : formValues,
+          answers: own,
           sources,
-          shared: withoutReplacedLists(shared, formValues, existing),
+          shared: Object.fromEntries(
+            Object.entries(shared).filter(
+              ([name]) => !replacedLists.includes(name),
+            ),
+          ),
         });
         const completed = completeOrThrow(chosen);
         if (readSecrets)
@@ -178,14 +229,18 @@ export const createEnvironmentValuesAction = (
         });
         const values = completeOrThrow({ ...chosen, ...network.values });
         const warnings = [
-          ...listValueProblems(shared ?? {}).map(
+          ...listValueProblems(shared).map(
             problem =>
               `In agentWorkloads.provisioning.sharedServices, ${problem}`,
           ),
           ...network.warnings,
+          ...undecided,
         ];
         for (const warning of warnings) ctx.logger.warn(warning);
         ctx.output('warnings', warnings.map(escapeMarkdown));
+        ctx.output('undecided', undecided.map(escapeMarkdown));
+        if (existing && unattended)
+          assertSameOwnerAndStorage(values, existing, ConflictError);
         if (existing && !basis) assertSameOwnerAndStorage(values, existing);
         if (basis !== undefined)
           ctx.output('basis', basis || (existing?.basis ?? NEW_BASIS));
@@ -198,6 +253,14 @@ export const createEnvironmentValuesAction = (
             values.litellmUrl || 'none'
           }`,
         );
-        ctx.output('values', { ...values });
+        const platformRecord = buildPlatformRecord({
+          values,
+          own,
+          sources,
+          shared,
+          replacedLists,
+          undecided: questions.map(({ name }) => name),
+        });
+        ctx.output('values', { ...values, platformRecord });
       }),
   });

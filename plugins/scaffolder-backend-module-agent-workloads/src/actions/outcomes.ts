@@ -1,5 +1,6 @@
 import type {
   ManifestOutcome,
+  ManifestRequest,
   ManifestResult,
   ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -105,10 +106,31 @@ export function listFailures({ objects }: ManifestResult): string[] {
     });
 }
 
+/** The fields of other clients, if nothing else has failed. */
+export function listEditedFields({ objects }: ManifestResult): string[] {
+  const failed = objects.filter(({ outcome }) => outcome === 'failed');
+  if (!failed.every(({ conflicts }) => conflicts)) return [];
+  return failed.flatMap(({ kind, name, conflicts = [] }) =>
+    conflicts.map(
+      ({ field, manager }) =>
+        `${field} of ${kind} ${name} was edited with ${manager}`,
+    ),
+  );
+}
+
 /** The error for a plan with problems: nothing was applied. */
-export function createPlanError(result: ManifestResult): ManifestsFailedError {
+export function createPlanError(
+  result: ManifestResult,
+  { overwrite }: ManifestRequest,
+): ManifestsFailedError {
+  const advice =
+    overwrite && listEditedFields(result).length > 0
+      ? [
+          'Select "Start over": the form now lists the manual edits among these fields, and overwrites them if you apply it.',
+        ]
+      : [];
   return new ManifestsFailedError(
-    ['Nothing was applied.', ...listFailures(result)].join('\n'),
+    ['Nothing was applied.', ...listFailures(result), ...advice].join('\n'),
   );
 }
 

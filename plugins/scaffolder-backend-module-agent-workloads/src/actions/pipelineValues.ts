@@ -1,7 +1,10 @@
 import { InputError } from '@backstage/errors';
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
-import { completePlatformValues } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { buildPlatformFields } from '../environment/buildPlatformFields';
+import {
+  buildPlatformFields,
+  completePlatformValues,
+  fillPlaceholders,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { SharedServices } from '../environment/sharedServices';
 import { resolveClusterName } from '../support';
 import { examples } from './pipelineValues.examples';
@@ -25,6 +28,21 @@ export const createPipelineValuesAction = (options: {
             .describe(
               'The name of the cluster whose settings are read from `agentWorkloads.provisioning.sharedServices` in app-config.',
             ),
+        namespace: z =>
+          z
+            .string()
+            .regex(/^[-a-z0-9]{1,63}$/)
+            .describe(
+              "The pipeline's namespace, which replaces `{namespace}` in the platform's labels and annotations. Without it, those that need it are left out.",
+            )
+            .optional(),
+        owner: z =>
+          z
+            .string()
+            .describe(
+              "The entity ref of the pipeline's owner, whose name replaces `{owner}` in the platform's labels and annotations. Without it, those that need it are left out.",
+            )
+            .optional(),
       },
       output: {
         platform: z =>
@@ -55,6 +73,18 @@ export const createPipelineValuesAction = (options: {
             '. ',
           )}. Ask an administrator to correct agentWorkloads.provisioning.sharedServices in app-config`,
         );
-      ctx.output('platform', buildPlatformFields(completed.values));
+      const { values } = completed;
+      const filled = fillPlaceholders(values, ctx.input);
+      const omitted = Object.keys({
+        ...values.labels,
+        ...values.annotations,
+      }).filter(key => !(key in filled.labels || key in filled.annotations));
+      if (omitted.length > 0)
+        ctx.logger.warn(
+          `The pipeline doesn't get ${omitted.join(
+            ', ',
+          )}, because this step has no namespace or owner. Ask an administrator to update the software template`,
+        );
+      ctx.output('platform', buildPlatformFields({ ...values, ...filled }));
     },
   });

@@ -21,6 +21,7 @@ import {
 import type { CatalogOptions } from '../support/displayNames';
 import { hasErrorName } from '../support/hasErrorName';
 import { examples } from './testEnvironment.examples';
+import { ManifestsFailedError } from './outcomes';
 import { readAccess } from './readAccess';
 
 /** The backend's caches need a moment to find a new environment. */
@@ -82,14 +83,21 @@ function formatTrial({ state, checks, network }: EnvironmentTrial): string {
   return [headline, '', ...lines.map(formatCheck)].join('\n');
 }
 
-/** Runs an environment's trial. It never fails the task, because the environment exists either way. */
+function describeFailure({ checks, network }: EnvironmentTrial): string {
+  const causes = [...checks, ...network]
+    .filter(({ healthy }) => !healthy)
+    .map(({ what, reason }) => [what, reason].filter(Boolean).join(': '));
+  return ['its trial run failed', ...causes].join('. ');
+}
+
+/** Runs an environment's trial. By default it doesn't fail the task, because the environment exists either way. */
 export const createTestEnvironmentAction = (
   backend: BackendOptions & Partial<CatalogOptions>,
 ) =>
   createTemplateAction({
     id: 'agent-workload:environment:test',
     description:
-      "Tests a pipeline environment's services and network rules with a trial run, and reports the result. A failed trial doesn't fail the task.",
+      "Tests a pipeline environment's services and network rules with a trial run, and reports the result. By default, a failed trial doesn't fail the task.",
     examples,
     schema: {
       input: {
@@ -100,6 +108,13 @@ export const createTestEnvironmentAction = (
             .min(1)
             .max(63)
             .describe('The namespace of the environment to test.'),
+        mustPass: z =>
+          z
+            .boolean()
+            .describe(
+              "If true, the step fails if the trial run fails or can't be run. Default: `false`.",
+            )
+            .optional(),
       },
       output: {
         passed: z =>
@@ -141,16 +156,19 @@ export const createTestEnvironmentAction = (
             cluster: resolveClusterName(ctx.input),
             namespace: ctx.input.namespace,
           };
+          let problem: string | undefined;
           try {
             const trial = await runTrial(backend, ctx, ref);
             for (const { what, reason } of [...trial.checks, ...trial.network])
               if (reason) ctx.logger.warn(`${what}: ${reason}`);
             ctx.output('passed', trial.state === 'Succeeded');
             ctx.output('report', formatTrial(trial));
+            if (trial.state !== 'Succeeded') problem = describeFailure(trial);
           } catch (error) {
             ctx.signal?.throwIfAborted();
             assertError(error);
             ctx.logger.warn(`The environment wasn't tested: ${error.message}`);
+            problem = `it wasn't tested: ${error.message}`;
             ctx.output('passed', false);
             ctx.output(
               'report',
@@ -159,6 +177,10 @@ export const createTestEnvironmentAction = (
               )}\n\nTo try again, ${RETRY_HINT}.`,
             );
           }
+          if (problem && ctx.input.mustPass)
+            throw new ManifestsFailedError(
+              `The environment was applied, but ${problem}`,
+            );
           const access = await readAccess(backend, ctx, ref);
           ctx.output('mayAddPipeline', access.mayAddPipeline);
           ctx.output('mayLaunch', access.mayLaunch);

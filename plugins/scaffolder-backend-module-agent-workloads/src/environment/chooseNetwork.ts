@@ -15,23 +15,22 @@ const hasLegacyRules = (existing: TemplateForm | undefined) =>
  * With the legacy rules, a team's list replaced the platform's. Adding the platform's entries now would widen rules that
  * the user chose to keep.
  */
-export function withoutReplacedLists(
-  shared: JsonObject | undefined,
+export function listReplacedLists(
   formValues: JsonObject,
   existing: TemplateForm | undefined,
-): JsonObject | undefined {
+): string[] {
   if (!hasLegacyRules(existing) || formValues.networkRules === 'strict')
-    return shared;
+    return [];
   const names = Object.keys({ ...existing?.answers, ...existing?.values });
-  const kept = { ...shared };
-  if (formValues.serviceCidrs && names.includes('serviceCidrs'))
-    delete kept.serviceCidrs;
-  if (
+  const replacesCidrs =
+    formValues.serviceCidrs && names.includes('serviceCidrs');
+  const replacesNamespaces =
     (formValues.serviceNamespaces || existing?.values?.serviceNamespaces) &&
-    names.some(name => name.endsWith('Namespaces'))
-  )
-    delete kept.serviceNamespaces;
-  return kept;
+    names.some(name => name.endsWith('Namespaces'));
+  return [
+    ...(replacesCidrs ? ['serviceCidrs'] : []),
+    ...(replacesNamespaces ? ['serviceNamespaces'] : []),
+  ];
 }
 
 /** Asks the backend for the values that depend on the cluster. A pull request can be opened without its answer. */

@@ -2,7 +2,9 @@ import { InputError } from '@backstage/errors';
 import type { JsonObject, JsonValue } from '@backstage/types';
 import {
   ENVIRONMENT_SERVICES,
-  PLATFORM_KEYS,
+  listSharedServiceValues,
+  MERGED_LISTS,
+  PLATFORM_RULES,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { toJsonObject } from '../support/jsonObject';
 
@@ -11,11 +13,10 @@ import { toJsonObject } from '../support/jsonObject';
  */
 export type ServiceSource = 'shared' | 'bring' | 'install' | 'none';
 
-/** Name of a service in templates. */
-export type ServiceName = (typeof ENVIRONMENT_SERVICES)[number]['name'];
-
-/** A team's entries add to the platform's, so that shared services stay reachable. */
-const MERGED_LISTS = ['serviceNamespaces', 'serviceCidrs'];
+/** The source of each service, by its name in templates. */
+export type ServiceSources = Partial<
+  Record<(typeof ENVIRONMENT_SERVICES)[number]['name'], ServiceSource>
+>;
 
 /** Forms send empty values for fields that nobody filled in. */
 const isFilled = (value: JsonValue | undefined): boolean =>
@@ -33,20 +34,25 @@ const isFilled = (value: JsonValue | undefined): boolean =>
 export function chooseServices(options: {
   cluster: string;
   answers: JsonObject;
-  sources: Partial<Record<ServiceName, ServiceSource>>;
+  sources: ServiceSources;
   /** Undefined if the platform shares nothing in the cluster. */
   shared: JsonObject | undefined;
 }): JsonObject {
   const { cluster, answers, sources, shared = {} } = options;
   const sharedSecrets = toJsonObject(shared.secrets);
   const teamValues = withoutEmpty(answers);
-  for (const key of [...PLATFORM_KEYS, 'testIsolation']) delete teamValues[key];
+  for (const key of PLATFORM_RULES) delete teamValues[key];
   const values = { ...withoutServices(shared), ...teamValues };
   for (const key of MERGED_LISTS) {
     const [platform, team] = [shared[key], teamValues[key]];
     if (Array.isArray(platform) && Array.isArray(team))
       values[key] = [...new Set([...platform, ...team])];
   }
+  if (shared.images && teamValues.images)
+    values.images = {
+      ...toJsonObject(shared.images),
+      ...toJsonObject(teamValues.images),
+    };
   const secrets = withoutEmpty(toJsonObject(answers.secrets));
   for (const service of ENVIRONMENT_SERVICES) {
     const { name } = service;
@@ -63,21 +69,12 @@ export function chooseServices(options: {
       throw new InputError(
         `The platform shares no ${service.title} in cluster ${cluster} (agentWorkloads.provisioning.sharedServices in app-config); bring one or have it installed`,
       );
-    for (const key of listServiceKeys(service))
+    for (const key of listSharedServiceValues(service))
       if (isFilled(shared[key])) values[key] = shared[key];
     delete secrets[name];
     if (isFilled(sharedSecrets[name])) secrets[name] = sharedSecrets[name];
   }
   return { ...values, cluster, secrets };
-}
-
-/** The values that belong to a shared service. */
-function listServiceKeys({
-  name,
-  address,
-  settings,
-}: (typeof ENVIRONMENT_SERVICES)[number]): string[] {
-  return [address, ...settings, ...(name === 's3' ? ['s3Identity'] : [])];
 }
 
 export function withoutEmpty(values: JsonObject): JsonObject {
@@ -89,7 +86,7 @@ export function withoutEmpty(values: JsonObject): JsonObject {
 function withoutServices(shared: JsonObject): JsonObject {
   const services = ENVIRONMENT_SERVICES.flatMap(service => [
     service.install,
-    ...listServiceKeys(service),
+    ...listSharedServiceValues(service),
   ]);
   return Object.fromEntries(
     Object.entries(withoutEmpty(shared)).filter(

@@ -1,4 +1,4 @@
-import { InputError } from '@backstage/errors';
+import { ConflictError, InputError } from '@backstage/errors';
 import type { ActionContext } from '@backstage/plugin-scaffolder-node';
 import type { JsonObject, JsonValue } from '@backstage/types';
 import {
@@ -6,6 +6,7 @@ import {
   type EnvironmentValues,
   NO_PIPELINE,
   type TemplateForm,
+  type ValueQuestion,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getInitiatorOptions, type BackendOptions } from '../support';
 import { hasErrorName } from '../support/hasErrorName';
@@ -29,7 +30,7 @@ const OWNER_AND_STORAGE_KEYS = [
 export async function readExistingEnvironment(
   backend: BackendOptions,
   ctx: Pick<ActionContext<{}>, 'getInitiatorCredentials' | 'signal'>,
-  ref: EnvironmentRef,
+  ref: EnvironmentRef & { platformValues?: string[] },
 ): Promise<TemplateForm | undefined> {
   const environment = await backend.api
     .getEnvironment(ref, await getInitiatorOptions(backend, ctx))
@@ -56,19 +57,25 @@ export async function readExistingEnvironment(
 export function assertSameOwnerAndStorage(
   values: EnvironmentValues,
   existing: TemplateForm,
+  ErrorClass: typeof InputError | typeof ConflictError = InputError,
 ): void {
   const before = { ...existing.answers, ...existing.values };
   const moved = OWNER_AND_STORAGE_KEYS.filter(
     name => (before[name] ?? '') !== values[name],
   );
   if (moved.length > 0)
-    throw new InputError(
+    throw new ErrorClass(
       `The environment ${values.namespace} exists. This would change ${moved
         .map(name => `${name} from ${before[name]} to ${values[name]}`)
         .join(
           ' and ',
         )}. Nothing was changed. To do this, select "Change" on its page in the catalog`,
     );
+}
+
+/** Says that a value stays, although it may be an old one of the platform. */
+export function describeUndecided({ name, value }: ValueQuestion): string {
+  return `${name} keeps the value ${value}, which may be an old one of the platform. To say whether it is the team's own, select "Change" next to the environment under Pipelines`;
 }
 
 /** Pipelines of one kind of environment must never get the Secrets of the other. */
@@ -100,7 +107,9 @@ export function withExistingValues(
   const kept = values as JsonObject;
   const merged: JsonObject = { ...kept, ...answers };
   for (const name of PARTLY_SHOWN_LISTS)
-    merged[name] = [...toArray(answers[name]), ...toArray(kept[name]).slice(1)];
+    merged[name] = [
+      ...new Set([...toArray(answers[name]), ...toArray(kept[name]).slice(1)]),
+    ];
   for (const name of PARTLY_SHOWN_GROUPS)
     merged[name] = {
       ...(kept[name] as JsonObject | undefined),

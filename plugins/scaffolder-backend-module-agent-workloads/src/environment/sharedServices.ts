@@ -1,3 +1,4 @@
+import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import type { Config } from '@backstage/config';
 import type { JsonObject } from '@backstage/types';
 
@@ -20,4 +21,13 @@ export function readSharedServices(config: Config): SharedServices {
     shared.set(cluster, entry.getConfig('values').get<JsonObject>());
   }
   return shared;
+}
+
+/** Who approves in a new environment whose form names nobody. */
+export function readDefaultApprovers(config: Config): string[] {
+  const refs =
+    config.getOptionalStringArray('agentWorkloads.defaults.approvers') ?? [];
+  return refs.map(ref =>
+    stringifyEntityRef(parseEntityRef(ref, { defaultKind: 'group' })),
+  );
 }

@@ -60,3 +60,12 @@ export const provisioningSchema = strict({
 });
 
 export type ProvisioningConfig = z.output<typeof provisioningSchema>;
+
+/** What the platform shares in a cluster, as values for environments. */
+export function getSharedValues(
+  { config }: { config: { provisioning: ProvisioningConfig } },
+  cluster: string,
+): Readonly<Record<string, unknown>> {
+  const { sharedServices } = config.provisioning;
+  return sharedServices.find(each => each.cluster === cluster)?.values ?? {};
+}

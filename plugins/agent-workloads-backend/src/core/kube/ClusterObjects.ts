@@ -60,6 +60,7 @@ export interface ManagedFields {
   manager?: string;
   operation?: string;
   subresource?: string;
+  fieldsV1?: unknown;
 }
 
 /** An object to write. */

@@ -11,7 +11,13 @@ const internedValues = new Map<string, WeakRef<object>>();
 
 interface CompactableObject {
   kind?: string;
-  metadata: { managedFields?: Array<{ manager?: string; fieldsV1?: unknown }> };
+  metadata: {
+    managedFields?: Array<{
+      manager?: string;
+      operation?: string;
+      fieldsV1?: unknown;
+    }>;
+  };
   status?: Partial<Record<(typeof INTERNED_STATUS_FIELDS)[number], object>>;
 }
 
@@ -26,6 +32,7 @@ export function compactForCache<T extends { metadata: object }>(object: T): T {
     kind === 'WorkflowTemplate'
       ? metadata.managedFields?.map(entry => ({
           manager: entry.manager,
+          operation: entry.operation,
           ...(managesOwner(entry) && { fieldsV1: OWNER_FIELD_SET }),
         }))
       : undefined;

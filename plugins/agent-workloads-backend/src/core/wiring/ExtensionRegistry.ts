@@ -2,6 +2,7 @@ import type { RequestHandler, Router } from 'express';
 import type { RouteHelpers } from '../api/rest/handlers';
 import type { ClusterStore } from '../kube/ClusterStore';
 import type { Service } from '../runtime/Service';
+import type { EnvironmentSource } from '../api/inventory/Environments';
 import type { PipelineCheck } from '../api/inventory/PipelineCheck';
 import type { ReplacementSource } from '../api/gates/withReplacement';
 import type { AuthorSource } from '../api/workloads/findAuthors';
@@ -25,6 +26,7 @@ export class ExtensionRegistry {
   readonly relatedWorkloadSources: RelatedWorkloadSource[] = [];
   readonly defaultsSources: DefaultsSource[] = [];
   readonly replacementSources: ReplacementSource[] = [];
+  readonly environmentSources: EnvironmentSource[] = [];
 
   /** The routes only get requests that match openapi.yaml. */
   addRoutes(add: AddRoutes): void {
@@ -67,6 +69,10 @@ export class ExtensionRegistry {
 
   addDefaultsSource(source: DefaultsSource): void {
     this.defaultsSources.push(source);
+  }
+
+  addEnvironmentSource(source: EnvironmentSource): void {
+    this.environmentSources.push(source);
   }
 
   addPipelineCheck(check: PipelineCheck): void {

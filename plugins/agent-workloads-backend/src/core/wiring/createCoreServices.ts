@@ -2,6 +2,7 @@ import type { Knex } from 'knex';
 import type { BackstageServices } from './backstageServices';
 import type { LoadedConfig } from '../config/loadConfig';
 import type { Edges } from './edges';
+import type { EnvironmentSource } from '../api/inventory/Environments';
 import type { PipelineCheck } from '../api/inventory/PipelineCheck';
 import { LiveWorkloads } from '../api/workloads/LiveWorkloads';
 import { GroupMembership } from '../api/gates/GroupMembership';
@@ -83,12 +84,14 @@ export function createCoreServices(
     defaultsSources,
     authorSources,
     replacementSources,
+    environmentSources,
   }: {
     pipelineChecks: readonly PipelineCheck[];
     relatedWorkloadSources: readonly RelatedWorkloadSource[];
     defaultsSources: readonly DefaultsSource[];
     authorSources: readonly AuthorSource[];
     replacementSources: readonly ReplacementSource[];
+    environmentSources: readonly EnvironmentSource[];
   },
   limits: StartLimits,
 ) {
@@ -113,6 +116,7 @@ export function createCoreServices(
     defaultsSources,
     authorSources,
     replacementSources,
+    environmentSources,
     admit: createAdmit(base.stops, limits, {
       ...base,
       evaluate: (target, input) => evaluatePolicies(base, target, input),

@@ -7,13 +7,11 @@ import {
   getErrorMessage,
   type ClusterStore,
   type CoreServices,
+  getSharedValues,
 } from '../../core';
 import { skippedCheck } from '../provisioning';
 import { checkNetwork, warning } from './checkNetwork';
-import {
-  getSharedValues,
-  readEnvironmentNetwork,
-} from './readEnvironmentNetwork';
+import { readEnvironmentNetwork } from './readEnvironmentNetwork';
 
 /** Unknown and invalid keys in the platform's values for a cluster. */
 export function checkSharedValues(

@@ -12,8 +12,9 @@ import {
   getClusterOrThrow,
   type NamespaceRef,
   readNetworkSettings,
+  getSharedValues,
 } from '../../core';
-import { getSharedValues, tryRead } from './readEnvironmentNetwork';
+import { tryRead } from './readEnvironmentNetwork';
 
 type Values = Readonly<Record<string, unknown>>;
 

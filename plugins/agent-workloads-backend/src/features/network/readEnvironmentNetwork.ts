@@ -4,7 +4,6 @@ import {
   readNetworkSettings,
   type ApiServerEndpoints,
   type ClusterStore,
-  type CoreServices,
   type NetworkPolicy,
   type NetworkSettings,
 } from '../../core';
@@ -26,15 +25,6 @@ export const tryRead = <T>(reading: Promise<T>): Promise<Reading<T>> =>
     value => ({ value }),
     error => ({ problem: getErrorMessage(error) }),
   );
-
-/** The platform's values for a cluster. */
-export function getSharedValues(
-  { config }: Pick<CoreServices, 'config'>,
-  cluster: string,
-): Readonly<Record<string, unknown>> {
-  const { sharedServices } = config.provisioning;
-  return sharedServices.find(each => each.cluster === cluster)?.values ?? {};
-}
 
 /** Installations that haven't applied `install/` again can read neither the policies nor the API server's addresses. */
 export async function readEnvironmentNetwork(

@@ -13,6 +13,7 @@ import {
   getClusterOrThrow,
   type NamespaceRef,
   type TrialRecord,
+  getSharedValues,
 } from '../../core';
 import {
   checkNetwork,
@@ -20,7 +21,6 @@ import {
   warning,
 } from './checkNetwork';
 import {
-  getSharedValues,
   readEnvironmentNetwork,
   type EnvironmentNetwork,
 } from './readEnvironmentNetwork';

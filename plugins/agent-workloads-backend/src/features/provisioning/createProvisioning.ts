@@ -1,5 +1,9 @@
 import { NotImplementedError } from '@backstage/errors';
-import type { SharedValues } from './environments/buildEnvironmentForm';
+import {
+  type LastManifests,
+  LastManifestStore,
+} from './apply/LastManifestStore';
+import type { SharedValues } from './environments/separatePlatformValues';
 import { EnvironmentRemover } from './environments/EnvironmentRemover';
 import { Provisioner, type ProvisionerOptions } from './apply/Provisioner';
 import {
@@ -19,6 +23,7 @@ export interface ClusterProvisioning {
   objects: ClusterObjects;
   /** What the platform shares with environments. */
   sharedValues: SharedValues;
+  lastManifests: LastManifests;
 }
 
 /** Every operation gets the provisioner here, so that none can use it in a connected namespace. */
@@ -56,6 +61,8 @@ export function findProvisioning(
       clusterTemplates: connection?.store.clusterTemplates,
       config,
       clock,
+      sealer: services.sealer,
+      lastManifests: new LastManifestStore(services.db, connection.store),
       sharedValues: shared?.values,
       logger: logger.child({ cluster }),
     })
@@ -64,12 +71,13 @@ export function findProvisioning(
 
 /** The provisioning services of a cluster, which use its provisioner account. */
 export function createProvisioning(
-  options: ProvisionerOptions & { sharedValues?: SharedValues },
+  options: ProvisionerOptions,
 ): ClusterProvisioning {
   return {
     provisioner: new Provisioner(options),
     remover: new EnvironmentRemover(options),
     objects: options.objects,
     sharedValues: options.sharedValues ?? {},
+    lastManifests: options.lastManifests,
   };
 }

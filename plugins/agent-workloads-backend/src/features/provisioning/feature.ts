@@ -1,10 +1,13 @@
 import { findMissingPrerequisites } from './environments/checkEnvironment';
 import { addPipelineFormRoutes } from './pipelines/pipelineForms';
 import { registerDeleteEnvironment } from './environments/registerDeleteEnvironment';
+import { findOutdated } from './environments/findOutdated';
 import { addProvisioningRoutes } from './router';
 import {
   type CoreServices,
   type ExtensionRegistry,
+  findEnvironment,
+  getClusterOrThrow,
   readBudget,
 } from '../../core';
 import { findProvisioning } from './createProvisioning';
@@ -20,6 +23,15 @@ export function initProvisioning(
     addProvisioningRoutes(services, router, helpers);
     addPipelineFormRoutes(services, router, helpers);
   });
+  extensions.addEnvironmentSource(
+    ({ cluster, namespace, mayChange = false }) => {
+      const store = getClusterOrThrow(services.clusters, cluster);
+      const configMap = findEnvironment(store, namespace);
+      return configMap
+        ? findOutdated(services, store, configMap, { withValues: mayChange })
+        : {};
+    },
+  );
   extensions.addPipelineCheck({
     rule: 'reuses-name',
     appliesToLaunch: false,

@@ -4,3 +4,8 @@ export { toCheckResults, skippedCheck } from './environments/environmentChecks';
 export { kubeCallOrThrow } from './apply/kubeFailures';
 export { TRIAL_TEMPLATE } from './apply/operations';
 export { isPrepareJobRunning } from './environments/prepareJob';
+export { isStaleSecretLine } from './environments/checkConfigSecrets';
+export {
+  checkOutdated,
+  listNamespacesWithKeptSecrets,
+} from './environments/checkOutdated';

@@ -39,7 +39,15 @@ export function addProvisioningRoutes(
     read((req, caller) => {
       const { cluster = '', namespace = '' } = req.params;
       const provisioning = findProvisioning(services, cluster);
-      return getEnvironment(as(caller), { cluster, namespace }, provisioning);
+      const { platformValues } = getValidatedQuery<{
+        platformValues?: string[];
+      }>(req);
+      return getEnvironment(
+        as(caller),
+        { cluster, namespace },
+        provisioning,
+        platformValues,
+      );
     }),
   );
 
@@ -143,11 +151,17 @@ function requestMeta({
   manifests,
   namespace = '',
   prune,
+  overwrite = [],
 }: ManifestRequest): JsonObject {
   return {
     namespace,
     prune: prune?.labelSelector ?? '',
     objects: manifests.slice(0, MAX_AUDITED_OBJECTS).map(formatRawManifestPath),
+    ...(overwrite.length > 0 && {
+      overwrite: overwrite
+        .slice(0, MAX_AUDITED_OBJECTS)
+        .map(edit => `${formatObjectPath(edit)}: ${edit.field}`),
+    }),
   };
 }
 

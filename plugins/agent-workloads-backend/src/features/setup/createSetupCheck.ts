@@ -18,9 +18,12 @@ import {
 } from '../../core';
 import {
   checkEnvironment,
+  checkOutdated,
   checkRecordedLitellm,
   isPrepareJobRunning,
+  isStaleSecretLine,
   kubeCallOrThrow,
+  listNamespacesWithKeptSecrets,
   skippedCheck,
   toCheckResults,
 } from '../provisioning';
@@ -222,6 +225,7 @@ async function checkConnection(
       ...checkCleanup(services, store),
       ...checkSharedValues(services, store.name),
       ...(await checkConnectedNamespaces(services, { store, apiFetch, user })),
+      ...checkOutdated(services, store),
       ...(await checkEnvironments(services, cluster)),
       ...(await checkPipelinePolicies(
         store,
@@ -241,13 +245,18 @@ async function checkEnvironments(
 ): Promise<SetupLine[]> {
   const { store, provisioner: account } = cluster;
   const { environments, namespaces, watchesAll } = store;
-  const targetNamespaces = watchesAll
+  const watched = watchesAll
     ? environments.list().map(({ metadata }) => metadata.namespace)
     : namespaces.filter(
         namespace =>
           !store.connections.has(namespace) &&
           environments.hasSynced(namespace),
       );
+  // Only the Secrets themselves show whether somebody has renewed them since.
+  const suspects = new Set(listNamespacesWithKeptSecrets(services, store));
+  const targetNamespaces = watched.toSorted(
+    (a, b) => Number(suspects.has(b)) - Number(suspects.has(a)),
+  );
   if (targetNamespaces.length === 0 && store.connections.size > 0) return [];
   const name = ENVIRONMENT_CONFIGMAP;
   const lines = targetNamespaces
@@ -287,7 +296,8 @@ async function checkEnvironments(
         .flat()
         .filter(({ healthy, warning }) => !healthy || warning)
         .map(line => ({ ...line, what: `${namespace}: ${line.what}` }));
-      if (findings.some(({ healthy }) => !healthy)) return findings;
+      if (findings.some(line => !line.healthy || isStaleSecretLine(line)))
+        return findings;
       const has = account ? 'has what runs need' : 'has files';
       return [
         { what: `The environment ${namespace} ${has}`, healthy: true },

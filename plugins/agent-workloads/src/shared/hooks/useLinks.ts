@@ -46,6 +46,8 @@ export type Links = {
   batch(id: string): string;
   schedules(): string;
   pipelines(): string;
+  /** The review of all outdated environments and pipelines. */
+  updateAll(): string;
   pipeline(ref: PipelineRef, tab?: 'runs' | 'schedules' | 'policy'): string;
   insights(): string;
   setup(): string;
@@ -145,6 +147,7 @@ export function createLinks(root: string, isInApprovals = false): Links {
     batch: id => `${base}/batches/${encodeURIComponent(id)}`,
     schedules: () => `${base}/schedules`,
     pipelines: () => `${base}/pipelines`,
+    updateAll: () => `${base}/pipelines/update`,
     pipeline: (ref, tab = 'policy') =>
       `${base}/pipelines/${toPath(ref)}/${tab}`,
     insights: () => `${base}/insights`,

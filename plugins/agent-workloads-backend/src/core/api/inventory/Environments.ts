@@ -10,6 +10,11 @@ import { type NamespaceAccess, toNamespaceRef } from '../permissions';
 import type { Clusters } from '../../kube/Clusters';
 import { readCatalogMetadata } from './readCatalogMetadata';
 
+/** Adds a feature's fields to a listed environment. It runs for each one, so it may only read caches. */
+export type EnvironmentSource = (
+  environment: EnvironmentView,
+) => Partial<EnvironmentView>;
+
 /** The environments that the caller may see: namespaces with the ConfigMap of platform parameters. */
 export function listEnvironments(
   clusters: Clusters,

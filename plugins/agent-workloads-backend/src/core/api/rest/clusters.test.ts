@@ -53,6 +53,7 @@ describe('GET /clusters and /pipelines', () => {
       {
         name: 'embedded',
         newNamespaces: [],
+        defaultApprovers: ['group:default/risk'],
         sharedServices: [],
         offerInstall: true,
         environmentDefaults: {},

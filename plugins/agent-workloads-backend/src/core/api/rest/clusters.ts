@@ -6,6 +6,7 @@ import {
   agentWorkloadManifestApplyPermission,
   agentWorkloadPipelineApplyPermission,
   agentWorkloadPipelineGovernPermission,
+  type EnvironmentView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { describeSharedServices } from '../inventory/describeSharedServices';
 import { listClusterViews } from '../inventory/listClusterViews';
@@ -60,6 +61,9 @@ export function addClusterRoutes(
           ...describeSharedServices(services.config.provisioning, view.name, {
             withDefaults: !changeable.isDenied,
           }),
+          ...(!visible.isDenied && {
+            defaultApprovers: [...settings.defaultApprovers],
+          }),
           newNamespaces: connections.some(
             ({ store, provisioner }) => provisioner && store.name === view.name,
           )
@@ -90,16 +94,23 @@ export function addClusterRoutes(
         removable: agentWorkloadEnvironmentDeletePermission,
       });
       return {
-        items: listEnvironments(clusters, where, view).map(environment => ({
-          ...environment,
-          mayAddPipeline:
-            view.pipelines.includes(environment) &&
-            (!restrictsPipelines(clusters, environment) ||
-              view.governed.includes(environment) ||
-              view.changeable.includes(environment)),
-          mayChange: view.changeable.includes(environment),
-          mayRemove: view.removable.includes(environment),
-        })),
+        items: listEnvironments(clusters, where, view)
+          .map(environment => ({
+            ...environment,
+            mayAddPipeline:
+              view.pipelines.includes(environment) &&
+              (!restrictsPipelines(clusters, environment) ||
+                view.governed.includes(environment) ||
+                view.changeable.includes(environment)),
+            mayChange: view.changeable.includes(environment),
+            mayRemove: view.removable.includes(environment),
+          }))
+          .map(environment =>
+            services.environmentSources.reduce<EnvironmentView>(
+              (fields, source) => ({ ...fields, ...source(environment) }),
+              environment,
+            ),
+          ),
         mayCreate: !view.changeable.isDenied,
         incomplete: findInventoryGaps(clusters, where, view.visible),
       };

@@ -3,6 +3,7 @@ import {
   type PipelineContainerList,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArgoTemplate, WorkflowTemplate } from '../argo/types';
+import { sha256Hex } from '../digest';
 import { listUserParameters } from './preflightParameters';
 import { readStepTitle } from './stepTitle';
 import { walkPipeline } from './walkPipeline';
@@ -12,6 +13,11 @@ type Container = Record<string, unknown>;
 type ContainerView = Required<PipelineContainerList['items'][number]>;
 
 const MAX_CONTAINERS = 50;
+/** The scripts with which `templates/new-pipeline` prepares the variables of a step, without and with a model. */
+const FORM_WRAPPER_DIGESTS = [
+  'e373c9c0f295d1ab8589582f37e4e35b1108b481fcf6773a5eeea14c76f6963a',
+  '2a804a7c5f0b7faa11248a8c1f9694236ef401239cf601200b17d2134d4959c8',
+];
 /** Problems at which the walk misses steps. */
 const INCOMPLETE_RULES = [
   'entrypoint',
@@ -82,8 +88,21 @@ function resolveImage(
   );
 }
 
+/** Only a known script is left out, because any other could hide what a step runs. */
+function isFormWrapper(command: unknown): boolean {
+  if (!Array.isArray(command) || command.length !== 3) return false;
+  const [shell, flag, script] = command;
+  return (
+    shell === 'sh' &&
+    flag === '-c' &&
+    FORM_WRAPPER_DIGESTS.includes(sha256Hex(String(script)))
+  );
+}
+
 function formatCommand({ command, args, source }: Container): string {
-  const words = [command ?? [], args ?? []].flat().map(String);
+  const words = [isFormWrapper(command) ? [] : command ?? [], args ?? []]
+    .flat()
+    .map(String);
   const [shell, flag, script = ''] = words;
   // The pipeline's form wraps its commands like this. Quotes are not escaped, because the mask looks for them.
   const line =

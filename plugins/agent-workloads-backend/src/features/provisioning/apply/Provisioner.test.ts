@@ -2,6 +2,7 @@ import { mockServices } from '@backstage/backend-test-utils';
 import { ServiceUnavailableError } from '@backstage/errors';
 import { aTemplate, FakeClock } from '../../../testUtils';
 import { InMemoryObjects, refusal } from '../__testUtils__/InMemoryObjects';
+import { createRecords } from '../__testUtils__/createRecords';
 import { Provisioner } from './Provisioner';
 import type { ManifestResult } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
@@ -64,6 +65,7 @@ beforeEach(() => {
 
 function provisioner(config: object = {}) {
   return new Provisioner({
+    ...createRecords(),
     objects,
     config: {
       namespaces: ['team-*'],

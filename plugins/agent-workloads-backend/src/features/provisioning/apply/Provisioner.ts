@@ -12,6 +12,7 @@ import {
   type Clock,
   type KubeObject,
   type ProvisioningConfig,
+  type Sealer,
 } from '../../../core';
 import { applyObject } from './applyObject';
 import {
@@ -19,16 +20,24 @@ import {
   type TemplateSources,
 } from './assertSecretsStayGated';
 import { changePipeline } from './changePipeline';
-import { fillSecret, withMissingValues } from './fillSecret';
+import { recordManifests, recordSecretDigests } from './environmentRecords';
+import {
+  describeKeptSecret,
+  fillSecret,
+  type FilledSecret,
+  previewSecret,
+  withMissingValues,
+} from './fillSecret';
 import { findStorageProblem } from './findStorageProblem';
-import { findAdmissionRefusal } from './findAdmissionRefusal';
-import { findMissingPullSecrets } from './findMissingPullSecrets';
-import { isPullFailing } from './findPodBlocker';
+import type { LastManifests } from './LastManifestStore';
 import {
   containsOnlyPipelines,
+  getData,
   getManifestNamespace,
+  isEnvironmentConfigMap,
   type Manifest,
 } from './manifests';
+import { mayOverwriteEdit } from './manualEdits';
 import {
   canDryRun,
   describeSkippedDryRun,
@@ -38,17 +47,12 @@ import {
   waitForPermissions,
   type AccessByNamespace,
 } from './namespaceAccess';
-import {
-  formatCheckResult,
-  indexSecretKeys,
-  findMissingSecrets,
-  listRequiredSecrets,
-} from './findMissingSecrets';
-import type { BackendUsers } from './manifestRestrictions';
+import type { SecretTarget } from './planSecretWrite';
 import { prune } from './prune';
 import { cancelRemovals } from './cancelRemovals';
-import { computeReadiness, type Readiness } from './readiness';
-import { resolveObjectKinds, buildApplyPlan } from './buildApplyPlan';
+import { computeReadiness } from './readiness';
+import { readStatus } from './readStatus';
+import { buildApplyPlan } from './buildApplyPlan';
 import {
   captureOutcome,
   toManifestResult,
@@ -56,13 +60,16 @@ import {
   type WriteResult,
 } from './outcomes';
 import { tryKubeCall, tryKubeCallAfterWrite } from './kubeFailures';
-import { getPodSelector, diagnoseNotReady } from './diagnoseNotReady';
+import { readSecretDigests } from './secretDigests';
+import type { SecretPlan } from './secretValues';
 import type { ManifestAuthor, ApplyItem, ApplyPlan } from './ApplyPlan';
 
 export interface ProvisionerOptions extends TemplateSources {
   config: ProvisioningConfig;
   /** The platform's values for this cluster. */
-  sharedValues?: BackendUsers;
+  sharedValues?: Readonly<Record<string, unknown>>;
+  sealer: Sealer;
+  lastManifests: LastManifests;
   clock: Clock;
   logger: LoggerService;
 }
@@ -70,15 +77,28 @@ export interface ProvisionerOptions extends TemplateSources {
 /** The results so far. */
 type Outcomes = Map<ApplyItem, ManifestOutcome>;
 
-/** Some tools create Secrets shortly after the objects that need them. After this period, a person must step in. */
-const MISSING_SECRET_GRACE_MS = 60_000;
+/** A plan that is being applied, with the Secrets that it has filled so far. */
+type Application = ApplyPlan & { filled: Map<Manifest, FilledSecret> };
 
-/** The most objects per response for which pods and events are read. */
-const MAX_EXPLAINED = 10;
+/**
+ * An update writes the environment's ConfigMap as late as it can, because that marks it as up to date. An update that
+ * breaks off thus stays outdated. Only Jobs follow, because they read the ConfigMap when they start.
+ */
+function sortForUpdate(items: readonly ApplyItem[]): ApplyItem[] {
+  const rank = ({ manifest }: ApplyItem) =>
+    manifest.kind === 'Job' ? 2 : Number(isEnvironmentConfigMap(manifest));
+  return items.toSorted((a, b) => rank(a) - rank(b));
+}
 
 /** A failed Job never runs again, so applying it replaces it: the cause may have been fixed. */
 const isFailedJob = (object: KubeObject | undefined): boolean =>
   object?.kind === 'Job' && computeReadiness(object).state === 'Failed';
+
+const findConfigMap = (items: readonly ApplyItem[], namespace: string) =>
+  items.find(
+    ({ manifest, key }) =>
+      isEnvironmentConfigMap(manifest) && key.namespace === namespace,
+  )?.manifest;
 
 /** Without fields that the author would own twice. */
 const toBareManifest = ({ apiVersion, kind, metadata }: Manifest) => ({
@@ -87,7 +107,20 @@ const toBareManifest = ({ apiVersion, kind, metadata }: Manifest) => ({
   metadata: { namespace: metadata.namespace, name: metadata.name },
 });
 
-/** Applies manifests to one cluster as the provisioner. All state is in the cluster, so calls can be repeated. */
+function withSecretResult(
+  { outcome }: WriteResult,
+  target: SecretTarget,
+  filled: FilledSecret,
+): WriteResult {
+  const message = describeKeptSecret(target, filled);
+  return {
+    outcome:
+      outcome === 'unchanged' && filled.isChanged ? 'configured' : outcome,
+    ...(message && { message }),
+  };
+}
+
+/** Applies manifests to one cluster as the provisioner. Calls can be repeated. */
 export class Provisioner {
   readonly #options: ProvisionerOptions;
 
@@ -123,6 +156,9 @@ export class Provisioner {
         outcome.message = `Warning: ${storage}`;
       outcomes.push(outcome);
     }
+    // The environment's form then names these conflicts, and its next update may overwrite them.
+    if (applyPlan.renewSecrets && outcomes.some(({ conflicts }) => conflicts))
+      await recordManifests(this.#options.lastManifests, applyPlan);
     const options = { limits: config, access, dryRun: true };
     return toManifestResult([
       ...outcomes,
@@ -136,8 +172,11 @@ export class Provisioner {
     request: ManifestRequest,
     author: ManifestAuthor,
   ): Promise<ManifestResult> {
-    const { objects, config, logger } = this.#options;
-    const applyPlan = await buildApplyPlan(request, author, this.#options);
+    const { objects, config, logger, lastManifests } = this.#options;
+    const applyPlan: Application = {
+      ...(await buildApplyPlan(request, author, this.#options)),
+      filled: new Map(),
+    };
     const access = await readNamespaceAccess(objects, applyPlan.namespaces);
     const outcomes: Outcomes = new Map();
     const cleanup: ManifestOutcome[] = [];
@@ -148,9 +187,11 @@ export class Provisioner {
       );
       const options = { limits: config, access: newAccess, dryRun: false };
       cleanup.push(
+        ...(await this.#recordSecrets(applyPlan)),
         ...(await prune(objects, applyPlan, options)),
         ...(await cancelRemovals(objects, applyPlan.items, options)),
       );
+      await recordManifests(lastManifests, applyPlan);
     }
     const applied = applyPlan.items.map(
       item =>
@@ -166,86 +207,13 @@ export class Provisioner {
     return result;
   }
 
-  async status(keys: readonly ObjectKey[]): Promise<ObjectReadiness[]> {
-    const { objects } = this.#options;
-    const results: ObjectReadiness[] = [];
-    let explained = 0;
-    for (const { key, kind } of await resolveObjectKinds(keys, this.#options)) {
-      const reading = await tryKubeCall(() => objects.read(kind, key));
-      if ('failure' in reading) {
-        const { message } = reading.failure;
-        results.push({ ...key, state: 'Waiting', message });
-        continue;
-      }
-      const readiness = computeReadiness(reading.value);
-      const diagnosis =
-        reading.value &&
-        readiness.state !== 'Ready' &&
-        explained < MAX_EXPLAINED
-          ? await this.#diagnoseNotReady(reading.value)
-          : undefined;
-      if (diagnosis) explained += 1;
-      const message = [readiness.message, diagnosis?.message]
-        .filter(Boolean)
-        .join(': ');
-      const { state } = { ...readiness, ...diagnosis };
-      results.push({ ...key, state, ...(message && { message }) });
-    }
-    return results;
-  }
-
-  /** Best effort: gives no reason if the account may not read pods or events. */
-  async #diagnoseNotReady(
-    object: KubeObject,
-  ): Promise<Partial<Readiness> | undefined> {
-    const { namespace = '', uid } = object.metadata;
-    const labelSelector = getPodSelector(object);
-    if (!labelSelector) return undefined;
-    const { objects } = this.#options;
-    const reading = await tryKubeCall(async () => ({
-      pods: await objects.list(KINDS.pods, { namespace, labelSelector }),
-      warnings: await objects.list(KINDS.events, {
-        namespace,
-        fieldSelector: `involvedObject.uid=${uid},type=Warning`,
-      }),
-      secrets: indexSecretKeys(
-        await objects.list(KINDS.secrets, { namespace }),
-      ),
-    }));
-    if ('failure' in reading) return undefined;
-    const { pods, warnings, secrets } = reading.value;
-    const now = this.#options.clock.now();
-    const refusal = findAdmissionRefusal(object, reading.value, now);
-    if (refusal) return { state: 'Failed', message: refusal };
-    const missing = findMissingSecrets(
-      { namespace, secrets },
-      listRequiredSecrets(object),
-    );
-    // A public or cached image needs no pull Secret.
-    if (pods.some(({ status = {} }) => isPullFailing(status)))
-      missing.push(...findMissingPullSecrets({ namespace, secrets }, [object]));
-    if (missing.length === 0) {
-      const message = [
-        diagnoseNotReady(pods, warnings),
-        await findStorageProblem(objects, object),
-      ]
-        .filter(Boolean)
-        .join('. ');
-      return message ? { message } : undefined;
-    }
-    const since = Math.max(
-      ...pods.map(({ metadata }) => Date.parse(metadata.creationTimestamp)),
-    );
-    const isLate = now.getTime() - since > MISSING_SECRET_GRACE_MS;
-    return {
-      message: missing.map(formatCheckResult).join('\n'),
-      ...(pods.length > 0 && isLate && { state: 'Failed' }),
-    };
+  status(keys: readonly ObjectKey[]): Promise<ObjectReadiness[]> {
+    return readStatus(this.#options, keys);
   }
 
   /** True if all were applied. */
   async #applyAll(
-    applyPlan: ApplyPlan,
+    applyPlan: Application,
     access: AccessByNamespace,
     outcomes: Outcomes,
   ): Promise<boolean> {
@@ -265,7 +233,33 @@ export class Provisioner {
     if (!(await this.#dryRunAll(dependents, applyPlan, outcomes))) return false;
 
     const rest = applyPlan.items.filter(item => !prerequisites.includes(item));
-    return this.#writeAll(rest, applyPlan, outcomes);
+    return this.#writeAll(
+      applyPlan.renewSecrets ? sortForUpdate(rest) : rest,
+      applyPlan,
+      outcomes,
+    );
+  }
+
+  async #recordSecrets({
+    namespaces,
+    items,
+    filled,
+    prune: prunes,
+  }: Application): Promise<ManifestOutcome[]> {
+    const failures: ManifestOutcome[] = [];
+    for (const namespace of namespaces) {
+      const isWhole =
+        prunes !== undefined && findConfigMap(items, namespace) !== undefined;
+      failures.push(
+        ...(await recordSecretDigests(
+          this.#options,
+          namespace,
+          filled,
+          isWhole,
+        )),
+      );
+    }
+    return failures;
   }
 
   async #waitForAccess(
@@ -312,7 +306,7 @@ export class Provisioner {
 
   async #writeAll(
     items: readonly ApplyItem[],
-    applyPlan: ApplyPlan,
+    applyPlan: Application,
     outcomes: Outcomes,
   ): Promise<boolean> {
     for (const item of items) {
@@ -341,13 +335,17 @@ export class Provisioner {
       : manifest;
     const after = await applyObject(objects, kind, whole, {
       fieldManager: applyPlan.author.fieldManager,
-      replaceEdits: applyPlan.replaceEdits,
+      mayOverwrite: conflict => mayOverwriteEdit(applyPlan, before, conflict),
       dryRun: true,
     });
-    return classifyWrite(isFailedJob(before) ? undefined : before, after);
+    if (!secret || !before)
+      return classifyWrite(isFailedJob(before) ? undefined : before, after);
+    const target = await this.#toSecretTarget(manifest, secret, applyPlan);
+    const filled = previewSecret(target, before);
+    return withSecretResult(classifyWrite(before, after), target, filled);
   }
 
-  async #write(item: ApplyItem, applyPlan: ApplyPlan): Promise<WriteResult> {
+  async #write(item: ApplyItem, applyPlan: Application): Promise<WriteResult> {
     const { manifest, key, kind, secret } = item;
     const { objects } = this.#options;
     const before = await objects.read(kind, key);
@@ -362,12 +360,37 @@ export class Provisioner {
     if (!before && key.name === ENVIRONMENT_CONFIGMAP)
       // This ConfigMap records who owns the environment. If two authors race, the API server rejects one here.
       await objects.create(kind, toBareManifest(manifest), applyPlan.author);
-    if (secret)
-      await fillSecret(objects, kind, manifest, secret, applyPlan.replaceEdits);
+    const target =
+      secret && (await this.#toSecretTarget(manifest, secret, applyPlan));
+    const filled = target && (await fillSecret(objects, kind, target));
     const after = await applyObject(objects, kind, manifest, {
       fieldManager: applyPlan.author.fieldManager,
-      replaceEdits: applyPlan.replaceEdits,
+      mayOverwrite: conflict => mayOverwriteEdit(applyPlan, before, conflict),
     });
-    return classifyWrite(isReplaced ? undefined : before, after);
+    const result = classifyWrite(isReplaced ? undefined : before, after);
+    if (!target || !filled) return result;
+    applyPlan.filled.set(manifest, filled);
+    return withSecretResult(result, target, filled);
+  }
+
+  async #toSecretTarget(
+    manifest: Manifest,
+    plan: SecretPlan,
+    request: ApplyPlan,
+  ): Promise<SecretTarget> {
+    const { objects, sharedValues = {} } = this.#options;
+    const { namespace = '', name } = manifest.metadata;
+    const stored = await objects.read(KINDS.configMaps, {
+      namespace,
+      name: ENVIRONMENT_CONFIGMAP,
+    });
+    return {
+      manifest,
+      plan,
+      request,
+      sharedValues,
+      environment: getData(findConfigMap(request.items, namespace) ?? stored),
+      recordedSource: readSecretDigests(stored)?.[name]?.source,
+    };
   }
 }

@@ -30,7 +30,7 @@ import type { ManifestAuthor, ApplyItem, ApplyPlan } from './ApplyPlan';
 const MAX_REPORTED_PROBLEMS = 20;
 
 /** What the checks of a request need. */
-interface ValidationContext {
+export interface ValidationContext {
   objects: ClusterObjects;
   config: ProvisioningConfig;
   sharedValues?: BackendUsers;
@@ -86,6 +86,8 @@ export async function buildApplyPlan(
     author,
     prune: request.prune,
     replaceEdits: request.replaceEdits,
+    overwrite: request.overwrite,
+    renewSecrets: request.renewSecrets,
   };
 }
 

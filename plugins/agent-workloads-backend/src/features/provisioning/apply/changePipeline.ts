@@ -13,6 +13,7 @@ import {
   isPartOfEnvironment,
   isPipelineAuthor,
   listEditableManagers,
+  listPipelineEditors,
   mayEditPipeline,
   type KubeObject,
 } from '../../../core';
@@ -26,6 +27,8 @@ import {
   assertGovernanceChangeAllowed,
   formatGovernPermissionHint,
 } from './governancePermissions';
+import type { FieldConflict } from './kubeFailures';
+import { mayOverwriteEdit } from './manualEdits';
 import { containsOnlyPipelines, type Manifest } from './manifests';
 import { classifyWrite, type WriteResult } from './outcomes';
 
@@ -58,7 +61,15 @@ export async function changePipeline(
   // Earlier versions made anybody a second manager who applied an identical copy. That alone overwrites nothing.
   const replaceManagers =
     isGovernor || author.isOwner?.(before) ? managers : [];
-  const options = { fieldManager, replaceEdits, replaceManagers };
+  // A pipeline's form starts from the edited pipeline, and names what it can't show.
+  const editors =
+    replaceEdits && managers.length > 0 ? listPipelineEditors(before) : [];
+  const options = {
+    fieldManager,
+    mayOverwrite: (conflict: FieldConflict) =>
+      [...replaceManagers, ...editors].includes(conflict.manager) ||
+      mayOverwriteEdit(plan, before, conflict),
+  };
   const isMarked =
     before.metadata.annotations?.[HANDED_OVER_ANNOTATION] === 'true';
   const kept = isMarked ? markHandedOver(manifest) : manifest;

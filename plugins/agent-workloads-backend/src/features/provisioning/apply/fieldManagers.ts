@@ -1,15 +1,16 @@
 import {
+  findManifestSource,
   isBackendFieldManager,
+  isGitOpsManager,
   isManualEditManager,
+  LAST_APPLIED_ANNOTATION,
   type KubeObject,
   type ManagedFields,
 } from '../../../core';
 import { REMOVAL_MANAGER } from './cancelRemovals';
-import { SECRETS_MANAGER } from './fillSecret';
+import { SECRETS_MANAGER } from './secretValues';
 
 type ManagedObject = Pick<KubeObject, 'metadata'>;
-
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 const isOwnManager = (manager: string) =>
   manager === SECRETS_MANAGER || isBackendFieldManager(manager);
@@ -24,9 +25,23 @@ export function hasOtherWriters({ metadata }: KubeObject): boolean {
   );
 }
 
-/** The kubectl commands with which the object was edited. */
-export function listManualEditManagers({ metadata }: KubeObject): string[] {
-  return listManagerNames(metadata.managedFields).filter(isManualEditManager);
+/** Whether a field manager's changes are manual edits, which a person may overwrite after seeing them. */
+export function isManualEditor(
+  manager: string,
+  object: ManagedObject,
+): boolean {
+  return !isOwnManager(manager) && !isGitOpsManager(manager, object);
+}
+
+/** Whether only a tool outside Backstage applies the object, and `manager` is that tool. */
+export function isOnlyAppliedBy(
+  manager: string,
+  object: ManagedObject,
+): boolean {
+  return (
+    listExternalManagers([object]).includes(manager) &&
+    !listManagerNames(object.metadata.managedFields).some(isBackendFieldManager)
+  );
 }
 
 /**
@@ -38,7 +53,7 @@ export function listExternalManagers(
   const tools = objects.flatMap(({ metadata }) => {
     // Without server-side apply, tools leave this annotation, or a mark of their own.
     const isTool =
-      LAST_APPLIED in (metadata.annotations ?? {}) ||
+      LAST_APPLIED_ANNOTATION in (metadata.annotations ?? {}) ||
       findManifestSource({ metadata }) !== undefined;
     const entries = (metadata.managedFields ?? []).filter(
       ({ operation, subresource }) =>
@@ -60,25 +75,4 @@ export function describeManager(object: ManagedObject): string | undefined {
     findManifestSource(object) ??
     (listExternalManagers([object]).join(' and ') || undefined)
   );
-}
-
-/** Ignores `app.kubernetes.io/instance`, the default mark of Argo CD 2, because many others set that label too. */
-function findManifestSource({
-  metadata: { annotations = {}, labels = {} },
-}: ManagedObject): string | undefined {
-  const readFluxRef = (group: string) =>
-    ['namespace', 'name']
-      .flatMap(key => labels[`${group}.toolkit.fluxcd.io/${key}`] ?? [])
-      .join('/');
-  const source = [
-    [
-      'the Argo CD application',
-      annotations['argocd.argoproj.io/tracking-id']?.split(':')[0] ??
-        labels['argocd.argoproj.io/instance'],
-    ],
-    ['the Flux Kustomization', readFluxRef('kustomize')],
-    ['the Flux HelmRelease', readFluxRef('helm')],
-    ['the Helm release', annotations['meta.helm.sh/release-name']],
-  ].find(([, name]) => name);
-  return source && `${source[0]} “${source[1]}”`;
 }

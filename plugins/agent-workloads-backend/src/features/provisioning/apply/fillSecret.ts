@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isDeepStrictEqual } from 'node:util';
 import {
   KubeApiError,
   type ClusterObjects,
@@ -7,11 +7,17 @@ import {
   type KubeObject,
   type NewObject,
 } from '../../../core';
-import type { Manifest } from './manifests';
-import { buildMissingSecretData, type SecretPlan } from './secretValues';
-
-/** A separate field manager for the values, so that applying a Secret without values never removes them. */
-export const SECRETS_MANAGER = 'agent-workloads-secrets';
+import { getData, type Manifest } from './manifests';
+import {
+  planSecretWrite,
+  type SecretTarget,
+  type SecretWrite,
+} from './planSecretWrite';
+import {
+  buildMissingSecretData,
+  SECRETS_MANAGER,
+  type SecretPlan,
+} from './secretValues';
 
 const ALPHABET =
   'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
@@ -37,57 +43,78 @@ export function withMissingValues(
 ): Manifest {
   const data = buildMissingSecretData(
     plan,
-    getSecretData(present),
+    getData(present),
     generateSecretValue,
   );
   return Object.keys(data).length > 0 ? { ...manifest, data } : manifest;
 }
 
-/**
- * Writes the missing values of a Secret. Keeps existing values, unless `replacesOthers` is set and they have a
- * different source.
- */
+/** A Secret after it was filled. */
+export interface FilledSecret extends Pick<SecretWrite, 'keptBecause'> {
+  /** The values that it has for the keys in app-config. */
+  values: Record<string, string>;
+  isChanged: boolean;
+}
+
+/** What filling a Secret would leave in it. */
+export function previewSecret(
+  target: SecretTarget,
+  present: KubeObject | undefined,
+): FilledSecret & SecretWrite {
+  const write = planSecretWrite(target, present, generateSecretValue);
+  const data = { ...getData(present), ...write.data };
+  const values = Object.keys(target.plan.given).map(key => [
+    key,
+    Buffer.from(data[key] ?? '', 'base64').toString(),
+  ]);
+  return {
+    ...write,
+    values: Object.fromEntries(values),
+    isChanged: Object.keys(write.data).length > 0,
+  };
+}
+
+/** Writes the values of a Secret that are missing, or that the request may replace. */
 export async function fillSecret(
   objects: ClusterObjects,
   kind: KindInfo,
-  manifest: Manifest,
-  plan: SecretPlan,
-  replacesOthers = false,
-): Promise<void> {
+  target: SecretTarget,
+): Promise<FilledSecret> {
+  const { manifest } = target;
   const { namespace, name } = manifest.metadata;
   const options = { fieldManager: SECRETS_MANAGER };
   for (let tries = 1; ; tries++) {
     const present = await objects.read(kind, { namespace, name });
-    const replacesValues =
-      replacesOthers &&
-      present &&
-      getSecretSource(present) !== getSecretSource(manifest);
-    const data = replacesValues
-      ? {
-          ...toRemovalPatch(getSecretData(present)),
-          ...buildMissingSecretData(plan, {}, generateSecretValue),
-        }
-      : buildMissingSecretData(
-          plan,
-          getSecretData(present),
-          generateSecretValue,
-        );
-    if (present && Object.keys(data).length === 0) return;
+    const { data, ...filled } = previewSecret(target, present);
     try {
-      if (present) {
+      if (!present) {
+        await objects.create(kind, toBareSecret(manifest, data), options);
+      } else if (filled.isChanged) {
         const { resourceVersion } = present.metadata;
         const patch = { metadata: { resourceVersion }, data };
         await objects.merge(kind, { namespace, name }, patch, options);
-      } else {
-        await objects.create(kind, toBareSecret(manifest, data), options);
       }
-      return;
+      return filled;
     } catch (error) {
       // Somebody else wrote first: keep their values.
       const raced = error instanceof KubeApiError && error.statusCode === 409;
       if (!raced || tries === MAX_CONFLICT_ATTEMPTS) throw error;
     }
   }
+}
+
+/** Names a Secret that an update leaves different from app-config, and says how to renew it. */
+export function describeKeptSecret(
+  { plan, request }: SecretTarget,
+  { keptBecause, values }: FilledSecret,
+): string | undefined {
+  if (
+    !request.renewSecrets ||
+    !keptBecause ||
+    isDeepStrictEqual(values, { ...plan.given })
+  )
+    return undefined;
+  return `Warning: It differs from app-config, and keeps its values because ${keptBecause}. To replace them, delete the Secret and change the environment again`;
 }
 
 /** Leaves out labels and annotations: applying the manifest sets them, and they must have one owner. */
@@ -103,17 +130,4 @@ function toBareSecret(
     ...(type !== undefined && { type }),
     data,
   };
-}
-
-function getSecretData(secret: KubeObject | undefined): Record<string, string> {
-  return (secret?.data ?? {}) as Record<string, string>;
-}
-
-/** Null removes a key from the object. */
-function toRemovalPatch(data: Record<string, string>): Record<string, null> {
-  return Object.fromEntries(Object.keys(data).map(key => [key, null]));
-}
-
-function getSecretSource({ metadata }: Pick<Manifest, 'metadata'>) {
-  return metadata.annotations?.[ANNOTATIONS.secretSource];
 }

@@ -6,11 +6,16 @@ import {
   PLATFORM_MANAGER,
 } from '../../../core';
 
+/** A field that belongs to another field manager. */
+export interface FieldConflict {
+  field: string;
+  manager: string;
+}
+
 /** Why something was not applied, as a message for the author. */
 export interface KubeFailure {
   message: string;
-  /** Fields that belong to other field managers. */
-  conflicts?: Array<{ field: string; manager: string }>;
+  conflicts?: FieldConflict[];
   /** The cluster was unreachable, so it is unknown whether the write happened. */
   unreachable?: true;
 }

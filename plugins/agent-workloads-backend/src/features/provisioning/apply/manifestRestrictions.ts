@@ -43,6 +43,7 @@ function listBindableRoles(users: BackendUsers) {
     ['agent-workloads-portal-object-store', portal],
     ['agent-workloads-provisioner-environment', provisioner],
     ['agent-workloads-workflow', forLocalServiceAccounts()],
+    ['agent-workloads-reader', forNamedSubjects()],
     ['agent-workloads-viewer', forNamedSubjects()],
     ['agent-workloads-launcher', forNamedSubjects()],
   ]);

@@ -1,5 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { ObjectKey } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  ENVIRONMENT_CONFIGMAP,
+  type ObjectKey,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { KubeObject } from '../../../core';
 
 /** One object to apply. */
@@ -60,6 +63,17 @@ export const getManifestNamespace = ({
   metadata,
 }: Pick<Manifest, 'kind' | 'metadata'>): string =>
   (kind === 'Namespace' ? metadata.name : metadata.namespace) ?? '';
+
+export const isEnvironmentConfigMap = ({
+  kind,
+  metadata,
+}: Pick<Manifest, 'kind' | 'metadata'>): boolean =>
+  kind === 'ConfigMap' && metadata.name === ENVIRONMENT_CONFIGMAP;
+
+/** The `data` of a ConfigMap or Secret. */
+export const getData = (
+  object: { data?: unknown } | Manifest | undefined,
+): Record<string, string> => (object?.data ?? {}) as Record<string, string>;
 
 /** Whether a request needs only the permission for pipelines. */
 export const containsOnlyPipelines = (

@@ -105,7 +105,10 @@ async function authorizeAuthor(
   const { actor, userEntityRef } = credentials.principal;
   const store = getClusterOrThrow(context.clusters, cluster);
   const targets = listManifestTargets(request);
-  const permission = getRequiredPermission(targets);
+  const permission =
+    request.overwrite || request.renewSecrets
+      ? agentWorkloadManifestApplyPermission
+      : getRequiredPermission(targets);
   const namespaces = listTargetNamespaces(cluster, targets);
   const access = await authorizePipelineEditor(context, credentials, {
     fresh: true,

@@ -17,6 +17,9 @@ export interface SecretPlan {
   given: Readonly<Record<string, string>>;
 }
 
+/** A separate field manager for the values, so that applying a Secret without values never removes them. */
+export const SECRETS_MANAGER = 'agent-workloads-secrets';
+
 const SECRET_KEY_PATTERN = /^[-._a-zA-Z0-9]{1,253}$/;
 const MAX_KEYS = 32;
 

@@ -2,6 +2,7 @@ import { mockServices } from '@backstage/backend-test-utils';
 import { FakeClock } from '../../../testUtils';
 import { InMemoryObjects, refusal } from '../__testUtils__/InMemoryObjects';
 import { REMOVAL_QUOTA } from '../apply/cancelRemovals';
+import { createRecords } from '../__testUtils__/createRecords';
 import { EnvironmentRemover } from './EnvironmentRemover';
 
 const namespace = 'team-a';
@@ -29,6 +30,7 @@ beforeEach(() => {
   objects = new InMemoryObjects();
   clock = new FakeClock('2026-11-23T12:00:10Z');
   remover = new EnvironmentRemover({
+    ...createRecords(),
     objects,
     config: {
       namespaces: ['team-*'],

@@ -1,120 +1,109 @@
 import {
+  ANNOTATIONS,
   CHANGE_PIPELINE,
-  ENVIRONMENT_CONFIGMAP,
-  ENVIRONMENT_IMAGES,
   ENVIRONMENT_SERVICES,
   listReadSecrets,
   NO_PIPELINE,
+  parsePlatformRecord,
   readQuantity,
   shortDigest,
+  type ManualEdit,
   type TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { JsonObject } from '@backstage/types';
-import { type KubeObject, listSecretUses } from '../../../core';
+import { canonicalJson, type KubeObject, listSecretUses } from '../../../core';
 import {
   extractEnvironmentValues,
   type ExtractedValues,
 } from './extractEnvironmentValues';
+import { listExternalManagers } from '../apply/fieldManagers';
 import {
-  listManualEditManagers,
-  listExternalManagers,
-} from '../apply/fieldManagers';
-import { compareWithShipped, updateLitellmImage } from './litellmImage';
-import { toObjectKey, formatKindAndName } from '../apply/manifests';
+  compareWithShipped,
+  isShippedRepository,
+  updateLitellmImage,
+} from './litellmImage';
+import { formatKindAndName, isEnvironmentConfigMap } from '../apply/manifests';
 import { findMissingObjects } from './findMissingObjects';
-
-/** What the platform shares in a cluster, as values for environments. */
-export type SharedValues = Readonly<Record<string, unknown>>;
-
-/** The form shows edits of these objects. */
-const OBJECTS_IN_FORM = [
-  'ConfigMap agent-workloads-environment',
-  'ResourceQuota agent-workloads',
-];
-
-/** A value of the environment, unless the platform gives it to all. */
-const getUnsharedValue = (
-  values: ExtractedValues,
-  shared: SharedValues,
-  name: keyof ExtractedValues,
-) =>
-  JSON.stringify(values[name]) === JSON.stringify(shared[name])
-    ? undefined
-    : values[name];
-
-/** The team's part of a list. With the legacy rules, it replaced the platform's instead of adding to it. */
-function getOwnEntries(
-  values: ExtractedValues,
-  shared: SharedValues,
-  name: 'serviceCidrs' | 'serviceNamespaces',
-): string[] | undefined {
-  const platform = [shared[name] ?? []].flat();
-  const entries = values[name] ?? [];
-  const isReplaced =
-    values.networkRules === 'legacy' &&
-    JSON.stringify(entries) !== JSON.stringify(platform);
-  return isReplaced
-    ? entries
-    : entries.filter(entry => !platform.includes(entry));
-}
-
-/** Strict rules follow the platform's current values for the cluster, so that a change repairs them. */
-function selectClusterValues(values: ExtractedValues, shared: SharedValues) {
-  if (values.networkRules === 'legacy')
-    return {
-      apiServerCidrs: getUnsharedValue(values, shared, 'apiServerCidrs'),
-    };
-  return Object.fromEntries(
-    (['apiServerCidrs', 'apiServerPorts', 'dnsPeers'] as const)
-      .filter(name => shared[name] === undefined)
-      .map(name => [name, values[name]]),
-  );
-}
-
-/** Environments store the address of a model without `/v1`. */
-const normalizeAddress = (address: unknown) =>
-  String(address).replace(/\/(v1\/?)?$/, '');
-
-const getImageRepository = (image: string) =>
-  image.replace(/(:[^:/]*|@.*)$/, '');
+import {
+  separatePlatformValues,
+  type SharedValues,
+} from './separatePlatformValues';
 
 /**
  * Converts an environment to form values for `templates/pipeline-environment`. `shared` has the values that the
- * platform shares in its cluster.
+ * platform shares in its cluster today, and `platformValues` the IDs of the questions whose values were the platform's.
  */
 export function buildEnvironmentForm(
   ref: { cluster: string; namespace: string },
   objects: readonly KubeObject[],
   shared: SharedValues,
+  {
+    platformValues = [],
+    edits = [],
+  }: { platformValues?: readonly string[]; edits?: ManualEdit[] } = {},
 ): TemplateForm {
+  const configMaps = objects.filter(isEnvironmentConfigMap);
+  const [configMap] = configMaps;
   const found = extractEnvironmentValues(objects);
+  const record = parsePlatformRecord(
+    configMap?.metadata.annotations?.[ANNOTATIONS.platformValues],
+  );
+  const { own, sharedServices, questions } = separatePlatformValues(found, {
+    shared,
+    record,
+    platformValues,
+    secrets: objects.flatMap(({ kind, metadata }) =>
+      kind === 'Secret' ? metadata.name : [],
+    ),
+  });
   const answers = {
     ...ref,
-    ...buildFormAnswers(found, shared, ref.namespace),
+    ...buildFormAnswers(own, sharedServices, ref.namespace),
   };
-  const images = selectImagesToKeep(found.images, shared);
-  const values = buildHiddenValues({ ...found, images }, shared, answers);
-  const own = objects.filter(
-    ({ metadata }) => metadata.name === ENVIRONMENT_CONFIGMAP,
-  );
-  const missing = findMissingObjects(own[0], objects).map(({ part }) => part);
+  const images = selectImagesToKeep(own.images, shared);
+  const missing = [
+    ...findMissingObjects(configMap, objects).map(({ part }) => part),
+    ...findMissingPipeline(found, objects),
+  ];
   return {
     template: 'template:default/pipeline-environment',
     answers,
-    values,
-    basis: shortDigest(JSON.stringify([answers, values])),
+    values: buildHiddenValues({ ...own, images }, answers),
+    // It covers all that a review shows, and doesn't depend on the answers to the questions.
+    basis: shortDigest(canonicalJson([found, record ?? null, shared, edits])),
     // People also create single objects with kubectl. The manager of this ConfigMap owns the environment.
-    managers: listExternalManagers(own),
+    managers: listExternalManagers(configMaps),
     secretUses: listSecretUses(
       objects.filter(({ kind }) => kind === 'WorkflowTemplate'),
     ),
     notInForm: [
       ...describeCustomRequests(objects),
-      ...describeManualEdits(objects),
+      ...edits.map(
+        edit =>
+          `${edit.field} of ${formatKindAndName(edit)}, edited with ${
+            edit.manager
+          }`,
+      ),
       ...describeImageReplacement(found.images.litellm, images.litellm),
     ],
+    ...(edits.length > 0 && { edits }),
+    ...(questions.length > 0 && { questions }),
     ...(missing.length > 0 && { missing }),
   };
+}
+
+/** The approvers and the budget were only on that pipeline, so the form can't know them. */
+function findMissingPipeline(
+  { pipeline }: ExtractedValues,
+  objects: readonly KubeObject[],
+): string[] {
+  const exists = objects.some(
+    ({ kind, metadata }) =>
+      kind === 'WorkflowTemplate' && metadata.name === pipeline,
+  );
+  return exists || pipeline === NO_PIPELINE
+    ? []
+    : [`WorkflowTemplate ${pipeline}`];
 }
 
 /** The images that the template does not replace by its own. It never keeps an older LiteLLM, and never downgrades one. */
@@ -122,17 +111,16 @@ function selectImagesToKeep(
   { litellm, ...others }: ExtractedValues['images'],
   shared: SharedValues,
 ): ExtractedValues['images'] {
-  const isOwn = ([name, image]: [string, string]) =>
-    !Object.entries(ENVIRONMENT_IMAGES).some(
-      ([known, preset]) =>
-        known === name &&
-        getImageRepository(preset) === getImageRepository(image),
-    );
-  const kept = Object.fromEntries(Object.entries(others).filter(isOwn));
+  const kept = Object.fromEntries(
+    Object.entries(others).filter(
+      ([name, image]) => !isShippedRepository(name, image),
+    ),
+  );
   if (litellm === undefined) return kept;
   const platform = shared.images as ExtractedValues['images'] | undefined;
   const image = updateLitellmImage(litellm, platform?.litellm);
-  return isOwn(['litellm', image]) || compareWithShipped(image) === 'newer'
+  return !isShippedRepository('litellm', image) ||
+    compareWithShipped(image) === 'newer'
     ? { ...kept, litellm: image }
     : kept;
 }
@@ -149,23 +137,11 @@ function describeImageReplacement(
       ];
 }
 
-/** Edits that the form does not show. */
-function describeManualEdits(objects: readonly KubeObject[]): string[] {
-  // A change never overwrites the values of a Secret.
-  return objects
-    .filter(({ kind }) => kind !== 'Secret')
-    .map(object => ({
-      name: formatKindAndName(toObjectKey(object)),
-      by: listManualEditManagers(object),
-    }))
-    .filter(({ name, by }) => by.length > 0 && !OBJECTS_IN_FORM.includes(name))
-    .map(({ name, by }) => `Somebody edited ${name} with ${by.join(' and ')}`);
-}
-
 /** The form has one limit for what pods request and what they may use. */
 function describeCustomRequests(objects: readonly KubeObject[]): string[] {
   const quota = objects.find(
-    object => formatKindAndName(toObjectKey(object)) === OBJECTS_IN_FORM[1],
+    ({ kind, metadata }) =>
+      kind === 'ResourceQuota' && metadata.name === 'agent-workloads',
   );
   const { hard = {} } = quota?.spec ?? {};
   return ['cpu', 'memory'].flatMap(name => {
@@ -194,7 +170,7 @@ function normalizeQuantity(
 /** What the form shows. */
 function buildFormAnswers(
   values: ExtractedValues,
-  shared: SharedValues,
+  sharedServices: readonly string[],
   namespace: string,
 ) {
   const { quota, storage, secrets, approvers, litellmModels } = values;
@@ -204,6 +180,7 @@ function buildFormAnswers(
     description: values.description,
     owner: values.owner,
     system: values.system,
+    readerGroup: values.readerGroup,
     pipeline: values.pipeline,
     approvers: approvers?.[0],
     cpu: normalizeQuantity(quota.cpu, /^[\d.]+m?$/),
@@ -215,10 +192,10 @@ function buildFormAnswers(
     bucket: values.bucket === `${namespace}-artifacts` ? '' : values.bucket,
     opa: values.installOpa ? 'install' : 'portal',
     readSecrets: listReadSecrets(values.secretsBeforeGate),
-    allowedHosts: getUnsharedValue(values, shared, 'allowedHosts'),
-    proxyUrl: getUnsharedValue(values, shared, 'proxyUrl'),
-    noProxy: getUnsharedValue(values, shared, 'noProxy'),
-    serviceCidrs: getOwnEntries(values, shared, 'serviceCidrs'),
+    allowedHosts: values.allowedHosts,
+    proxyUrl: values.proxyUrl,
+    noProxy: values.noProxy,
+    serviceCidrs: values.serviceCidrs,
     // Makes the form offer the new rules.
     networkRules: values.networkRules === 'legacy' ? 'legacy' : undefined,
   };
@@ -239,7 +216,7 @@ function buildFormAnswers(
 
   // The objects have a single list of namespaces, into which the template merges the form's lists. So any service's
   // field can hold them.
-  let namespaces = getOwnEntries(values, shared, 'serviceNamespaces');
+  let namespaces = values.serviceNamespaces;
   const isChange = values.pipeline === CHANGE_PIPELINE;
   if (isChange) {
     Object.assign(answers, {
@@ -256,7 +233,7 @@ function buildFormAnswers(
       gitReadSecret: secrets?.gitRead,
       gitWriteSecret: secrets?.gitWrite,
       gitNamespaces: namespaces,
-      changeImage: getUnsharedValue(values, shared, 'changeImage'),
+      changeImage: values.changeImage,
       codingAgentImage: values.codingAgentImage,
       codingAgentCommand: values.codingAgentCommand,
       litellm: values.litellmUrl ? answers.litellm : 'none',
@@ -264,9 +241,7 @@ function buildFormAnswers(
     namespaces = undefined;
   }
   for (const { name, install, address, settings } of ENVIRONMENT_SERVICES) {
-    const isShared =
-      shared[address] !== undefined &&
-      normalizeAddress(values[address]) === normalizeAddress(shared[address]);
+    const isShared = sharedServices.includes(name);
     if (values[install] || (isChange && !values[address])) continue;
     if (values.pipeline === NO_PIPELINE && name !== 's3' && !values[address]) {
       answers[name] = 'none';
@@ -283,11 +258,7 @@ function buildFormAnswers(
 }
 
 /** What the form does not show, and the template keeps. */
-function buildHiddenValues(
-  values: ExtractedValues,
-  shared: SharedValues,
-  answers: JsonObject,
-) {
+function buildHiddenValues(values: ExtractedValues, answers: JsonObject) {
   const { loadBalancers, nodePorts } = values.quota;
   const isChange = values.pipeline === CHANGE_PIPELINE;
   const showsNamespaces =
@@ -298,15 +269,11 @@ function buildHiddenValues(
     external: values.external || undefined,
     restrictPipelines: values.restrictPipelines,
     defaultCommand: values.defaultCommand,
-    pipelineDescription: getUnsharedValue(
-      values,
-      shared,
-      'pipelineDescription',
-    ),
+    pipelineDescription: values.pipelineDescription,
     bucket: values.bucket,
     s3Endpoint: values.s3Endpoint,
     postgresDsn: values.postgresDsn,
-    agentImage: shared.agentImage ? undefined : values.agentImage,
+    agentImage: values.agentImage,
     litellmModels: values.litellmModels,
     // The form only asks for the keys of services that the user brings.
     secrets: Object.fromEntries(
@@ -316,10 +283,10 @@ function buildHiddenValues(
         return isKept ? [[name, source]] : [];
       }),
     ),
-    serviceNamespaces: showsNamespaces
-      ? undefined
-      : getOwnEntries(values, shared, 'serviceNamespaces'),
-    ...selectClusterValues(values, shared),
+    serviceNamespaces: showsNamespaces ? undefined : values.serviceNamespaces,
+    apiServerCidrs: values.apiServerCidrs,
+    apiServerPorts: values.apiServerPorts,
+    dnsPeers: values.dnsPeers,
     portalNamespace: values.portalNamespace,
     secretsBeforeGate: values.secretsBeforeGate,
     quota: withoutEmpty({ loadBalancers, nodePorts }),

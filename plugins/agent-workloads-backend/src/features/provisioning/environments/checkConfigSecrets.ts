@@ -11,26 +11,39 @@ import {
 } from '../../../core';
 import { getNamespaceSecrets } from '../apply/secretValues';
 
+const STALE = "doesn't match the config";
+
+export const isStaleSecretLine = ({ what }: SetupLine): boolean =>
+  what.endsWith(STALE);
+
 /**
- * Names the Secrets that differ from the config that they were filled from, because applying an environment keeps
- * existing values. Only warnings: the old values may still work.
+ * Names the Secrets that differ from the config that they were filled from, because only an update renews
+ * them, and not all of them. Only warnings: the old values may still work.
  */
 export function checkConfigSecrets(
   config: ProvisioningConfig,
   namespace: string,
   secrets: readonly KubeObject[],
+  isRenewable: (
+    secret: KubeObject,
+    values: Readonly<Record<string, string>>,
+  ) => boolean,
 ): SetupLine[] {
   // A comparison with other entries would let a team test guesses of their values.
   const entries = matchesGlob(config.namespaces, namespace)
     ? getNamespaceSecrets(config, namespace)
     : {};
-  return secrets.flatMap(({ metadata: { name, annotations }, data }) => {
+  return secrets.flatMap(secret => {
+    const {
+      metadata: { name, annotations },
+      data,
+    } = secret;
     const source = annotations?.[ANNOTATIONS.secretSource];
     if (!source?.startsWith(SECRET_SOURCES.configPrefix)) return [];
     const entry = source.slice(SECRET_SOURCES.configPrefix.length);
     const path = `agentWorkloads.provisioning.secrets.${entry}`;
     const line = {
-      what: `The Secret ${name} doesn't match the config`,
+      what: `The Secret ${name} ${STALE}`,
       healthy: true,
       warning: true,
     };
@@ -45,8 +58,14 @@ export function checkConfigSecrets(
       stored.get(key) === Buffer.from(value).toString('base64') ? [] : key,
     );
     if (keys.length === 0) return [];
-    const command = secretCommand(namespace, { name, keys }, { exists: true });
     const differing = keys.join(' and ');
+    // The command would make the values somebody else's, so that no later update could renew them.
+    if (isRenewable(secret, values))
+      return {
+        ...line,
+        reason: `It differs from ${path} in ${differing}. To renew it, select "Update all" under Pipelines, or "Change this environment"`,
+      };
+    const command = secretCommand(namespace, { name, keys }, { exists: true });
     return {
       ...line,
       reason: `It differs from ${path} in ${differing}. Update whichever is outdated. If that is the Secret, then restart the services that use it`,

@@ -20,6 +20,7 @@ import {
 } from '../../../core';
 import { ARGO_CONFIGMAP, listArgoSecretKeys } from './argoSecrets';
 import { checkConfigSecrets } from './checkConfigSecrets';
+import { findRenewalObstacle } from '../apply/planSecretWrite';
 import { checkLitellm } from './checkLitellm';
 import { CONTENT_KINDS } from '../apply/environmentKinds';
 import {
@@ -96,6 +97,12 @@ export function checkEnvironment(
         .every(({ status }) => status?.finishedAt),
     });
     if (pipeline) return runs;
+    const addresses = {
+      environment: findEnvironment(store, namespace)?.data ?? {},
+      sharedValues:
+        config?.sharedServices.find(({ cluster }) => cluster === store.name)
+          ?.values ?? {},
+    };
     const sharers = findNamespacesSharingBucket(namespace, store).map(
       other => ({
         reason: `The environment ${other} uses the same bucket, so each can change the files of the other. Give one of them another bucket`,
@@ -111,7 +118,14 @@ export function checkEnvironment(
     }));
     return [
       ...runs,
-      ...(config ? checkConfigSecrets(config, namespace, Secret) : []),
+      ...(config
+        ? checkConfigSecrets(
+            config,
+            namespace,
+            Secret,
+            (secret, values) => !findRenewalObstacle(secret, values, addresses),
+          )
+        : []),
       ...checkLitellm(found.Deployment ?? [], found.Pod ?? []),
       ...toCheckResults('Limits and network rules', missing),
       ...toCheckResults('A bucket of its own', sharers),

@@ -31,6 +31,12 @@ export type ExtractedValues = Partial<
   noProxy?: string;
 };
 
+interface Subject {
+  kind: string;
+  name: string;
+  namespace?: string;
+}
+
 /** The parts of specs that an environment sets. The API server has checked their types. */
 interface Spec {
   hard?: Record<string, string>;
@@ -91,6 +97,7 @@ export function extractEnvironmentValues(
   const { parameters } = (pipeline?.spec as Spec | undefined)?.arguments ?? {};
   const getParameter = (wanted: string) =>
     parameters?.find(({ name }) => name === wanted)?.value;
+  const reader = getSubject(find('RoleBinding', 'agent-workloads-reader'));
   return {
     title: annotations[ANNOTATIONS.title],
     description: annotations[ANNOTATIONS.description],
@@ -164,9 +171,9 @@ export function extractEnvironmentValues(
           metadata.labels?.['app.kubernetes.io/part-of'] === 'agent-workloads',
       ),
     ),
-    portalNamespace: getSubjectNamespace(
-      find('RoleBinding', 'agent-workloads-portal'),
-    ),
+    portalNamespace: getSubject(find('RoleBinding', 'agent-workloads-portal'))
+      ?.namespace,
+    readerGroup: reader?.kind === 'Group' ? reader.name : undefined,
     quota: {
       cpu: hard['limits.cpu'],
       memory: hard['limits.memory'],
@@ -218,9 +225,7 @@ function parseLitellmModels(config: string | undefined) {
   }));
 }
 
-function getSubjectNamespace(
-  binding: Manifest | undefined,
-): string | undefined {
-  const [subject] = (binding?.subjects ?? []) as Array<{ namespace?: string }>;
-  return subject?.namespace;
+function getSubject(binding: Manifest | undefined): Subject | undefined {
+  const [subject] = (binding?.subjects ?? []) as Subject[];
+  return subject;
 }

@@ -3,13 +3,11 @@ import {
   agentWorkloadEnvironmentDeletePermission,
   agentWorkloadEnvironmentReadPermission,
   agentWorkloadManifestApplyPermission,
-  ANNOTATIONS,
   ENVIRONMENT_CONFIGMAP,
   hasRunEnded,
-  TEMPLATE_VERSION,
   type EnvironmentContent,
   type EnvironmentDetail,
-  type ObjectMeta,
+  type TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotFoundError } from '@backstage/errors';
 import {
@@ -24,10 +22,10 @@ import {
   type NamespaceRef,
 } from '../../../core';
 import { checkEnvironment } from './checkEnvironment';
-import {
-  buildEnvironmentForm,
-  type SharedValues,
-} from './buildEnvironmentForm';
+import { buildEnvironmentForm } from './buildEnvironmentForm';
+import { findManualEdits } from './findManualEdits';
+import { findOutdated, listOutdatedReasons } from './findOutdated';
+import { listReviewReasons } from './listReviewReasons';
 import { tryKubeCall } from '../apply/kubeFailures';
 import type { ClusterProvisioning } from '../createProvisioning';
 import { CONTENT_KINDS } from '../apply/environmentKinds';
@@ -35,6 +33,11 @@ import { describeDataLoss } from './dataLoss';
 import { describeManager } from '../apply/fieldManagers';
 
 const MAX_LISTED_NAMES = 50;
+
+type FormSources = Pick<
+  ClusterProvisioning,
+  'objects' | 'sharedValues' | 'lastManifests'
+>;
 
 /** The same error for missing environments and for those that the caller may not see. */
 const environmentNotFoundError = ({ cluster, namespace }: NamespaceRef) =>
@@ -53,12 +56,12 @@ const find = (
 
 /** Shows an environment as it is in its cluster. */
 export async function getEnvironment(
-  { credentials, clusters, config, namespacePermissions }: CallContext,
+  context: CallContext,
   ref: NamespaceRef,
-  provisioning:
-    | Pick<ClusterProvisioning, 'objects' | 'sharedValues'>
-    | undefined,
+  provisioning: FormSources | undefined,
+  platformValues: readonly string[] = [],
 ): Promise<EnvironmentDetail> {
+  const { credentials, clusters, config, namespacePermissions } = context;
   const store = getClusterOrThrow(clusters, ref.cluster);
   const allowed = await namespacePermissions.authorize(credentials, {
     visible: agentWorkloadEnvironmentReadPermission,
@@ -84,39 +87,59 @@ export async function getEnvironment(
   if (!configMap) throw environmentNotFoundError(ref);
 
   const mayChange = allowed.changeable.includes(ref);
+  const reasons = listOutdatedReasons(context, ref.cluster, configMap);
+  const content = summarizeContent(store, namespace);
+  const form =
+    mayChange &&
+    provisioning &&
+    objects &&
+    (await readForm(provisioning, ref, objects, platformValues));
+  const needsReview = form
+    ? listReviewReasons(form, objects, reasons, content)
+    : [];
   return {
     ...toEnvironmentView(store, configMap),
+    ...findOutdated(context, store, configMap, { withValues: mayChange }),
     mayLaunch: allowed.launchable.includes(ref),
-    version: getTemplateVersionState(configMap, provisioning?.sharedValues),
+    version: reasons.length > 0 ? 'older' : 'current',
     limits: readQuotaLimits(find(objects, 'ResourceQuota', 'agent-workloads')),
     ...((mayChange || allowed.removable.includes(ref)) && {
       managedBy: describeManager(configMap),
-      content: summarizeContent(store, namespace),
+      content,
       dataLoss: describeDataLoss(store, namespace, objects),
     }),
-    ...(mayChange &&
-      provisioning &&
-      objects && {
-        form: buildEnvironmentForm(ref, objects, provisioning.sharedValues),
-        dataServices: objects.flatMap(({ kind, metadata }) =>
-          kind === 'StatefulSet' ? metadata.name : [],
-        ),
-      }),
+    ...(form && {
+      form: {
+        ...form,
+        ...(reasons.length > 0 && { outdated: reasons }),
+        ...(needsReview.length > 0 && { needsReview }),
+      },
+      dataServices: objects.flatMap(({ kind, metadata }) =>
+        kind === 'StatefulSet' ? metadata.name : [],
+      ),
+    }),
     checks: await checks,
   };
 }
 
-/** The template makes its objects with the image that the platform shares. */
-function getTemplateVersionState(
-  { metadata, data }: { metadata: ObjectMeta; data?: unknown },
-  { agentImage }: SharedValues = {},
-): EnvironmentDetail['version'] {
-  const { agent_image: image } = (data ?? {}) as Record<string, string>;
-  return metadata.annotations?.[ANNOTATIONS.templateVersion] ===
-    TEMPLATE_VERSION &&
-    (agentImage === undefined || agentImage === image)
-    ? 'current'
-    : 'older';
+/** The form for changing an environment, with the manual edits that it would overwrite. */
+async function readForm(
+  { objects: account, sharedValues, lastManifests }: FormSources,
+  ref: NamespaceRef,
+  objects: readonly KubeObject[],
+  platformValues: readonly string[],
+): Promise<TemplateForm> {
+  const manifests = (await lastManifests.get(ref.namespace)) ?? [];
+  const edits = await findManualEdits(
+    account,
+    manifests,
+    objects,
+    sharedValues,
+  );
+  return buildEnvironmentForm(ref, objects, sharedValues, {
+    platformValues,
+    edits,
+  });
 }
 
 const QUOTA_KEYS = {

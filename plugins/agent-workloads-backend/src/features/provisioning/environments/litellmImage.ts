@@ -7,6 +7,14 @@ function parseImage(image: string): { repository: string; tag: string } {
   return { repository, tag };
 }
 
+/** Whether an image is some version of the one that the template installs for a service. */
+export const isShippedRepository = (service: string, image: string): boolean =>
+  Object.entries(ENVIRONMENT_IMAGES).some(
+    ([name, preset]) =>
+      name === service &&
+      parseImage(preset).repository === parseImage(image).repository,
+  );
+
 const SHIPPED_TAG = parseImage(ENVIRONMENT_IMAGES.litellm).tag;
 
 /**

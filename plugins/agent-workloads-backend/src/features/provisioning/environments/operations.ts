@@ -30,7 +30,11 @@ export async function removeEnvironment(
     agentWorkloadEnvironmentDeletePermission,
     [ref],
   );
-  const { objects, remover } = getProvisioning(context, ref.cluster, [ref]);
+  const { objects, remover, lastManifests } = getProvisioning(
+    context,
+    ref.cluster,
+    [ref],
+  );
   const dataLoss = await readDataLoss(objects, store, ref.namespace);
   // Otherwise a restore right after the removal would go unnoticed, and the archive would show deleted runs as waiting.
   // The removal doesn't depend on it, and the heartbeat logs a marker that can't be written.
@@ -43,6 +47,8 @@ export async function removeEnvironment(
     by,
     notify: person => notifyRemoval(context, ref, person, dataLoss),
   });
+  if (progress.state === 'Removed' && !dryRun)
+    await lastManifests.delete(ref.namespace);
   const removal = { ...progress, dataLoss };
   if (removal.state !== 'Planned') return removal;
   // The provisioner account may not be allowed to list schedules.

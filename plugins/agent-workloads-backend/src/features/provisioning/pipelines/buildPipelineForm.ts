@@ -25,7 +25,8 @@ import {
 } from '../../../core';
 import { describeFormRestrictions } from './describeFormRestrictions';
 import { formatFieldManager } from '../apply/kubeFailures';
-import { omitPlatformFields } from './omitPlatformFields';
+import { omitManualAdditions } from './omitManualAdditions';
+import { omitPlatformFields, readPlatformFields } from './omitPlatformFields';
 
 /**
  * Digests of what `templates/new-pipeline/skeleton` writes besides the answers. Anything else was added by someone
@@ -56,6 +57,9 @@ const SKELETON_DIGESTS: readonly string[] = [
   'a48d2acc',
   '157e3da2',
   '4508e60d',
+  '4934dbfc',
+  '81a681b8',
+  '42631d6b',
 ];
 
 /** The form shows them, or kubectl or the backend writes them. */
@@ -76,7 +80,7 @@ const KNOWN_METADATA: readonly string[] = [
 const shellSchema = z.tuple([z.literal('sh'), z.literal('-c'), z.string()]);
 const shellStepSchema = z.looseObject({
   container: z.union([
-    // In a step that calls the model, the command completes the model's URL, and then runs the arguments.
+    // The command prepares the variables, and then runs the arguments. Older pipelines may have only a command.
     z
       .looseObject({ image: z.string(), args: shellSchema })
       .transform(({ args, ...rest }) => ({ script: args[2], rest })),
@@ -103,10 +107,15 @@ export function buildPipelineForm(
   cluster: string,
   template: WorkflowTemplate & Pick<KubeObject, 'metadata'>,
   editor: PipelineEditor,
+  /** What the platform gives the pipeline today. */
+  platform?: { labels: object; spec: object },
 ): TemplateForm {
   const { metadata, spec } = template;
   const { name, namespace, annotations = {}, labels = {} } = metadata;
-  const own = omitPlatformFields(template);
+  const platformKeys = [readPlatformFields(template), platform].flatMap(
+    fields => Object.keys({ ...fields?.labels, ...fields?.spec }),
+  );
+  const own = omitPlatformFields(omitManualAdditions(template, platformKeys));
   const { steps, questions, others } = splitPipelineSpec(own);
   const [propose, act] = ['propose', 'act'].map(
     step => steps.find(({ rest }) => rest.name === step)?.answers,
@@ -141,7 +150,7 @@ export function buildPipelineForm(
     requiredApprovals,
     ...budget,
   };
-  return {
+  const form: TemplateForm = {
     template: 'template:default/new-pipeline',
     answers: JSON.parse(JSON.stringify(answers)),
     basis: shortDigest(canonicalJson({ annotations, labels, spec })),
@@ -162,6 +171,29 @@ export function buildPipelineForm(
       ...(problem ? ['an invalid budget'] : []),
     ],
   };
+  const needsReview = listReviewReasons(form);
+  return { ...form, ...(needsReview.length > 0 && { needsReview }) };
+}
+
+/** Why a pipeline must not be updated without a person looking at its form. */
+function listReviewReasons({
+  managers,
+  locked,
+  notInForm,
+}: TemplateForm): string[] {
+  if (managers.length > 0)
+    return [
+      `It is managed by ${managers.join(
+        ' and ',
+      )}, so change it in its manifest`,
+    ];
+  if (locked)
+    return [
+      "You don't have permission to change it. Ask a member of its owner",
+    ];
+  return notInForm.length > 0
+    ? [`The update would overwrite: ${notInForm.join('; ')}`]
+    : [];
 }
 
 const toDigestedPart = (title: string, value: unknown) => ({

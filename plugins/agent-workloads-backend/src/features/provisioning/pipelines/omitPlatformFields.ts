@@ -7,9 +7,14 @@ const PLATFORM_FIELDS = 'agent-workloads.io/platform-fields';
 const fields = z.record(z.string(), z.unknown());
 const recordSchema = z.object({ labels: fields, spec: fields });
 
-function parseRecord(text = '') {
+/** Undefined if the pipeline has no record that can be read. */
+export function readPlatformFields({
+  metadata,
+}: WorkflowTemplate): z.output<typeof recordSchema> | undefined {
   try {
-    return recordSchema.parse(JSON.parse(text));
+    return recordSchema.parse(
+      JSON.parse(metadata.annotations?.[PLATFORM_FIELDS] ?? ''),
+    );
   } catch {
     return undefined;
   }
@@ -31,9 +36,8 @@ export function omitPlatformFields(
   template: WorkflowTemplate,
 ): WorkflowTemplate {
   const { metadata, spec } = template;
-  const { [PLATFORM_FIELDS]: text, ...annotations } =
-    metadata.annotations ?? {};
-  const recorded = parseRecord(text);
+  const { [PLATFORM_FIELDS]: _, ...annotations } = metadata.annotations ?? {};
+  const recorded = readPlatformFields(template);
   if (!recorded) return template;
   const labels = omitEqual(metadata.labels ?? {}, recorded.labels);
   return {

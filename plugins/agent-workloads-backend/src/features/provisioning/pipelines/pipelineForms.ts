@@ -7,11 +7,16 @@ import {
   authorizePipelineEditor,
   type CoreServices,
   getClusterOrThrow,
+  getSharedValues,
   parseObjectRefParams,
   type RouteHelpers,
   toPipelineEditor,
 } from '../../../core';
 import { buildPipelineForm } from './buildPipelineForm';
+import {
+  buildCurrentFields,
+  findOutdatedPipeline,
+} from './findOutdatedPipeline';
 
 /** Serves pipelines as form values for the template that creates them, to callers who may change them. */
 export function addPipelineFormRoutes(
@@ -34,7 +39,9 @@ export function addPipelineFormRoutes(
         throw new NotFoundError(
           `There is no pipeline "${ref.name}" in ${ref.namespace}`,
         );
-      return buildPipelineForm(
+      const shared = getSharedValues(services, store.name);
+      const outdated = findOutdatedPipeline(template, shared);
+      const form = buildPipelineForm(
         store.name,
         template,
         toPipelineEditor(
@@ -43,7 +50,9 @@ export function addPipelineFormRoutes(
           credentials.principal.userEntityRef,
           access,
         ),
+        buildCurrentFields(template, shared),
       );
+      return { ...form, ...(outdated.length > 0 && { outdated }) };
     }),
   );
 }

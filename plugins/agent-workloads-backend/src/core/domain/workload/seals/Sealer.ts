@@ -25,7 +25,8 @@ export type SealKind =
   | 'nothing-found'
   | 'draw'
   | 'reviews'
-  | 'node-message';
+  | 'node-message'
+  | 'secret-values';
 
 /** Seals records with an HMAC over their content and scope. The config sets the key. */
 export interface Sealer {

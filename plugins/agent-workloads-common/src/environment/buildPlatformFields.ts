@@ -1,5 +1,5 @@
 import type { JsonArray, JsonObject } from '@backstage/types';
-import type { PlatformValues } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { PlatformValues } from './platformValues';
 
 const INSTANCE_ID_LABEL = 'workflows.argoproj.io/controller-instanceid';
 const SKIP_CONTAINERS = 'eks.amazonaws.com/skip-containers';
@@ -9,7 +9,7 @@ const omitEmpty = (fields: Record<string, JsonObject | JsonArray>) =>
     Object.entries(fields).filter(([, value]) => Object.keys(value).length > 0),
   );
 
-/** Converts the platform's rules to labels and spec fields for the WorkflowTemplate of a team's own agent. */
+/** Converts the platform's rules to labels and spec fields for the WorkflowTemplate of a team's own agent. @internal */
 export function buildPlatformFields(values: PlatformValues): {
   labels: Record<string, string>;
   spec: JsonObject;

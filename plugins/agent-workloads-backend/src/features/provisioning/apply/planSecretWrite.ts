@@ -1,0 +1,129 @@
+import {
+  ANNOTATIONS,
+  ENVIRONMENT_SERVICES,
+  readEnvironmentValue,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isRecord, type KubeObject } from '../../../core';
+import type { ApplyPlan } from './ApplyPlan';
+import { getData, type Manifest } from './manifests';
+import {
+  buildMissingSecretData,
+  SECRETS_MANAGER,
+  type SecretPlan,
+} from './secretValues';
+
+/** A Secret to fill, and what decides whether its values may be replaced. */
+export interface SecretTarget {
+  manifest: Manifest;
+  plan: SecretPlan;
+  request: Pick<ApplyPlan, 'replaceEdits' | 'overwrite' | 'renewSecrets'>;
+  /** The data of the environment's ConfigMap after this request. */
+  environment: Readonly<Record<string, string>>;
+  sharedValues: Readonly<Record<string, unknown>>;
+  /** The source from which the backend last filled a Secret of this name. */
+  recordedSource?: string;
+}
+
+type Addresses = Pick<SecretTarget, 'environment' | 'sharedValues'>;
+
+export interface SecretWrite {
+  /** A merge patch of the Secret's data. */
+  data: Record<string, string | null>;
+  /** Why the config's values never replace those of this Secret. */
+  keptBecause?: string;
+}
+
+/** The field managers of each key of a Secret. */
+function readWriters({ metadata }: KubeObject): Map<string, string[]> {
+  const writers = new Map<string, string[]>();
+  for (const { manager = '', fieldsV1 } of metadata.managedFields ?? []) {
+    const fields = isRecord(fieldsV1) ? fieldsV1 : {};
+    const paths = [fields['f:data'], fields['f:stringData']]
+      .filter(isRecord)
+      .flatMap(Object.keys);
+    for (const key of paths.map(path => path.slice('f:'.length)))
+      writers.set(key, [...(writers.get(key) ?? []), manager]);
+  }
+  return writers;
+}
+
+function findServiceObstacle(
+  name: string,
+  { environment, sharedValues }: Addresses,
+): string | undefined {
+  if (name === 'agent-workloads-litellm-upstream')
+    return 'it belongs to an installed service, which reads it only when it starts';
+  const service = ENVIRONMENT_SERVICES.find(
+    each => name === `agent-workloads-${each.name}`,
+  );
+  if (!service) return undefined;
+  const { address, addressKey, title } = service;
+  const own = readEnvironmentValue(
+    { [address]: environment[addressKey] },
+    address,
+  );
+  // An installed service would lock the steps out, and a team's own server must not get the platform's new key.
+  return own !== null && own === readEnvironmentValue(sharedValues, address)
+    ? undefined
+    : `the environment doesn't use the platform's ${title}`;
+}
+
+function listOwnKeys(secret: KubeObject): string[] {
+  return [...readWriters(secret)].flatMap(([key, managers]) =>
+    managers.every(name => name === SECRETS_MANAGER) ? key : [],
+  );
+}
+
+/** Why an update must not replace a Secret's values with those from app-config. Undefined if it may. */
+export function findRenewalObstacle(
+  secret: KubeObject,
+  values: Readonly<Record<string, string>>,
+  addresses: Addresses,
+): string | undefined {
+  const own = listOwnKeys(secret);
+  const edited = Object.keys(values).filter(
+    key => getData(secret)[key] && !own.includes(key),
+  );
+  return (
+    findServiceObstacle(secret.metadata.name, addresses) ??
+    (edited.length > 0
+      ? `somebody else wrote its ${edited.join(' and ')}`
+      : undefined)
+  );
+}
+
+/** Decides which values of a Secret to write. */
+export function planSecretWrite(
+  target: SecretTarget,
+  present: KubeObject | undefined,
+  random: () => string,
+): SecretWrite {
+  const { manifest, plan, request, recordedSource } = target;
+  const stored = getData(present);
+  const replacing = (keys: string[]) => ({
+    ...Object.fromEntries(keys.map(key => [key, null])),
+    ...buildMissingSecretData(plan, {}, random),
+  });
+  // Somebody who recreates the Secret by hand removes its annotation, but chooses no other source.
+  const isNewSource =
+    (present?.metadata.annotations?.[ANNOTATIONS.secretSource] ??
+      recordedSource) !==
+    manifest.metadata.annotations?.[ANNOTATIONS.secretSource];
+  if (!present || (isNewSource && (request.replaceEdits || request.overwrite)))
+    return {
+      data: replacing(Object.keys(stored)),
+      keptBecause: findServiceObstacle(manifest.metadata.name, target),
+    };
+
+  const keptBecause = findRenewalObstacle(present, plan.given, target);
+  if (keptBecause || !request.renewSecrets || plan.generate.length > 0)
+    return { data: buildMissingSecretData(plan, stored, random), keptBecause };
+  const renewed = Object.entries(
+    replacing(listOwnKeys(present).filter(key => key in stored)),
+  );
+  return {
+    data: Object.fromEntries(
+      renewed.filter(([key, value]) => value !== stored[key]),
+    ),
+  };
+}

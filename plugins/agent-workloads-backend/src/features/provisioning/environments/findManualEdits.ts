@@ -1,0 +1,106 @@
+import { isDeepStrictEqual } from 'node:util';
+import {
+  ANNOTATIONS,
+  type ManualEdit,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { parse } from 'yaml';
+import {
+  PLATFORM_MANAGER,
+  type ClusterObjects,
+  type KubeObject,
+} from '../../../core';
+import { CONTENT_KINDS } from '../apply/environmentKinds';
+import {
+  hasOtherWriters,
+  isManualEditor,
+  isOnlyAppliedBy,
+} from '../apply/fieldManagers';
+import { kubeCallOrThrow, tryKubeCall } from '../apply/kubeFailures';
+import {
+  getData,
+  isEnvironmentConfigMap,
+  type Manifest,
+} from '../apply/manifests';
+import { isShownInForm } from '../apply/manualEdits';
+import type { SharedValues } from './separatePlatformValues';
+
+const FLOOR = `.metadata.annotations.${ANNOTATIONS.approvalFloor}`;
+
+/** The approval floor without its approvers, which the form shows. Undefined if it has none or can't be read. */
+function readOtherRules({ metadata }: Manifest): unknown {
+  try {
+    const { approvers, ...rules } = parse(
+      metadata.annotations?.[ANNOTATIONS.approvalFloor] ?? '',
+    );
+    return approvers?.length > 0 ? rules : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Whether an update sets the field to the value that it has now. */
+function staysAsEdited(
+  object: KubeObject,
+  manifest: Manifest,
+  field: string,
+  shared: SharedValues,
+): boolean {
+  if (isShownInForm(object, field)) return true;
+  if (field === FLOOR)
+    return isDeepStrictEqual(readOtherRules(object), readOtherRules(manifest));
+  if (
+    field === '.subjects' &&
+    object.metadata.name === 'agent-workloads-reader'
+  )
+    return (
+      Array.isArray(object.subjects) &&
+      object.subjects.length === 1 &&
+      object.subjects[0].kind === 'Group'
+    );
+  return (
+    field === '.data.agent_image' &&
+    getData(object).agent_image === shared.agentImage
+  );
+}
+
+/**
+ * The fields that other clients have changed and that an update would overwrite. The API server names them in a dry run
+ * of the last manifests, so fields that were only added don't count.
+ */
+export async function findManualEdits(
+  objects: ClusterObjects,
+  manifests: readonly Manifest[],
+  content: readonly KubeObject[],
+  shared: SharedValues,
+): Promise<ManualEdit[]> {
+  const configMap = content.find(isEnvironmentConfigMap);
+  const edits = manifests.map(async manifest => {
+    const { kind, metadata } = manifest;
+    const { name } = metadata;
+    const listed = CONTENT_KINDS.find(info => info.kind === kind);
+    const info = listed ?? (await objects.discoverKind(manifest));
+    if (!info) return [];
+    const object = listed
+      ? content.find(each => each.kind === kind && each.metadata.name === name)
+      : await kubeCallOrThrow(() => objects.read(info, metadata));
+    if (!object || !hasOtherWriters(object)) return [];
+    const result = await tryKubeCall(() =>
+      objects.apply(info, manifest, {
+        fieldManager: PLATFORM_MANAGER,
+        dryRun: true,
+      }),
+    );
+    // Nothing is overwritten that isn't listed here, so the update itself reports any other failure.
+    const conflicts = ('failure' in result && result.failure.conflicts) || [];
+    return conflicts
+      .filter(
+        ({ field, manager }) =>
+          isManualEditor(manager, object) &&
+          !(configMap && isOnlyAppliedBy(manager, configMap)) &&
+          !staysAsEdited(object, manifest, field, shared),
+      )
+      .toSorted((a, b) => a.field.localeCompare(b.field, 'en'))
+      .map(conflict => ({ kind, name, ...conflict }));
+  });
+  return (await Promise.all(edits)).flat();
+}

@@ -1,0 +1,114 @@
+import { isDeepStrictEqual } from 'node:util';
+import {
+  ANNOTATIONS,
+  parsePlatformRecord,
+  readEnvironmentValue,
+  TEMPLATE_VERSION,
+  type EnvironmentView,
+  type ObjectMeta,
+  type OutdatedReason,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  getSharedValues,
+  type ClusterStore,
+  type CoreServices,
+} from '../../../core';
+import { getData } from '../apply/manifests';
+import { listStaleSecrets, readSecretDigests } from '../apply/secretDigests';
+import { findOutdatedPipeline } from '../pipelines/findOutdatedPipeline';
+import { formatValue } from './formatValue';
+import type { SharedValues } from './separatePlatformValues';
+
+type Context = Pick<CoreServices, 'config' | 'sealer'>;
+type EnvironmentConfigMap = { metadata: ObjectMeta; data?: unknown };
+
+function listChangedValues(
+  configMap: EnvironmentConfigMap,
+  shared: SharedValues,
+): OutdatedReason[] {
+  const record = parsePlatformRecord(
+    configMap.metadata.annotations?.[ANNOTATIONS.platformValues],
+  );
+  const { agentImage, ...recorded } = record?.values ?? { agentImage: null };
+  // An environment keeps this image if the platform has none. Its ConfigMap shows it even without a record.
+  if (agentImage !== undefined && shared.agentImage)
+    recorded.agentImage = getData(configMap).agent_image ?? null;
+  return [
+    ...Object.entries(recorded).flatMap(([name, before]): OutdatedReason[] => {
+      const after = readEnvironmentValue(shared, name);
+      return isDeepStrictEqual(before, after)
+        ? []
+        : [
+            {
+              type: 'value',
+              name,
+              before: formatValue(before),
+              after: formatValue(after),
+            },
+          ];
+    }),
+    ...(record?.undecided ?? []).map(
+      (name): OutdatedReason => ({ type: 'undecided', name }),
+    ),
+  ];
+}
+
+/** Why an environment differs from what its template would create today. Reads only its ConfigMap. */
+export function listOutdatedReasons(
+  context: Context,
+  cluster: string,
+  configMap: EnvironmentConfigMap,
+): OutdatedReason[] {
+  const { annotations = {}, namespace } = configMap.metadata;
+  const record = annotations[ANNOTATIONS.platformValues];
+  const digests = readSecretDigests(configMap);
+  // An older copy of the template writes today's version, but no record. A values file gives an empty one.
+  const isCurrent =
+    annotations[ANNOTATIONS.templateVersion] === TEMPLATE_VERSION &&
+    (record === '{}' || parsePlatformRecord(record) !== undefined) &&
+    digests !== undefined;
+  const { sealer, config } = context;
+  return [
+    ...(isCurrent ? [] : [{ type: 'template' as const }]),
+    ...listChangedValues(configMap, getSharedValues(context, cluster)),
+    ...listStaleSecrets(
+      { sealer, config: config.provisioning },
+      namespace,
+      digests ?? {},
+    )
+      .filter(({ kept }) => !kept)
+      .map(({ name }): OutdatedReason => ({ type: 'secret', name })),
+  ];
+}
+
+/** What is outdated in an environment, from the caches. Only users who may change it see the platform's values. */
+export function findOutdated(
+  context: Context,
+  store: ClusterStore,
+  configMap: EnvironmentConfigMap,
+  { withValues }: { withValues: boolean },
+): Pick<EnvironmentView, 'outdated' | 'outdatedPipelines'> {
+  const { namespace, labels = {} } = configMap.metadata;
+  const show = (reasons: OutdatedReason[]) =>
+    withValues ? reasons : reasons.map(({ type, name }) => ({ type, name }));
+  // The template didn't create an environment that is only for approval requests, or that somebody wrote by hand.
+  const isFromTemplate =
+    labels['app.kubernetes.io/part-of'] === 'agent-workloads' &&
+    getData(configMap).bucket;
+  const outdated = isFromTemplate
+    ? show(listOutdatedReasons(context, store.name, configMap))
+    : [];
+  const shared = getSharedValues(context, store.name);
+  const outdatedPipelines = store.templates
+    .list(namespace)
+    .map(template => ({
+      name: template.metadata.name,
+      reasons: show(findOutdatedPipeline(template, shared)),
+    }))
+    .filter(({ reasons }) => reasons.length > 0)
+    .sort((a, b) => a.name.localeCompare(b.name, 'en'));
+  return {
+    ...(outdated.length > 0 && { outdated }),
+    ...(outdatedPipelines.length > 0 && { outdatedPipelines }),
+  };
+}

@@ -1,0 +1,88 @@
+import {
+  ANNOTATIONS,
+  buildPlatformFields,
+  completePlatformValues,
+  fillPlaceholders,
+  type OutdatedReason,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { canonicalJson, type WorkflowTemplate } from '../../../core';
+import { formatValue } from '../environments/formatValue';
+import type { SharedValues } from '../environments/separatePlatformValues';
+import { splitPipelineSpec } from './buildPipelineForm';
+import { readPlatformFields } from './omitPlatformFields';
+
+type PlatformFields = {
+  labels: Record<string, unknown>;
+  spec: Record<string, unknown>;
+};
+
+/** The cache replaces a template when it changes, and the config changes only with a restart. */
+const known = new WeakMap<WorkflowTemplate, OutdatedReason[]>();
+
+/** The labels and spec fields that the platform gives a pipeline today. Undefined if its config is invalid. */
+export function buildCurrentFields(
+  { metadata }: WorkflowTemplate,
+  shared: SharedValues,
+): PlatformFields | undefined {
+  const completed = completePlatformValues(shared);
+  if ('problems' in completed) return undefined;
+  const { values } = completed;
+  const owner = metadata.annotations?.[ANNOTATIONS.owner];
+  return buildPlatformFields({
+    ...values,
+    ...fillPlaceholders(values, { namespace: metadata.namespace, owner }),
+  });
+}
+
+/** The fields under the names of the platform's values. The pods' labels are the pipeline's too. */
+function toNamedValues({
+  labels,
+  spec: { podMetadata, ...spec },
+}: PlatformFields): Record<string, unknown> {
+  const { annotations } = (podMetadata ?? {}) as { annotations?: unknown };
+  return { ...spec, labels, annotations };
+}
+
+function listReasons(
+  template: WorkflowTemplate,
+  shared: SharedValues,
+): OutdatedReason[] {
+  const steps = (template.spec.templates ?? []).map(({ name }) => name);
+  if (!steps.includes('propose') || !steps.includes('act')) return [];
+  const recorded = readPlatformFields(template);
+  // Without a record, only its content shows that the template wrote it.
+  if (!recorded && splitPipelineSpec(template).others.length > 0) return [];
+  const current = buildCurrentFields(template, shared);
+  // Setup reports an invalid config, and no update would work with it.
+  if (!current) return [];
+  const [before = {}, after = {}] = [
+    recorded ?? { labels: {}, spec: {} },
+    current,
+  ].map(toNamedValues);
+  const hasCurrentTemplate = JSON.stringify(
+    template.spec.volumes ?? [],
+  ).includes('agent-workloads-ca');
+  return [
+    ...(hasCurrentTemplate ? [] : [{ type: 'template' as const }]),
+    ...Object.keys({ ...before, ...after })
+      .filter(
+        name => canonicalJson([before[name]]) !== canonicalJson([after[name]]),
+      )
+      .map(name => ({
+        type: 'value' as const,
+        name,
+        before: formatValue(before[name]),
+        after: formatValue(after[name]),
+      })),
+  ];
+}
+
+/** Why a pipeline from `templates/new-pipeline` differs from what that would write today. Empty for other pipelines. */
+export function findOutdatedPipeline(
+  template: WorkflowTemplate,
+  shared: SharedValues,
+): OutdatedReason[] {
+  const reasons = known.get(template) ?? listReasons(template, shared);
+  known.set(template, reasons);
+  return reasons;
+}

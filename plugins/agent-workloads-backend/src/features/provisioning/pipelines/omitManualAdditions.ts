@@ -1,0 +1,57 @@
+import {
+  isRecord,
+  listPipelineEditors,
+  type KubeObject,
+  type WorkflowTemplate,
+} from '../../../core';
+
+/** The fields of the spec that `templates/new-pipeline` writes, besides those of the platform. */
+const WRITTEN_FIELDS = [
+  'entrypoint',
+  'serviceAccountName',
+  'automountServiceAccountToken',
+  'executor',
+  'securityContext',
+  'arguments',
+  'volumes',
+  'templateDefaults',
+  'templates',
+];
+
+/**
+ * Removes the labels, annotations and spec fields that somebody added by hand. Server-side apply keeps them, so the
+ * form must not announce that it overwrites them. `platformKeys` are those that the platform sets, or used to.
+ */
+export function omitManualAdditions<
+  T extends WorkflowTemplate & Pick<KubeObject, 'metadata'>,
+>(template: T, platformKeys: readonly string[]): T {
+  const { metadata, spec } = template;
+  const editors = listPipelineEditors(template);
+  const edits = (metadata.managedFields ?? []).filter(({ manager = '' }) =>
+    editors.includes(manager),
+  );
+  const isAdded = (path: string[], key: string) =>
+    ![...WRITTEN_FIELDS, ...platformKeys].includes(key) &&
+    !key.startsWith('agent-workloads.io/') &&
+    edits.some(({ fieldsV1 }) =>
+      isRecord(
+        [...path, key].reduce<unknown>(
+          (fields, name) => isRecord(fields) && fields[`f:${name}`],
+          fieldsV1,
+        ),
+      ),
+    );
+  const omit = <Value>(fields: Record<string, Value>, ...path: string[]) =>
+    Object.fromEntries(
+      Object.entries(fields).filter(([key]) => !isAdded(path, key)),
+    );
+  return {
+    ...template,
+    metadata: {
+      ...metadata,
+      labels: omit(metadata.labels ?? {}, 'metadata', 'labels'),
+      annotations: omit(metadata.annotations ?? {}, 'metadata', 'annotations'),
+    },
+    spec: omit(spec, 'spec'),
+  };
+}

@@ -1,0 +1,131 @@
+import type { ScaffolderApi } from '@backstage/plugin-scaffolder-common';
+import type {
+  AgentWorkloadsApi,
+  EnvironmentRef,
+  EnvironmentView,
+  Gap,
+  TemplateForm,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { asError } from '../../shared/format/errors';
+import { forEachLimited } from './forEachLimited';
+
+/** The clients with which the user updates environments. */
+export interface UpdateClients {
+  api: Pick<
+    AgentWorkloadsApi,
+    'listEnvironments' | 'getEnvironment' | 'getPipelineForm'
+  >;
+  scaffolder: Pick<
+    ScaffolderApi,
+    'getTemplateParameterSchema' | 'scaffold' | 'getTask' | 'streamLogs'
+  >;
+}
+
+/** An outdated environment, or an outdated pipeline in it. */
+export interface Target extends EnvironmentRef {
+  key: string;
+  /** The environment's title. */
+  title: string;
+  pipeline?: string;
+  /** Undefined if it can't be read, for the reason in `problem`. */
+  form?: TemplateForm;
+  problem?: string;
+}
+
+export interface LoadedTargets {
+  /** Each environment comes before its pipelines. */
+  targets: Target[];
+  /** Templates whose tasks can't run unattended. */
+  oldTemplates: string[];
+  gaps: Gap[];
+}
+
+export const toEnvironmentKey = ({
+  cluster,
+  namespace,
+}: EnvironmentRef): string => `${cluster}/${namespace}`;
+
+function listTargets(environment: EnvironmentView): Target[] {
+  const {
+    cluster,
+    namespace,
+    title,
+    outdated,
+    outdatedPipelines = [],
+  } = environment;
+  const key = toEnvironmentKey(environment);
+  return [
+    ...(outdated ? [{ key, cluster, namespace, title }] : []),
+    ...outdatedPipelines.map(({ name }) => ({
+      key: `${key}/${name}`,
+      cluster,
+      namespace,
+      title,
+      pipeline: name,
+    })),
+  ];
+}
+
+/** Reads a target's form. `platformValues` has the questions that were answered with "the platform's". */
+export async function readForm(
+  { api }: UpdateClients,
+  { cluster, namespace, pipeline }: Target,
+  platformValues?: string[],
+): Promise<TemplateForm> {
+  if (pipeline)
+    return api.getPipelineForm({ cluster, namespace, name: pipeline });
+  const { form, checks } = await api.getEnvironment({
+    cluster,
+    namespace,
+    platformValues,
+  });
+  if (form) return form;
+  throw new Error(checks.find(({ unchecked }) => unchecked)?.reason);
+}
+
+/** Reads the forms of all that is outdated in the environments that the user may change. */
+export async function loadTargets(
+  clients: UpdateClients,
+  {
+    signal,
+    onProgress,
+  }: {
+    signal?: AbortSignal;
+    onProgress?(done: number, total: number): void;
+  } = {},
+): Promise<LoadedTargets> {
+  const { items, incomplete } = await clients.api.listEnvironments({ signal });
+  const groups = items
+    .filter(({ mayChange }) => mayChange)
+    .map(listTargets)
+    .filter(({ length }) => length > 0);
+  let done = 0;
+  await forEachLimited(groups, async group => {
+    for (const target of group) {
+      signal?.throwIfAborted();
+      try {
+        target.form = await readForm(clients, target);
+      } catch (error) {
+        target.problem = asError(error).message;
+      }
+    }
+    done += 1;
+    onProgress?.(done, groups.length);
+  });
+  const targets = groups.flat();
+  const oldTemplates: string[] = [];
+  for (const template of new Set(
+    targets.flatMap(({ form }) => form?.template ?? []),
+  )) {
+    const { steps } = await clients.scaffolder.getTemplateParameterSchema(
+      template,
+    );
+    if (
+      !steps.some(({ schema }) =>
+        Object.keys(schema.properties ?? {}).includes('unattended'),
+      )
+    )
+      oldTemplates.push(template);
+  }
+  return { targets, oldTemplates, gaps: incomplete };
+}

@@ -1,0 +1,164 @@
+import type { JsonValue } from '@backstage/types';
+import { splitAnswers, type ValueAnswers } from '../../fields/valueAnswers';
+import { asError } from '../../shared/format/errors';
+import type { Text } from '../../shared/hooks/useText';
+import { forEachLimited } from './forEachLimited';
+import { readForm, toEnvironmentKey, type UpdateClients } from './loadTargets';
+import type { Update } from './planUpdates';
+import { waitForTask } from './waitForTask';
+
+export interface RunOptions extends UpdateClients {
+  t: Text;
+  answers: ValueAnswers;
+  /** No task starts after this aborts. Those that have started go on. */
+  signal?: AbortSignal;
+  /** The keys of updates that failed before. They go last, so that they can't hold up the others for good. */
+  failedBefore?: ReadonlySet<string>;
+  onChange(update: Update): void;
+}
+
+/** Backstage's task broker can miss a task that arrives while it claims another. That task then waits for the next one. */
+const SUBMIT_INTERVAL_MS = 1_000;
+
+/** Wraps the client, so that it submits tasks one after the other, with a pause. */
+function spaceOutTasks(
+  scaffolder: UpdateClients['scaffolder'],
+): UpdateClients['scaffolder']['scaffold'] {
+  let turn: Promise<unknown> = Promise.resolve();
+  return request => {
+    const submitted = turn.then(() => scaffolder.scaffold(request));
+    turn = submitted
+      .catch(() => {})
+      .then(
+        () => new Promise(resolve => setTimeout(resolve, SUBMIT_INTERVAL_MS)),
+      );
+    return submitted;
+  };
+}
+
+/** Submits a target's form as the review saw it. The task refuses it if anything has changed since. */
+async function runUpdate(
+  options: RunOptions,
+  update: Update,
+  submit: UpdateClients['scaffolder']['scaffold'],
+): Promise<Update> {
+  const { t, answers, onChange } = options;
+  const { form } = update;
+  if (!form) return update;
+  let running: Update = { ...update, state: 'running' };
+  onChange(running);
+  try {
+    const ids = splitAnswers(form.questions ?? [], answers);
+    const current = ids.platformValues
+      ? await readForm(options, update, ids.platformValues)
+      : form;
+    const values = {
+      ...current.answers,
+      ...ids,
+      basis: form.basis,
+      delivery: 'apply',
+      unattended: true,
+    };
+    const { taskId } = await submit({
+      templateRef: form.template,
+      values: values as Record<string, JsonValue>,
+    });
+    running = { ...running, taskId };
+    onChange(running);
+    const { status, error } = await waitForTask(options, taskId);
+    if (status === 'completed') return { ...running, state: 'updated' };
+    const reason =
+      error?.message ??
+      t(`updates.skips.${status === 'cancelled' ? status : 'unknown'}`);
+    return {
+      ...running,
+      state: error?.name === 'ConflictError' ? 'skipped' : 'failed',
+      reason,
+    };
+  } catch (error) {
+    const { message } = asError(error);
+    // The scaffolder's client has only the text of the response.
+    const [, errors] =
+      /^Backend request failed, 400 [^{]*(.*)/s.exec(message) ?? [];
+    return errors === undefined
+      ? { ...running, state: 'failed', reason: message }
+      : {
+          ...running,
+          state: 'skipped',
+          reason: t('updates.skips.invalid', {
+            reason: formatSchemaErrors(errors),
+          }),
+        };
+  }
+}
+
+function formatSchemaErrors(body: string): string {
+  try {
+    const { errors }: { errors: Array<{ stack: string }> } = JSON.parse(body);
+    return errors
+      .map(({ stack }) => stack.replace(/^instance\.?/, '').trim())
+      .join('; ');
+  } catch {
+    return body;
+  }
+}
+
+function groupBy<T>(items: readonly T[], getKey: (item: T) => string): T[][] {
+  const groups = new Map<string, T[]>();
+  for (const item of items)
+    groups.set(getKey(item), [...(groups.get(getKey(item)) ?? []), item]);
+  return [...groups.values()];
+}
+
+/**
+ * Runs the planned updates, and starts no more after the first failure. Each cluster has its own config, so in each one
+ * an environment must succeed alone before the others follow.
+ */
+export async function runUpdates(
+  options: RunOptions,
+  updates: readonly Update[],
+): Promise<void> {
+  const { t, signal, failedBefore, onChange } = options;
+  const submit = spaceOutTasks(options.scaffolder);
+  let hasFailed = false;
+  /** Updates an environment, and then its pipelines. Returns whether the first of them was updated. */
+  const runGroup = async (group: readonly Update[]): Promise<boolean> => {
+    const results: Update[] = [];
+    for (const update of group) {
+      if (hasFailed || signal?.aborted) break;
+      const isWaiting = results.some(
+        ({ pipeline, state }) => !pipeline && state !== 'updated',
+      );
+      const result: Update = isWaiting
+        ? {
+            ...update,
+            state: 'skipped',
+            reason: t('updates.skips.environment'),
+          }
+        : await runUpdate(options, update, submit);
+      if (result.state === 'failed') hasFailed = true;
+      results.push(result);
+      onChange(result);
+    }
+    return results[0]?.state === 'updated';
+  };
+  // Only an environment's update has a trial run, so one of those goes first.
+  const rank = (group: readonly Update[]) =>
+    group.some(({ key }) => failedBefore?.has(key))
+      ? 2
+      : Number(group.every(({ pipeline }) => pipeline));
+  const groups = groupBy(
+    updates.filter(({ state }) => state === 'ready'),
+    toEnvironmentKey,
+  ).sort((a, b) => rank(a) - rank(b));
+  for (const queue of groupBy(
+    groups,
+    group => `${group[0]?.cluster} ${rank(group) === 2}`,
+  )) {
+    let first = queue.shift();
+    while (first && !(await runGroup(first))) first = queue.shift();
+    await forEachLimited(queue, async group => {
+      await runGroup(group);
+    });
+  }
+}

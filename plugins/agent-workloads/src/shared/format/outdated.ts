@@ -1,0 +1,18 @@
+import type { OutdatedReason } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Text } from '../hooks/useText';
+
+/** Says why an environment or pipeline is outdated, with the old and the new value if the user may see them. */
+export function formatOutdatedReason(
+  t: Text,
+  { type, name = '', before, after }: OutdatedReason,
+): string {
+  if (type !== 'value') return t(`updates.reasons.${type}`, { name });
+  if (before === undefined || after === undefined)
+    return t('updates.reasons.value', { name });
+  if (!after) return t('updates.reasons.withdrawn', { name, before });
+  return t(before ? 'updates.reasons.changed' : 'updates.reasons.added', {
+    name,
+    before,
+    after,
+  });
+}
