@@ -460,7 +460,10 @@ describe('templates/pipeline-environment', () => {
     const titles = [
       ...new Set(
         fields
-          .filter(([, field]) => field['ui:widget'] !== 'hidden')
+          .filter(
+            ([, field]) =>
+              !('ui:widget' in field && field['ui:widget'] === 'hidden'),
+          )
           .map(([, field]) => field),
       ),
     ].map(({ title }) => title);

@@ -274,6 +274,7 @@ describe('changing a pipeline', () => {
     owner,
     propose: { image: 'python:3', command: 'propose' },
     act: { command: 'act' },
+    approvers: ['group:default/risk'],
     requiredApprovals: 2,
     runUsd: 5,
   };
