@@ -39,20 +39,19 @@ export function addCompanyManifests(
   folder: string,
   name: string,
 ): { template: string; kinds: string[] } {
-  const [manifest = '', step = '', paths = '', config = ''] = readCodeBlocks(
+  const [manifest = '', step = '', values = '', config = ''] = readCodeBlocks(
     GUIDE,
     'yaml',
   );
   cpSync(join(__dirname, '../templates/pipeline-environment'), folder, {
     recursive: true,
   });
-  mkdirSync(join(folder, 'company'));
-  writeFileSync(join(folder, 'company/external-secret.yaml'), manifest);
+  mkdirSync(join(folder, 'extra'));
+  writeFileSync(join(folder, 'extra/external-secret.yaml'), manifest);
   const file = join(folder, 'template.yaml');
-  const template = parse(
-    readFileSync(file, 'utf8').replace('path: environment\n', paths),
-  );
+  const template = parse(readFileSync(file, 'utf8'));
   const { steps } = template.spec;
+  Object.assign(steps[0].input.values, parse(values));
   steps.splice(
     steps.findIndex(({ id }: { id: string }) => id === 'render') + 1,
     0,

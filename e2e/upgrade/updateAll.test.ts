@@ -113,7 +113,7 @@ describe.skipIf(whyMissing(RELEASE))('Update all', () => {
   const cluster = 'embedded';
 
   beforeAll(async () => {
-    platform = new Platform();
+    platform = new Platform(24_600);
     browser = await chromium.launch({
       ...config.use?.launchOptions,
       executablePath: await requireChrome(),

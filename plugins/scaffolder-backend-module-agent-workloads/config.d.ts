@@ -49,6 +49,27 @@ export interface Config {
          */
         offerInstall?: boolean;
         /**
+         * The GitOps repository in which the software templates open pull requests for this
+         * cluster. The forms then don't ask for one, and **Update all** opens pull requests for the
+         * environments that a GitOps tool manages. Default: the forms ask.
+         */
+        repository?: {
+          /**
+           * The repository's web address, such as `https://gitlab.example.com/platform/gitops`. Its
+           * host must be a GitHub or GitLab host in `integrations`.
+           */
+          url: string;
+          /**
+           * The branch that pull requests go into. Default: the repository's default branch.
+           */
+          branch?: string;
+          /**
+           * The folder that holds a folder for each environment, named after its namespace. Give
+           * each cluster its own. Default: `environments/<cluster>`.
+           */
+          folder?: string;
+        };
+        /**
          * Preset values for the environment template, such as the services' URLs, the steps' image
          * and quotas. `templates/pipeline-environment/README.md` lists them. Don't put credentials
          * here: `secrets.<service>: config:<name>` refers to an entry of

@@ -305,15 +305,9 @@ spec:
           oneOf:
             - properties:
                 delivery: { enum: [apply] }
-            - required: [repoUrl]
-              properties:
+            - properties:
                 delivery: { enum: [pullRequest] }
-                repoUrl:
-                  title: Repository
-                  type: string
-                  ui:field: RepoUrlPicker
-                  ui:options:
-                    allowedHosts: [github.com]
+                repoUrl: { title: Repository, type: string, ui:field: AgentWorkloadRepository }
       # Keeps the form's review page short, by hiding the fields of collapsed sections while they have their defaults.
       allOf:
         - if: { properties: { propose: { properties: { model: { const: false }, internet: { const: false } } } } }
@@ -366,16 +360,55 @@ spec:
         basis: ${{ parameters.basis }}
         unattended: ${{ parameters.unattended }}
         owner: ${{ parameters.owner }}
+    - id: git
+      name: Compare the pipeline with Git
+      if: ${{ parameters.delivery == 'pullRequest' }}
+      action: agent-workload:pull-request:prepare
+      input:
+        cluster: ${{ parameters.cluster }}
+        namespace: ${{ parameters.namespace }}
+        pipeline: ${{ parameters.name }}
+        path: pipelines/${{ parameters.name }}
+        repoUrl: ${{ parameters.repoUrl }}
+        basis: ${{ parameters.basis }}
+        unattended: ${{ parameters.unattended }}
+    # Each description starts with a label, because GitLab runs a line that starts with a slash as a quick action.
     - id: publish
       name: Open a pull request
-      if: ${{ parameters.delivery == 'pullRequest' }}
+      if: ${{ steps.git.output.publishTo == "github" }}
       action: publish:github:pull-request
       input:
-        repoUrl: ${{ parameters.repoUrl }}
-        branchName: pipeline-${{ parameters.name }}
-        title: Pipeline ${{ parameters.name }}
-        description: ${{ parameters.description or parameters.title }}
+        repoUrl: ${{ steps.git.output.repoUrl }}
+        branchName: ${{ steps.git.output.branchName }}
+        targetBranchName: ${{ steps.git.output.targetBranchName }}
+        sourcePath: ${{ steps.git.output.sourcePath }}
+        targetPath: ${{ steps.git.output.targetPath }}
+        title: Pipeline ${{ parameters.name }} in ${{ parameters.cluster }}/${{ parameters.namespace }}
+        description: |
+          ${{ "Pipeline: " + ((parameters.description or parameters.title) | replace(r/\s+/g, " ")) }}
+
+          ${{ steps.git.output.notes }}
+        filesToDelete: ${{ steps.git.output.filesToDelete }}
+    - id: mergeRequest
+      name: Open a merge request
+      if: ${{ steps.git.output.publishTo == "gitlab" }}
+      action: publish:gitlab:merge-request
+      input:
+        repoUrl: ${{ steps.git.output.repoUrl }}
+        branchName: ${{ steps.git.output.branchName }}
+        targetBranchName: ${{ steps.git.output.targetBranchName }}
+        sourcePath: ${{ steps.git.output.sourcePath }}
+        targetPath: ${{ steps.git.output.targetPath }}
+        title: Pipeline ${{ parameters.name }} in ${{ parameters.cluster }}/${{ parameters.namespace }}
+        description: |
+          ${{ "Pipeline: " + ((parameters.description or parameters.title) | replace(r/\s+/g, " ")) }}
+
+          ${{ steps.git.output.notes }}
+        removeSourceBranch: true
   output:
+    # "Update all" and the download page read these two.
+    pullRequestUrl: ${{ steps.publish.output.remoteUrl or steps.mergeRequest.output.mergeRequestUrl }}
+    manifest: ${{ steps.apply.output.manifest }}
     links:
       - title: Launch a workload
         icon: dashboard
@@ -387,8 +420,12 @@ spec:
         url: /agent-workloads/change?cluster=${{ parameters.cluster }}&namespace=${{ parameters.namespace }}&pipeline=${{ parameters.name }}
       - title: Open the pull request
         icon: github
-        if: ${{ parameters.delivery == 'pullRequest' }}
-        url: ${{ steps.publish.output.remoteUrl }}
+        if: ${{ parameters.delivery == 'pullRequest' and steps.git.output.publishTo != 'none' }}
+        url: ${{ steps.publish.output.remoteUrl or steps.mergeRequest.output.mergeRequestUrl }}
+      - title: Download the manifest
+        icon: docs
+        if: ${{ parameters.delivery == 'apply' }}
+        url: /agent-workloads/manifests/${{ context.task.id }}
     text:
       - title: Next steps
         default: true
@@ -422,4 +459,8 @@ spec:
         default: true
         if: ${{ parameters.delivery == 'pullRequest' }}
         content: |
-          Nothing has been applied yet. The pull request adds the file `pipelines/${{ parameters.name }}/pipeline.yaml`. Merge it, and wait until your GitOps tool has applied it.
+          {% if steps.git.output.publishTo == 'none' -%}
+          The repository already has this pipeline, so no pull request was opened.
+          {%- else -%}
+          Nothing has been applied yet. The pull request writes the file `${{ steps.git.output.targetPath + "/" if steps.git.output.targetPath else "" }}pipelines/${{ parameters.name }}/pipeline.yaml`. Merge it, and wait until your GitOps tool has applied it.
+          {%- endif %}

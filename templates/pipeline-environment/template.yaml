@@ -736,14 +736,8 @@ spec:
                 - required: [repoUrl]
                   properties:
                     delivery: { enum: [repository] }
-                    repoUrl: &repository
-                      title: Repository
-                      type: string
-                      ui:field: RepoUrlPicker
-                      ui:options:
-                        allowedHosts: [github.com]
-                - required: [repoUrl]
-                  properties:
+                    repoUrl: &repository { title: Repository, type: string, ui:field: AgentWorkloadRepository }
+                - properties:
                     delivery: { enum: [pullRequest] }
                     repoUrl: *repository
         # Only the visual-analysis pipeline has an Approvers field. For the other options, the description of the
@@ -792,6 +786,7 @@ spec:
         platformValues: ${{ parameters.platformValues }}
         teamValues: ${{ parameters.teamValues }}
         unattended: ${{ parameters.unattended }}
+        repoUrl: ${{ parameters.repoUrl if parameters.delivery == "repository" else "" }}
         readSecrets: ${{ parameters.readSecrets }}
         services:
           s3: ${{ "install" if parameters.s3 == "versitygw" else parameters.s3 }}
@@ -820,7 +815,7 @@ spec:
           changeImage: ${{ parameters.changeImage }}
           codingAgentImage: ${{ parameters.codingAgentImage }}
           codingAgentCommand: ${{ parameters.codingAgentCommand }}
-          external: ${{ parameters.delivery == "repository" or parameters.delivery == "pullRequest" }}
+          external: ${{ parameters.delivery == "repository" or (parameters.delivery == "pullRequest" and not parameters.unattended) }}
           bucket: ${{ parameters.bucket or (parameters.namespace + "-artifacts") }}
           s3Endpoint: ${{ parameters.s3Endpoint }}
           s3Region: ${{ parameters.s3Region if parameters.s3 == "bring" else "" }}
@@ -893,9 +888,10 @@ spec:
       action: kubernetes:manifests:show
       input:
         path: environment
+        keepEmptySecrets: ${{ steps.values.output.emptySecrets }}
     - id: publish
-      name: Publish the manifests
-      if: ${{ parameters.delivery == "repository" }}
+      name: Publish the manifests on GitHub
+      if: ${{ steps.values.output.publishTo == "github" }}
       action: publish:github
       input:
         repoUrl: ${{ parameters.repoUrl }}
@@ -903,24 +899,66 @@ spec:
         description: ${{ parameters.title }}
         defaultBranch: main
         gitCommitMessage: Pipeline environment ${{ parameters.namespace }}
+    - id: publishGitlab
+      name: Publish the manifests on GitLab
+      if: ${{ steps.values.output.publishTo == "gitlab" }}
+      action: publish:gitlab
+      input:
+        repoUrl: ${{ parameters.repoUrl }}
+        sourcePath: environment
+        defaultBranch: main
+        gitCommitMessage: Pipeline environment ${{ parameters.namespace }}
     - id: register
       name: Register environment and pipeline in the catalog
       if: ${{ parameters.delivery == "repository" }}
       action: catalog:register
       input:
-        repoContentsUrl: ${{ steps.publish.output.repoContentsUrl }}
+        repoContentsUrl: ${{ steps.publish.output.repoContentsUrl or steps.publishGitlab.output.repoContentsUrl }}
         catalogInfoPath: /catalog-info.yaml
+    - id: git
+      name: Compare the manifests with Git
+      if: ${{ parameters.delivery == "pullRequest" }}
+      action: agent-workload:pull-request:prepare
+      input:
+        cluster: ${{ parameters.cluster }}
+        namespace: ${{ parameters.namespace }}
+        path: environment
+        repoUrl: ${{ parameters.repoUrl }}
+        basis: ${{ steps.values.output.basis }}
+        unattended: ${{ parameters.unattended }}
+    # Each description starts with a label, because GitLab runs a line that starts with a slash as a quick action.
     - id: pullRequest
       name: Open a pull request
-      if: ${{ parameters.delivery == "pullRequest" }}
+      if: ${{ steps.git.output.publishTo == "github" }}
       action: publish:github:pull-request
       input:
-        repoUrl: ${{ parameters.repoUrl }}
-        sourcePath: environment
-        targetPath: environments/${{ parameters.cluster }}/${{ parameters.namespace }}
-        branchName: environment-${{ parameters.cluster }}-${{ parameters.namespace }}
-        title: Pipeline environment ${{ parameters.namespace }}
-        description: ${{ parameters.description or parameters.title }}
+        repoUrl: ${{ steps.git.output.repoUrl }}
+        branchName: ${{ steps.git.output.branchName }}
+        targetBranchName: ${{ steps.git.output.targetBranchName }}
+        sourcePath: ${{ steps.git.output.sourcePath }}
+        targetPath: ${{ steps.git.output.targetPath }}
+        title: Pipeline environment ${{ parameters.namespace }} in ${{ parameters.cluster }}
+        description: |
+          ${{ "Environment: " + ((parameters.description or parameters.title) | replace(r/\s+/g, " ")) }}
+
+          ${{ steps.git.output.notes }}
+        filesToDelete: ${{ steps.git.output.filesToDelete }}
+    - id: mergeRequest
+      name: Open a merge request
+      if: ${{ steps.git.output.publishTo == "gitlab" }}
+      action: publish:gitlab:merge-request
+      input:
+        repoUrl: ${{ steps.git.output.repoUrl }}
+        branchName: ${{ steps.git.output.branchName }}
+        targetBranchName: ${{ steps.git.output.targetBranchName }}
+        sourcePath: ${{ steps.git.output.sourcePath }}
+        targetPath: ${{ steps.git.output.targetPath }}
+        title: Pipeline environment ${{ parameters.namespace }} in ${{ parameters.cluster }}
+        description: |
+          ${{ "Environment: " + ((parameters.description or parameters.title) | replace(r/\s+/g, " ")) }}
+
+          ${{ steps.git.output.notes }}
+        removeSourceBranch: true
     - id: trial
       name: Test the environment
       if: ${{ parameters.delivery == "apply" or parameters.delivery == "repository" }}
@@ -930,6 +968,9 @@ spec:
         namespace: ${{ parameters.namespace }}
         mustPass: ${{ parameters.unattended }}
   output:
+    # "Update all" and the download page read these two.
+    pullRequestUrl: ${{ steps.pullRequest.output.remoteUrl or steps.mergeRequest.output.mergeRequestUrl }}
+    manifest: ${{ steps.show.output.manifest }}
     links:
       - title: Add a pipeline
         icon: scaffolder
@@ -954,11 +995,15 @@ spec:
       - title: Open the repository
         icon: github
         if: ${{ parameters.delivery == "repository" }}
-        url: ${{ steps.publish.output.remoteUrl }}
+        url: ${{ steps.publish.output.remoteUrl or steps.publishGitlab.output.remoteUrl }}
       - title: Open the pull request
         icon: github
-        if: ${{ parameters.delivery == "pullRequest" }}
-        url: ${{ steps.pullRequest.output.remoteUrl }}
+        if: ${{ parameters.delivery == "pullRequest" and steps.git.output.publishTo != "none" }}
+        url: ${{ steps.pullRequest.output.remoteUrl or steps.mergeRequest.output.mergeRequestUrl }}
+      - title: Download the manifests
+        icon: docs
+        if: ${{ parameters.delivery == "show" }}
+        url: /agent-workloads/manifests/${{ context.task.id }}
     text:
       - title: Next steps
         default: true
@@ -990,8 +1035,12 @@ spec:
         default: true
         if: ${{ parameters.delivery == "pullRequest" }}
         content: |
-          Nothing has been applied yet. Merge the pull request, and create the Secrets that its README lists. Wait until your GitOps tool has applied
-          the environment. Then register its `catalog-info.yaml` in the catalog, and select **Test this environment** on its page.
+          {% if steps.git.output.publishTo == "none" -%}
+          The repository already has these manifests, so no pull request was opened.
+          {%- else -%}
+          Nothing has been applied yet. Merge the pull request, and create the Secrets that it lists. Wait until your GitOps tool has applied
+          the folder `${{ steps.git.output.targetPath or "/" }}`. If the environment is new, register its `catalog-info.yaml` in the catalog. Then select **Test** next to it under **Pipelines**.
+          {%- endif %}
           {% for warning in steps.values.output.warnings %}
           - **Warning:** ${{ warning }}.
           {%- endfor %}
@@ -999,8 +1048,10 @@ spec:
         default: true
         if: ${{ parameters.delivery == "show" }}
         content: |
-          Nothing has been applied yet. Save this text as `environment.yaml`, and apply it with `kubectl apply --server-side -f environment.yaml`.
-          Then select **Test this environment** on its page in the catalog.
+          Nothing has been applied yet. Download the manifests, and apply them with `kubectl apply --server-side -f`.
+          Create these Secrets in the namespace, unless they exist, and then select **Test** next to the environment under **Pipelines**:
+
+          ${{ steps.show.output.secrets }}
           {% for warning in steps.values.output.warnings %}
           - **Warning:** ${{ warning }}.
           {%- endfor %}

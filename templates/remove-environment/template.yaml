@@ -56,3 +56,5 @@ spec:
           The environment **${{ parameters.namespace }}** was removed from cluster **${{ parameters.cluster }}**, with its pipelines and schedules. Its runs stay in the archive.
 
           ${{ steps.remove.output.dataLoss or "Any files and databases in its namespace were deleted with it." }}
+
+          ${{ steps.remove.output.filesToDelete or "" }}

@@ -5,16 +5,19 @@ import { stringify } from 'yaml';
 import { signInAll, type People } from '../../Person';
 import { claimPlace, settingsFor, startProduct } from '../product';
 
-const PORT_BASE = 24_600;
-
 /** The product on one data folder, which an administrator restarts with another config. */
 export class Platform {
-  readonly settings = settingsFor(
-    mkdtempSync(join(__dirname, '../../../.agent-workloads-upgrade-')),
-    PORT_BASE,
-  );
-  readonly url = `http://localhost:${this.settings.portalPort}`;
+  readonly settings: ReturnType<typeof settingsFor>;
+  readonly url: string;
   #product?: Awaited<ReturnType<typeof startProduct>>;
+
+  constructor(portBase: number) {
+    this.settings = settingsFor(
+      mkdtempSync(join(__dirname, '../../../.agent-workloads-upgrade-')),
+      portBase,
+    );
+    this.url = `http://localhost:${this.settings.portalPort}`;
+  }
 
   get endpoints(): { kubernetes: string; s3: string } {
     return this.#product.cluster.endpoints;
@@ -39,7 +42,17 @@ export class Platform {
   /** Starts the product, or restarts it, with these values in `sharedServices`. `templates` replace the shipped ones. */
   async start(
     values: object,
-    { templates, kinds }: { templates?: string[]; kinds?: string[] } = {},
+    {
+      templates,
+      kinds,
+      repository,
+      integrations,
+    }: {
+      templates?: string[];
+      kinds?: string[];
+      repository?: object;
+      integrations?: object;
+    } = {},
   ): Promise<People> {
     await this.#product?.stop();
     await claimPlace(this.settings);
@@ -59,13 +72,14 @@ export class Platform {
     const provisioning = {
       kinds,
       secrets: { git: { token: 'only-for-tests' } },
-      sharedServices: [{ cluster: 'embedded', values }],
+      sharedServices: [{ cluster: 'embedded', values, repository }],
     };
     writeFileSync(
       config,
       stringify({
         backend: { server: { keepAliveTimeout: { minutes: 15 } } },
         agentWorkloads: { provisioning },
+        integrations,
         ...(locations && { catalog: { locations } }),
       }),
     );

@@ -65,6 +65,10 @@ const PAGES = {
     import('./pipelines/updates/UpdateAllPage').then(m => m.UpdateAllPage),
   ),
 
+  '/manifests/:task': lazyPage(() =>
+    import('./tasks/ManifestsPage').then(m => m.ManifestsPage),
+  ),
+
   '/retry/:task': lazyPage(() =>
     import('./tasks/RetryPage').then(m => m.RetryPage),
   ),

@@ -67,6 +67,7 @@ describe('the plugin in the new frontend system', () => {
       'AgentWorkloadPipelineName',
       'AgentWorkloadPipelinePicker',
       'AgentWorkloadRemoval',
+      'AgentWorkloadRepository',
       'AgentWorkloadSecretPicker',
       'AgentWorkloadServicePicker',
       'AgentWorkloadSummary',

@@ -11,6 +11,7 @@ import {
   entityPicker,
   environmentPicker,
   environmentValue,
+  repository,
   form,
   namedList,
   namespaceName,
@@ -159,6 +160,13 @@ export const AgentWorkloadSecretPicker = provide(secretPicker);
  * @public
  */
 export const AgentWorkloadEnvironmentValue = provide(environmentValue);
+/**
+ * A scaffolder field that asks for a repository on any GitHub or GitLab host in
+ * `integrations`, unless app-config names one for the cluster.
+ *
+ * @public
+ */
+export const AgentWorkloadRepository = provide(repository);
 /**
  * A scaffolder field that lays out a whole template step, with rarely used
  * fields in collapsible sections.

@@ -17,6 +17,7 @@ import {
   createEnvironmentValuesAction,
   createLaunchAction,
   createPipelineValuesAction,
+  createPullRequestAction,
   createShowManifestsAction,
   createTestEnvironmentAction,
   createWaitAction,
@@ -31,6 +32,7 @@ import {
   readDefaultApprovers,
   readSharedServices,
 } from './environment/sharedServices';
+import { parseRepository } from './gitops/resolveRepository';
 import { recheckApprovalsOnResume } from './resume/recheckApprovalsOnResume';
 
 /**
@@ -53,6 +55,7 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
         httpAuth: coreServices.httpAuth,
         httpRouter: coreServices.httpRouter,
         logger: coreServices.logger,
+        reader: coreServices.urlReader,
         scaffolder: scaffolderServiceRef,
         scheduler: coreServices.scheduler,
       },
@@ -86,9 +89,12 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
             ...backend,
             shared,
             getDefaultApprovers: () => readDefaultApprovers(config),
+            getGitProvider: repoUrl =>
+              parseRepository(config, repoUrl).provider,
           }),
           createLaunchAction(backend),
           createPipelineValuesAction({ shared }),
+          createPullRequestAction(services),
           createShowManifestsAction(),
           createTestEnvironmentAction({ ...backend, catalog }),
           createWaitAction({ ...backend, catalog }),

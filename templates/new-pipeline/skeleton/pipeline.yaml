@@ -39,8 +39,8 @@
 apiVersion: argoproj.io/v1alpha1
 kind: WorkflowTemplate
 metadata:
-  name: ${{ values.name }}
-  namespace: ${{ values.namespace }}
+  name: ${{ values.name | dump }}
+  namespace: ${{ values.namespace | dump }}
   labels: { agent-workloads.io/pipeline: 'true'{% for key, value in platform.labels %}, ${{ key | dump }}: ${{ value | dump }}{% endfor %} }
   annotations:
 {% if platform.labels | length or platform.spec | length %}
@@ -60,7 +60,7 @@ metadata:
 {% endif %}
 {% if parameters.length %}
     # The launch page asks for these parameters. Steps find them in $AGENT_DIR/in/request.json.
-    agent-workloads.io/user-parameters: ${{ parameters | join(",", "name") }}
+    agent-workloads.io/user-parameters: ${{ parameters | join(",", "name") | dump }}
     agent-workloads.io/parameter-types: '{{% for each in parameters %}"${{ each.name }}":"${{ types[each.type] }}"{% if not loop.last %},{% endif %}{% endfor %}}'
 {% endif %}
 spec:
@@ -78,7 +78,7 @@ spec:
   arguments:
     parameters:
 {% for each in parameters %}
-      - name: ${{ each.name }}
+      - name: ${{ each.name | dump }}
 {% if each.type == "choice" %}
 {% set text = each.choices | trim %}
 {% set lines = text if "\n" in text else text | replace(",", "\n") | trim %}

@@ -37,3 +37,6 @@ resources:
 {%- if values.pipeline != "none" %}
   - workflowtemplate.yaml
 {%- endif %}
+{%- for path in values.extraResources %}
+  - ${{ path | dump }}
+{%- endfor %}

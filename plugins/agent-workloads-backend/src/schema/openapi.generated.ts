@@ -5832,6 +5832,10 @@ export const spec = {
             "type": "boolean",
             "description": "Whether the form for creating an environment offers to install services, such as S3 storage or PostgreSQL, in the environment's namespace. It doesn't restrict what the API accepts."
           },
+          "hasRepository": {
+            "type": "boolean",
+            "description": "True if app-config names a GitOps repository for the cluster, so that the forms need not ask for one."
+          },
           "defaultApprovers": {
             "type": "array",
             "items": {
@@ -6476,6 +6480,10 @@ export const spec = {
                 "type": "string",
                 "description": "What applies the environment from outside Backstage, as text for display, such as `the Argo CD application “team-a”`. Change or remove the environment in its manifests. Returned only to callers who may change or remove it."
               },
+              "filesToDelete": {
+                "type": "string",
+                "description": "If `managedBy` is set, a sentence that says which files to delete from Git when the environment is removed."
+              },
               "dataServices": {
                 "type": "array",
                 "items": {
@@ -6741,6 +6749,17 @@ export const spec = {
               "$ref": "#/components/schemas/OutdatedReason"
             },
             "description": "What submitting the form updates even if no answer changes."
+          },
+          "pullRequest": {
+            "type": "boolean",
+            "description": "True if a GitOps tool manages the environment or pipeline, and app-config names its cluster's repository. Update it with the delivery `pullRequest`."
+          },
+          "emptySecrets": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "The Secrets of an environment that came from its manifests, which have no values."
           },
           "needsReview": {
             "type": "array",

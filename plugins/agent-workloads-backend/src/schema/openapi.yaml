@@ -1600,6 +1600,7 @@ components:
         newNamespaces: { type: array, items: { type: string }, description: 'The name patterns allowed for new namespaces, such as `team-*`. `*` matches any characters.' }
         sharedServices: { type: array, items: { type: string }, description: "The services that administrators provide for all environments in this cluster, so that an environment needn't install its own: `s3`, `postgres`, `browserless` or `litellm`." }
         offerInstall: { type: boolean, description: "Whether the form for creating an environment offers to install services, such as S3 storage or PostgreSQL, in the environment's namespace. It doesn't restrict what the API accepts." }
+        hasRepository: { type: boolean, description: 'True if app-config names a GitOps repository for the cluster, so that the forms need not ask for one.' }
         defaultApprovers: { type: array, items: { type: string }, description: 'The entity refs in `agentWorkloads.defaults.approvers`, with which the forms for environments and pipelines start. Absent if the caller may not view any environment.' }
         environmentDefaults: { type: object, additionalProperties: { type: string }, description: 'The values that an environment in this cluster gets if the fields `allowedHosts`, `proxyUrl`, `noProxy` or `changeImage` are left empty in the form for creating it. Returned only to callers who may apply manifests.' }
         writeProblem: { type: string, description: 'Why the backend makes no changes in this cluster, for example because another Backstage instance manages it.' }
@@ -1797,6 +1798,7 @@ components:
             content: { $ref: '#/components/schemas/EnvironmentContent' }
             dataLoss: { type: array, items: { type: string }, description: Sentences that say which stored data removing the environment would delete or keep. Returned only to callers who may change or remove it. }
             managedBy: { type: string, description: 'What applies the environment from outside Backstage, as text for display, such as `the Argo CD application “team-a”`. Change or remove the environment in its manifests. Returned only to callers who may change or remove it.' }
+            filesToDelete: { type: string, description: 'If `managedBy` is set, a sentence that says which files to delete from Git when the environment is removed.' }
             dataServices: { type: array, items: { type: string }, description: 'The installed services that store data, such as `postgres`, including those that the environment no longer uses. Returned only to callers who may change the environment.' }
             checks: { type: array, items: { $ref: '#/components/schemas/SetupLine' }, description: The results of checking that the environment has everything that runs need. }
             form: { $ref: '#/components/schemas/TemplateForm' }
@@ -1869,6 +1871,8 @@ components:
         edits: { type: array, items: { $ref: '#/components/schemas/ManualEdit' }, description: "The manual edits of an environment that submitting its form overwrites. `notInForm` has them as text." }
         questions: { type: array, items: { $ref: '#/components/schemas/ValueQuestion' }, description: "The values of an environment that may be old ones of the platform, or the team's own." }
         outdated: { type: array, items: { $ref: '#/components/schemas/OutdatedReason' }, description: What submitting the form updates even if no answer changes. }
+        pullRequest: { type: boolean, description: "True if a GitOps tool manages the environment or pipeline, and app-config names its cluster's repository. Update it with the delivery `pullRequest`." }
+        emptySecrets: { type: array, items: { type: string }, description: "The Secrets of an environment that came from its manifests, which have no values." }
         needsReview: { type: array, items: { type: string }, description: "Why a person must review this update in the form, as text for display. If there are any reasons, a task with the parameter `unattended` refuses it." }
         missing: { type: array, items: { type: string }, description: "Kubernetes objects that the environment needs, but that were deleted from the cluster, such as `NetworkPolicy default-deny`. Submitting the environment's edit form recreates them." }
         locked: { type: boolean, description: 'True if the caller may not edit the pipeline, which requires being its author, belonging to its owner, or having `agentworkload.pipeline.govern`. Absent if a GitOps tool manages it.' }

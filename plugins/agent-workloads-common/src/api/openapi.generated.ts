@@ -1874,6 +1874,8 @@ export interface components {
             sharedServices?: string[];
             /** @description Whether the form for creating an environment offers to install services, such as S3 storage or PostgreSQL, in the environment's namespace. It doesn't restrict what the API accepts. */
             offerInstall?: boolean;
+            /** @description True if app-config names a GitOps repository for the cluster, so that the forms need not ask for one. */
+            hasRepository?: boolean;
             /** @description The entity refs in `agentWorkloads.defaults.approvers`, with which the forms for environments and pipelines start. Absent if the caller may not view any environment. */
             defaultApprovers?: string[];
             /** @description The values that an environment in this cluster gets if the fields `allowedHosts`, `proxyUrl`, `noProxy` or `changeImage` are left empty in the form for creating it. Returned only to callers who may apply manifests. */
@@ -2117,6 +2119,8 @@ export interface components {
             dataLoss?: string[];
             /** @description What applies the environment from outside Backstage, as text for display, such as `the Argo CD application “team-a”`. Change or remove the environment in its manifests. Returned only to callers who may change or remove it. */
             managedBy?: string;
+            /** @description If `managedBy` is set, a sentence that says which files to delete from Git when the environment is removed. */
+            filesToDelete?: string;
             /** @description The installed services that store data, such as `postgres`, including those that the environment no longer uses. Returned only to callers who may change the environment. */
             dataServices?: string[];
             /** @description The results of checking that the environment has everything that runs need. */
@@ -2213,6 +2217,10 @@ export interface components {
             questions?: components["schemas"]["ValueQuestion"][];
             /** @description What submitting the form updates even if no answer changes. */
             outdated?: components["schemas"]["OutdatedReason"][];
+            /** @description True if a GitOps tool manages the environment or pipeline, and app-config names its cluster's repository. Update it with the delivery `pullRequest`. */
+            pullRequest?: boolean;
+            /** @description The Secrets of an environment that came from its manifests, which have no values. */
+            emptySecrets?: string[];
             /** @description Why a person must review this update in the form, as text for display. If there are any reasons, a task with the parameter `unattended` refuses it. */
             needsReview?: string[];
             /** @description Kubernetes objects that the environment needs, but that were deleted from the cluster, such as `NetworkPolicy default-deny`. Submitting the environment's edit form recreates them. */

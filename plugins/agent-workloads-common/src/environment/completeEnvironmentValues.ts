@@ -90,6 +90,8 @@ export interface EnvironmentValues
    * `agent-workload:environment:values` sets it, so that later updates can tell them from the team's own.
    */
   platformRecord?: string;
+  /** More files for `kustomization.yaml` to list, which another step of the template writes. Default: none. */
+  extraResources?: string[];
   /** Limits for the model usage of the first pipeline. */
   budget?: { runUsd?: number; runTokens?: number; monthUsd?: number };
   /**
@@ -296,6 +298,7 @@ export const ENVIRONMENT_FIELDS = {
   ),
   restrictPipelines: flag,
   platformRecord: z.string('must be text').optional(),
+  extraResources: list(/^\w[-\w.]*(\/\w[-\w.]*)*$/),
   readerGroup: checkedText(
     name =>
       name.startsWith('system:')

@@ -10,6 +10,7 @@ export {
 } from './completeEnvironmentValues';
 export * from './buildPlatformFields';
 export * from './fillPlaceholders';
+export * from './getEnvironmentFolder';
 export * from './isInternetRange';
 export * from './listNetworkWarnings';
 export * from './listValueProblems';

@@ -22,6 +22,7 @@ import {
   pipelineName,
   pipelinePicker,
   removal,
+  repository,
   secretPicker,
   servicePicker,
   summary,
@@ -48,6 +49,7 @@ const FIELDS = [
   secretPicker,
   servicePicker,
   environmentValue,
+  repository,
   form,
 ].map(field => ({ ...field, schema: field.schema.schema }));
 

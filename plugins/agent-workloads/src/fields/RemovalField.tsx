@@ -51,10 +51,17 @@ export function listRemovalEffects(
 ): string[] {
   const warning = t('fields.removal.warning', { namespace });
   if (!environment?.content) return [warning];
-  const { content, pipelines, managedBy, dataLoss = [] } = environment;
+  const {
+    content,
+    pipelines,
+    managedBy,
+    filesToDelete,
+    dataLoss = [],
+  } = environment;
   const { waiting, running, schedules } = content;
   return [
     managedBy !== undefined && t('fields.removal.managed', { managedBy }),
+    filesToDelete ?? false,
     warning,
     waiting.length > 0 &&
       t('fields.removal.waiting', { names: waiting.join(', ') }),
@@ -64,7 +71,7 @@ export function listRemovalEffects(
     pipelines.length > 0 &&
       t('fields.removal.pipelines', { names: pipelines.join(', ') }),
     ...dataLoss,
-  ].filter(text => text !== false);
+  ].filter(text => typeof text === 'string');
 }
 
 function RemovalEffects({ environment }: { environment: EnvironmentDetail }) {

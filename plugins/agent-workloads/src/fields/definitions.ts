@@ -14,6 +14,7 @@ import { ParametersField } from './ParametersField';
 import { PipelineName } from './PipelineName';
 import { PipelinePicker } from './PipelinePicker';
 import { RemovalField } from './RemovalField';
+import { RepositoryField } from './RepositoryField';
 import { SecretPicker } from './SecretPicker';
 import { ServicePicker } from './ServicePicker';
 import { SummaryField } from './SummaryField';
@@ -25,6 +26,7 @@ import {
   validateParameters,
   validatePipeline,
   validateRemoval,
+  validateRepository,
   validateUrls,
 } from './validators';
 
@@ -75,13 +77,7 @@ export const environmentPicker = {
   component: EnvironmentPicker,
   schema: makeFieldSchema({
     output: z => z.string(),
-    uiOptions: z =>
-      linkedFieldOptions('cluster')(z).extend({
-        requires: z
-          .enum(['mayLaunch', 'mayAddPipeline', 'mayRemove'])
-          .describe('Offer only environments in which the user may do this')
-          .optional(),
-      }),
+    uiOptions: linkedFieldOptions('cluster'),
   }),
 };
 export const secretPicker = {
@@ -98,6 +94,15 @@ export const servicePicker = {
   schema: makeFieldSchema({
     output: z => z.string(),
     uiOptions: linkedFieldOptions('cluster', 'basis'),
+  }),
+};
+export const repository = {
+  name: 'AgentWorkloadRepository',
+  component: RepositoryField,
+  validation: validateRepository,
+  schema: makeFieldSchema({
+    output: z => z.string(),
+    uiOptions: linkedFieldOptions('cluster'),
   }),
 };
 export const environmentValue = {

@@ -36,5 +36,6 @@ export const formFields = [
   extension('secret', 'secretPicker'),
   extension('service', 'servicePicker'),
   extension('environment-value', 'environmentValue'),
+  extension('repository', 'repository'),
   extension('form', 'form'),
 ];

@@ -146,6 +146,14 @@ export const fieldMessages = {
     unread: 'Wait for the list of changes to load, or retry if it failed.',
     unconfirmed: 'Confirm that you understand the changes, or revert them.',
   },
+  repository: 'Enter the owner and the name of the repository.',
+  download: {
+    title: 'Download the manifests',
+    action: 'Download {{name}}',
+    back: 'Back to the task',
+    failed: 'Couldn’t load the task',
+    none: 'This task has no manifests to download.',
+  },
   removal: {
     title: 'Type the namespace to confirm',
     warning:

@@ -17,6 +17,8 @@ export function toInitialAnswers({
     ...(fields.get('summary')?.type === 'array' && { summary: [] }),
     ...form.answers,
     ...(showsManifests && { delivery: 'show' }),
+    ...(form.pullRequest &&
+      fields.has('unattended') && { delivery: 'pullRequest' }),
     basis: form.basis,
   };
 }

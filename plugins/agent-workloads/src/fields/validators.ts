@@ -181,3 +181,22 @@ export const validateRemoval = createValidator<string>(
       ? []
       : [t('fields.removal.differs', { name, namespace })],
 );
+
+/** The schema can't require a repository, because the platform may name one. */
+export const validateRepository = createValidator<string>(
+  async (value = '', { api, t, linked, answers }) => {
+    // The form also validates the fields of choices that aren't selected.
+    if (answers.delivery === 'apply' || answers.delivery === 'show') return [];
+    if (
+      /^https?:\/\/|[?&]project=[^&]/.test(value) ||
+      (/[?&]owner=[^&]/.test(value) && /[?&]repo=[^&]/.test(value))
+    )
+      return [];
+    const cluster = (await api.listClusters()).find(
+      ({ name }) => name === linked.cluster,
+    );
+    return cluster?.hasRepository && answers.delivery !== 'repository'
+      ? []
+      : [t('fields.repository')];
+  },
+);

@@ -31,7 +31,11 @@ import {
   toObjectKey,
   type ApplyContext,
 } from './applyManifests';
-import { checkBasis } from './checkBasis';
+import {
+  assertNoReviewNeeded,
+  checkBasis,
+  listApplyObstacles,
+} from './checkBasis';
 import { createApplyError, countOutcomes, listWarnings } from './outcomes';
 
 const DEFAULT_WAIT_SECONDS = 300;
@@ -236,6 +240,8 @@ export const createApplyAction = (
               ctx,
               environmentRef,
             );
+            if (form && input.unattended)
+              assertNoReviewNeeded(listApplyObstacles(form));
             edits = form?.edits ?? [];
             return form;
           };

@@ -20,7 +20,11 @@ import type { CatalogOptions } from '../support/displayNames';
 import { toJsonObject } from '../support/jsonObject';
 import { examples } from './applyTemplate.examples';
 import { applyManifests } from './applyManifests';
-import { assertNoReviewNeeded, checkBasis } from './checkBasis';
+import {
+  assertNoReviewNeeded,
+  checkBasis,
+  listApplyObstacles,
+} from './checkBasis';
 import { readAccess } from './readAccess';
 
 /** Lints a WorkflowTemplate and applies it if there are no errors. */
@@ -209,7 +213,8 @@ export const createApplyTemplateAction = (
               { cluster, namespace, name },
               await getInitiatorOptions(backend, ctx),
             );
-            if (input.unattended) assertNoReviewNeeded(form.needsReview);
+            if (input.unattended)
+              assertNoReviewNeeded(listApplyObstacles(form));
             return form;
           });
           const managers = tools.join(' and ');

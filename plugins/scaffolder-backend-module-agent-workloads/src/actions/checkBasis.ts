@@ -55,7 +55,7 @@ export async function checkBasis(
   });
 }
 
-function assertUnchanged(
+export function assertUnchanged(
   form: TemplateForm | undefined,
   basis: string,
   subject: string,
@@ -74,3 +74,12 @@ export function assertNoReviewNeeded(reasons: readonly string[] = []): void {
   if (reasons.length > 0)
     throw new ConflictError(`Nothing was changed. ${reasons.join('. ')}`);
 }
+
+/** Why a form can't be applied unattended. */
+export const listApplyObstacles = ({
+  needsReview = [],
+  pullRequest,
+}: TemplateForm): string[] =>
+  pullRequest
+    ? ['A GitOps tool manages it, so it needs a pull request']
+    : needsReview;

@@ -75,6 +75,13 @@ export const createDeleteEnvironmentAction = (
               'The S3 bucket that the environment used. Absent in a dry run, or if it is unknown.',
             )
             .optional(),
+        filesToDelete: z =>
+          z
+            .string()
+            .describe(
+              'A sentence that says which files to delete from Git. Only returned if a GitOps tool manages the environment.',
+            )
+            .optional(),
         dataLoss: z =>
           z
             .string()
@@ -118,7 +125,7 @@ export const createDeleteEnvironmentAction = (
           }
           // A recovered task can't read an environment that is already deleted. A failed read must not block the
           // removal.
-          const { bucket, dataLoss } = await ctx.checkpoint({
+          const { bucket, dataLoss, filesToDelete } = await ctx.checkpoint({
             key: `storage.${environment.cluster}.${environment.namespace}`,
             fn: async () => {
               const detail = await options.api
@@ -130,10 +137,12 @@ export const createDeleteEnvironmentAction = (
               return {
                 bucket: detail?.bucket ?? '',
                 dataLoss: detail?.dataLoss ?? [],
+                filesToDelete: detail?.filesToDelete ?? '',
               };
             },
           });
           reportDataLoss(dataLoss);
+          if (filesToDelete) ctx.output('filesToDelete', filesToDelete);
           if (bucket) ctx.output('bucket', bucket);
           await ctx.checkpoint({
             key: `removed.${environment.cluster}.${environment.namespace}`,

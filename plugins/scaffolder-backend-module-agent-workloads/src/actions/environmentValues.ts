@@ -19,13 +19,14 @@ import {
   withExistingValues,
 } from '../environment/existingEnvironment';
 import type { SharedServices } from '../environment/sharedServices';
+import type { GitProvider } from '../gitops/resolveRepository';
 import {
   resolveClusterName,
   withReadableErrors,
   type BackendOptions,
 } from '../support';
 import { hasErrorName } from '../support/hasErrorName';
-import { assertNoReviewNeeded, NEW_BASIS } from './checkBasis';
+import { assertNoReviewNeeded, assertUnchanged, NEW_BASIS } from './checkBasis';
 import { examples } from './environmentValues.examples';
 
 function completeOrThrow(formValues: JsonObject): EnvironmentValues {
@@ -43,6 +44,7 @@ export const createEnvironmentValuesAction = (
   options: BackendOptions & {
     shared: SharedServices;
     getDefaultApprovers?(): string[];
+    getGitProvider?(repoUrl: string): GitProvider;
   },
 ) =>
   createTemplateAction({
@@ -131,8 +133,28 @@ export const createEnvironmentValuesAction = (
               "If true, nobody has reviewed this environment's form, as with **Update all**. The step then fails with a `ConflictError` if the change needs a review, for example because it moves data. Default: `false`.",
             )
             .optional(),
+        repoUrl: z =>
+          z
+            .string()
+            .describe(
+              'The repository that the template will create for the manifests, if it does. The step fails unless its host is a GitHub or GitLab host in `integrations`.',
+            )
+            .optional(),
       },
       output: {
+        publishTo: z =>
+          z
+            .enum(['github', 'gitlab'])
+            .describe(
+              "Which host's action must create the repository. Only returned if the input `repoUrl` is set.",
+            )
+            .optional(),
+        emptySecrets: z =>
+          z
+            .array(z.string())
+            .describe(
+              'The Secrets that an existing environment has manifests without values for. Pass them as `keepEmptySecrets` to `kubernetes:manifests:show`.',
+            ),
         undecided: z =>
           z
             .array(z.string())
@@ -171,6 +193,9 @@ export const createEnvironmentValuesAction = (
           teamValues = [],
           unattended,
         } = ctx.input;
+        const publishTo =
+          ctx.input.repoUrl && options.getGitProvider?.(ctx.input.repoUrl);
+        if (publishTo) ctx.output('publishTo', publishTo);
         const formValues = withoutEmpty(ctx.input.values as JsonObject);
         const environmentRef = {
           cluster,
@@ -192,6 +217,14 @@ export const createEnvironmentValuesAction = (
                 },
               );
         if (existing) assertSamePipeline(formValues, existing);
+        // A pull request has no later step that checks the version.
+        if (unattended && existing?.pullRequest)
+          assertUnchanged(
+            existing,
+            basis ?? '',
+            `the environment ${environmentRef.namespace}`,
+          );
+        ctx.output('emptySecrets', existing?.emptySecrets ?? []);
         const questions = (existing?.questions ?? []).filter(
           ({ id }) => !teamValues.includes(id),
         );

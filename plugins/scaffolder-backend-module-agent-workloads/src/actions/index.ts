@@ -8,3 +8,4 @@ export * from './pipelineValues';
 export * from './showManifests';
 export * from './testEnvironment';
 export * from './wait';
+export { createPullRequestAction } from './pullRequest';

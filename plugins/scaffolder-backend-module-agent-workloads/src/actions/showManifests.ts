@@ -1,4 +1,8 @@
+import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { resolveSafeChildPath } from '@backstage/backend-plugin-api';
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
+import { listSecretsToCreate, omitEmptySecret } from '../gitops/emptySecrets';
 import { formatYaml, readWorkspace } from '../manifests';
 import { createExamples, withReadableErrors } from '../support';
 
@@ -25,6 +29,13 @@ export const createShowManifestsAction = () =>
             .describe(
               'A file, directory or glob in the workspace. If a directory has a `kustomization.yaml`, its resources are read.',
             ),
+        keepEmptySecrets: z =>
+          z
+            .array(z.string())
+            .describe(
+              'If set, Secrets that only the backend can fill are left out, except those with these names. They get annotations that keep Flux and Argo CD from emptying or deleting them. By default, all objects are returned as they are.',
+            )
+            .optional(),
       },
       output: {
         manifest: z =>
@@ -33,16 +44,27 @@ export const createShowManifestsAction = () =>
             .describe(
               'All objects as multi-document YAML, ready for `kubectl apply --server-side`.',
             ),
+        secrets: z =>
+          z
+            .string()
+            .describe(
+              'The Secrets and keys that a pipeline environment needs, as a Markdown list from the `README.md` in `path`. Empty if there is none.',
+            ),
       },
     },
     handler: ctx =>
       withReadableErrors(ctx.signal, 'Nothing was changed.', async () => {
-        const { path } = ctx.input;
+        const { path, keepEmptySecrets } = ctx.input;
         const { manifests, namespace } = await readWorkspace(
           ctx.workspacePath,
           [path],
         );
-        const texts = manifests.map(({ object }) =>
+        const objects = manifests.flatMap(({ object }) =>
+          keepEmptySecrets
+            ? omitEmptySecret(object, keepEmptySecrets)
+            : [object],
+        );
+        const texts = objects.map(object =>
           formatYaml(
             namespace && object.kind !== 'Namespace'
               ? {
@@ -53,5 +75,15 @@ export const createShowManifestsAction = () =>
           ),
         );
         ctx.output('manifest', texts.join('---\n'));
+        const readme = resolveSafeChildPath(
+          ctx.workspacePath,
+          `${path}/README.md`,
+        );
+        ctx.output(
+          'secrets',
+          listSecretsToCreate(
+            existsSync(readme) ? await readFile(readme, 'utf8') : '',
+          ),
+        );
       }),
   });

@@ -1,27 +1,80 @@
-import { parse } from 'yaml';
+import { execFileSync, spawnSync } from 'node:child_process';
+import fc from 'fast-check';
 import { formatYaml } from './formatYaml';
 
-it('keeps texts that kubectl would take for another value', () => {
-  const parameters = ['yes', '1_000', '12:30', '2026-12-31'].map(value => ({
-    name: 'a',
-    value,
-  }));
-  const text = formatYaml({ parameters });
-  expect(parse(text, { version: '1.1' })).toEqual({ parameters });
-});
+const hasKubectl = spawnSync('kubectl', ['version', '--client']).status === 0;
 
-it('writes short lists and objects in one line, and changes no value', () => {
-  const object = {
-    kind: 'WorkflowTemplate',
-    metadata: { labels: { 'a/b': 'true' }, title: 'a: "b" # {{c}}' },
-    command: ['sh', '-c', 'first\nsecond'],
-    long: ['x'.repeat(90), 'y'.repeat(90)],
-  };
-  const text = formatYaml(object);
-  expect(parse(text)).toEqual(object);
-  expect(text).toContain(
-    `metadata: { labels: { a/b: "true" }, title: 'a: "b" # {{c}}' }\n`,
+const TRICKY = [
+  ...'::/0 :9000 yes No on y ~ null 1_000 12:30 0o17 0b1 1e3 .inf 2026-12-31 = --- ... ```` {{a}} #a *a &a !a %a @a'.split(
+    ' ',
+  ),
+  '\n',
+  '\r',
+  '\t',
+  ' ',
+  ': ',
+  ' #',
+  '- ',
+  '"',
+  "'",
+  '\\',
+  '\u007f',
+  '\u0085',
+  '\u00a0',
+  '\u2028',
+  '\ufeff',
+  '\uffff',
+  'a',
+  'ä',
+  '😀',
+];
+
+(hasKubectl ? it : it.skip)(
+  "gives Kubernetes' own parser the same values, whatever they are",
+  () => {
+    const text = fc.oneof(
+      fc.string({ unit: fc.constantFrom(...TRICKY), maxLength: 2 }),
+      fc.string({
+        unit: fc.constantFrom(...TRICKY),
+        maxLength: 60,
+        size: 'max',
+      }),
+      fc.string({ unit: 'binary' }),
+    );
+    const value = fc.oneof(
+      text,
+      fc.integer(),
+      fc.boolean(),
+      fc.array(text),
+      fc.dictionary(text, text, { noNullPrototype: true }),
+    );
+    // One process for all samples, because starting kubectl takes longer than parsing.
+    const values = fc.sample(value, 2000);
+    const input = formatYaml({
+      apiVersion: 'v1',
+      kind: 'Sample',
+      metadata: { name: 'a' },
+      values,
+    });
+    const output = execFileSync(
+      'kubectl',
+      ['annotate', '--local', '-f', '-', 'a=b', '-o', 'json'],
+      { input, encoding: 'utf8' },
+    );
+    const parsed = JSON.parse(output).values;
+    values.forEach((each, index) => expect(parsed[index]).toEqual(each));
+    expect(input).not.toMatch(/^ {0,3}```/m);
+  },
+);
+
+it('writes words without quotes, and scripts as blocks', () => {
+  expect(
+    formatYaml({
+      image: 'python:3',
+      cidr: '::/0',
+      args: ['first\n  second\n'],
+    }),
+  ).toBe(
+    'image: python:3\ncidr: "::/0"\nargs:\n  - |\n    first\n      second\n',
   );
-  expect(text).toContain('\n  - |-\n    first\n    second\n');
-  expect(text).toContain(`\n  - ${'y'.repeat(90)}\n`);
 });

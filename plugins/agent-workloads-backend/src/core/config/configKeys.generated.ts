@@ -33,6 +33,11 @@ export const CONFIG_KEYS = {
     "sharedServices": {
       "cluster": {},
       "offerInstall": {},
+      "repository": {
+        "url": {},
+        "branch": {},
+        "folder": {}
+      },
       "values": {}
     }
   },

@@ -13,6 +13,20 @@ const secretSchema = z
     'must have keys that contain only letters, digits, "-", "_" and "."',
   );
 
+const repositorySchema = strict({
+  url: text.regex(
+    /^https?:\/\/[^\s@?#/]+\/[^\s@?#]+$/,
+    'must be the web address of a repository, without credentials',
+  ),
+  branch: text.optional(),
+  folder: text
+    .regex(
+      /^(?!(.*\/)?\.\.(\/|$))[-\w./]+$/,
+      'must be a path inside the repository, such as clusters/production',
+    )
+    .optional(),
+});
+
 /** What templates may touch, and the values of Secrets. */
 export const provisioningSchema = strict({
   /** Globs of namespace names. Empty means none. */
@@ -38,26 +52,46 @@ export const provisioningSchema = strict({
       z.object({
         cluster: z.string(),
         offerInstall: z.boolean().optional(),
+        repository: repositorySchema.optional(),
         values: z.record(z.string(), z.unknown()).default({}),
       }),
     )
     .default([]),
-}).superRefine(({ secrets, secretNamespaces = {} }, { addIssue }) => {
-  for (const name of Object.keys(secrets).filter(key => !DNS_LABEL.test(key)))
-    addIssue({
-      code: 'custom',
-      path: ['secrets', name],
-      message: 'must have a DNS label as its name',
-    });
-  // A misspelled name would limit nothing.
-  for (const name of Object.keys(secretNamespaces))
-    if (!Object.hasOwn(secrets, name))
+}).superRefine(
+  ({ secrets, secretNamespaces = {}, sharedServices }, { addIssue }) => {
+    const places = sharedServices.map(
+      ({ repository }) =>
+        repository?.folder &&
+        JSON.stringify([
+          repository.url,
+          repository.branch,
+          repository.folder.split('/').filter(Boolean),
+        ]),
+    );
+    for (const [index, place] of places.entries())
+      if (place && places.indexOf(place) < index)
+        addIssue({
+          code: 'custom',
+          path: ['sharedServices', index, 'repository', 'folder'],
+          message:
+            'is also the folder of another cluster, so their environments would replace each other',
+        });
+    for (const name of Object.keys(secrets).filter(key => !DNS_LABEL.test(key)))
       addIssue({
         code: 'custom',
-        path: ['secretNamespaces', name],
-        message: 'does not exist in provisioning.secrets',
+        path: ['secrets', name],
+        message: 'must have a DNS label as its name',
       });
-});
+    // A misspelled name would limit nothing.
+    for (const name of Object.keys(secretNamespaces))
+      if (!Object.hasOwn(secrets, name))
+        addIssue({
+          code: 'custom',
+          path: ['secretNamespaces', name],
+          message: 'does not exist in provisioning.secrets',
+        });
+  },
+);
 
 export type ProvisioningConfig = z.output<typeof provisioningSchema>;
 

@@ -32,8 +32,16 @@ export function UpdateList({
     >
       <DividedList>
         {shown.map(update => {
-          const { key, cluster, namespace, title, pipeline, reason, taskId } =
-            update;
+          const {
+            key,
+            cluster,
+            namespace,
+            title,
+            pipeline,
+            reason,
+            taskId,
+            pullRequestUrl,
+          } = update;
           const name = pipeline ? `${title} › ${pipeline}` : title;
           return (
             <li key={key}>
@@ -53,6 +61,14 @@ export function UpdateList({
                     {t('updates.change')}
                   </Link>
                 )}
+                {pullRequestUrl && (
+                  <Link
+                    to={pullRequestUrl}
+                    aria-label={`${t('updates.pullRequest')}: ${name}`}
+                  >
+                    {t('updates.pullRequest')}
+                  </Link>
+                )}
                 {taskId && (
                   <Link
                     to={taskPath(taskId)}
@@ -64,6 +80,9 @@ export function UpdateList({
                 )}
               </ButtonRow>
               {reason && <div style={{ whiteSpace: 'pre-line' }}>{reason}</div>}
+              {state === 'ready' && update.form?.pullRequest && (
+                <Muted as="div">{t('updates.asPullRequest')}</Muted>
+              )}
             </li>
           );
         })}

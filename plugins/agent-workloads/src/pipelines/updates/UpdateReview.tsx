@@ -21,7 +21,14 @@ import { UpdateProgress } from './UpdateProgress';
 import { type UpdateRun, useUpdateRun } from './useUpdateAll';
 
 /** What needs attention comes first. */
-const STATES = ['failed', 'running', 'skipped', 'ready', 'updated'] as const;
+const STATES = [
+  'failed',
+  'running',
+  'skipped',
+  'ready',
+  'proposed',
+  'updated',
+] as const;
 
 /** The review of the planned updates, which turns into their progress and result. */
 export function UpdateReview(props: {

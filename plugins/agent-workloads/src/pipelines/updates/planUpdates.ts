@@ -15,6 +15,7 @@ export type UpdateState =
   | 'ready'
   | 'running'
   | 'updated'
+  | 'proposed'
   | 'skipped'
   | 'failed';
 
@@ -23,6 +24,7 @@ export interface Update extends Target {
   /** Why it was skipped, or why it failed. */
   reason?: string;
   taskId?: string;
+  pullRequestUrl?: string;
 }
 
 /** One line of the review, with the updates that it applies to. */
@@ -72,10 +74,17 @@ export function planUpdates(
       findSkipReason(t, target, oldTemplates, answers),
     ]),
   );
+  const proposed = new Set(
+    targets.filter(({ form }) => form?.pullRequest).map(({ key }) => key),
+  );
   return targets.map(target => {
+    const environment = toEnvironmentKey(target);
+    const isWaiting =
+      reasons.get(environment) ||
+      (proposed.has(environment) && !proposed.has(target.key));
     const reason =
       reasons.get(target.key) ??
-      (reasons.get(toEnvironmentKey(target)) && t('updates.skips.environment'));
+      (isWaiting ? t('updates.skips.environment') : undefined);
     return { ...target, state: reason ? 'skipped' : 'ready', reason };
   });
 }

@@ -56,7 +56,7 @@ async function runUpdate(
       ...current.answers,
       ...ids,
       basis: form.basis,
-      delivery: 'apply',
+      delivery: form.pullRequest ? 'pullRequest' : 'apply',
       unattended: true,
     };
     const { taskId } = await submit({
@@ -65,7 +65,19 @@ async function runUpdate(
     });
     running = { ...running, taskId };
     onChange(running);
-    const { status, error } = await waitForTask(options, taskId);
+    const { status, error, output } = await waitForTask(options, taskId);
+    if (status === 'completed' && form.pullRequest)
+      return output?.pullRequestUrl
+        ? {
+            ...running,
+            state: 'proposed',
+            pullRequestUrl: String(output.pullRequestUrl),
+          }
+        : {
+            ...running,
+            state: 'skipped',
+            reason: t('updates.skips.inRepository'),
+          };
     if (status === 'completed') return { ...running, state: 'updated' };
     const reason =
       error?.message ??
@@ -127,7 +139,8 @@ export async function runUpdates(
     for (const update of group) {
       if (hasFailed || signal?.aborted) break;
       const isWaiting = results.some(
-        ({ pipeline, state }) => !pipeline && state !== 'updated',
+        ({ pipeline, state }) =>
+          !pipeline && state !== 'updated' && state !== 'proposed',
       );
       const result: Update = isWaiting
         ? {
@@ -140,13 +153,15 @@ export async function runUpdates(
       results.push(result);
       onChange(result);
     }
-    return results[0]?.state === 'updated';
+    return results[0]?.state === 'updated' || results[0]?.state === 'proposed';
   };
-  // Only an environment's update has a trial run, so one of those goes first.
+  // Only an environment that Backstage applies has a trial run, so one of those goes first.
   const rank = (group: readonly Update[]) =>
     group.some(({ key }) => failedBefore?.has(key))
       ? 2
-      : Number(group.every(({ pipeline }) => pipeline));
+      : Number(
+          group.every(({ pipeline, form }) => pipeline ?? form?.pullRequest),
+        );
   const groups = groupBy(
     updates.filter(({ state }) => state === 'ready'),
     toEnvironmentKey,

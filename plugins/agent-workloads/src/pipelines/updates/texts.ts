@@ -61,6 +61,7 @@ export const updateMessages = {
     running: 'Updating',
     skipped: 'Skipped',
     ready: 'To update',
+    proposed: 'Pull requests to merge',
     updated: 'Updated',
   },
   heading: '{{state}} ({{count}})',
@@ -71,9 +72,13 @@ export const updateMessages = {
     unreadable: 'Backstage can’t read it: {{reason}}',
     environment: 'Its environment must be updated first',
     invalid: 'The template doesn’t accept its current settings: {{reason}}',
+    inRepository:
+      'The repository already has the update. Check that your GitOps tool applies it',
     cancelled: 'Somebody cancelled the task',
     unknown: 'The task failed',
   },
   change: 'Change',
   log: 'Task log',
+  pullRequest: 'Pull request',
+  asPullRequest: 'It gets a pull request, even if an earlier one is still open',
 } as const;

@@ -19,6 +19,7 @@ export function describeSharedServices(
       values[address] ? name : [],
     ),
     offerInstall: shared?.offerInstall ?? true,
+    ...(shared?.repository && { hasRepository: true }),
     ...(withDefaults && { environmentDefaults: Object.fromEntries(defaults) }),
   };
 }

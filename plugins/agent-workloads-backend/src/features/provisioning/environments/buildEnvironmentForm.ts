@@ -61,6 +61,12 @@ export function buildEnvironmentForm(
     ...buildFormAnswers(own, sharedServices, ref.namespace),
   };
   const images = selectImagesToKeep(own.images, shared);
+  const emptySecrets = objects
+    .filter(
+      ({ kind, metadata }) =>
+        kind === 'Secret' && metadata.annotations?.[ANNOTATIONS.secretSource],
+    )
+    .map(({ metadata }) => metadata.name);
   const missing = [
     ...findMissingObjects(configMap, objects).map(({ part }) => part),
     ...findMissingPipeline(found, objects),
@@ -86,6 +92,7 @@ export function buildEnvironmentForm(
       ),
       ...describeImageReplacement(found.images.litellm, images.litellm),
     ],
+    ...(emptySecrets.length > 0 && { emptySecrets }),
     ...(edits.length > 0 && { edits }),
     ...(questions.length > 0 && { questions }),
     ...(missing.length > 0 && { missing }),

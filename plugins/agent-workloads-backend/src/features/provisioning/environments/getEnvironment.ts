@@ -25,6 +25,7 @@ import { checkEnvironment } from './checkEnvironment';
 import { buildEnvironmentForm } from './buildEnvironmentForm';
 import { findManualEdits } from './findManualEdits';
 import { findOutdated, listOutdatedReasons } from './findOutdated';
+import { describeFilesToDelete, findRepository } from './gitRepository';
 import { listReviewReasons } from './listReviewReasons';
 import { tryKubeCall } from '../apply/kubeFailures';
 import type { ClusterProvisioning } from '../createProvisioning';
@@ -94,8 +95,14 @@ export async function getEnvironment(
     provisioning &&
     objects &&
     (await readForm(provisioning, ref, objects, platformValues));
+  const managedBy = describeManager(configMap);
+  // No pull request renews a Secret.
+  const pullRequest =
+    managedBy !== undefined &&
+    findRepository(config.provisioning, ref.cluster) !== undefined &&
+    !(reasons.length > 0 && reasons.every(({ type }) => type === 'secret'));
   const needsReview = form
-    ? listReviewReasons(form, objects, reasons, content)
+    ? listReviewReasons({ ...form, pullRequest }, objects, reasons, content)
     : [];
   return {
     ...toEnvironmentView(store, configMap),
@@ -104,13 +111,17 @@ export async function getEnvironment(
     version: reasons.length > 0 ? 'older' : 'current',
     limits: readQuotaLimits(find(objects, 'ResourceQuota', 'agent-workloads')),
     ...((mayChange || allowed.removable.includes(ref)) && {
-      managedBy: describeManager(configMap),
+      managedBy,
+      ...(managedBy && {
+        filesToDelete: describeFilesToDelete(config.provisioning, ref),
+      }),
       content,
       dataLoss: describeDataLoss(store, namespace, objects),
     }),
     ...(form && {
       form: {
         ...form,
+        ...(pullRequest && { pullRequest }),
         ...(reasons.length > 0 && { outdated: reasons }),
         ...(needsReview.length > 0 && { needsReview }),
       },

@@ -27,14 +27,14 @@ function describeValueChange({ type, name, after }: OutdatedReason): string[] {
 
 /** Why an environment must not be updated without a person looking at its form. */
 export function listReviewReasons(
-  { notInForm, missing = [] }: TemplateForm,
+  { notInForm, missing = [], pullRequest }: TemplateForm,
   objects: readonly KubeObject[],
   outdated: readonly OutdatedReason[],
   { waiting, running }: EnvironmentContent,
 ): string[] {
   const configMap = objects.find(isEnvironmentConfigMap);
   const manager = configMap && describeManager(configMap);
-  if (manager)
+  if (manager && !pullRequest)
     return [`It is managed by ${manager}, so change it in its manifests`];
   if (configMap?.metadata.annotations?.[ANNOTATIONS.removing])
     return ['It is being removed'];
@@ -55,7 +55,7 @@ export function listReviewReasons(
           )}`,
         ]
       : []),
-    ...(hasServices && waiting.length + running > 0
+    ...(hasServices && !pullRequest && waiting.length + running > 0
       ? [
           'A run is unfinished, and the update may restart the services that are installed there',
         ]

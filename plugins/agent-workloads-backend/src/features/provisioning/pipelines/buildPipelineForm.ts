@@ -11,6 +11,7 @@ import {
   type ArgoParameter,
   type ArgoTemplate,
   canonicalJson,
+  findPipelineManager,
   isExecutorPatch,
   type KubeObject,
   HANDED_OVER_ANNOTATION,
@@ -77,6 +78,10 @@ const KNOWN_METADATA: readonly string[] = [
   'kubectl.kubernetes.io/last-applied-configuration',
 ];
 
+/** A GitOps tool adds these when it applies the pipeline, so its manifest doesn't lose them. */
+const GITOPS_METADATA =
+  /^(argocd\.argoproj\.io\/(tracking-id|instance)|kustomize\.toolkit\.fluxcd\.io\/name(space)?|app\.kubernetes\.io\/instance)$/;
+
 const shellSchema = z.tuple([z.literal('sh'), z.literal('-c'), z.string()]);
 const shellStepSchema = z.looseObject({
   container: z.union([
@@ -107,8 +112,14 @@ export function buildPipelineForm(
   cluster: string,
   template: WorkflowTemplate & Pick<KubeObject, 'metadata'>,
   editor: PipelineEditor,
-  /** What the platform gives the pipeline today. */
-  platform?: { labels: object; spec: object },
+  {
+    platform,
+    hasRepository,
+  }: {
+    /** What the platform gives the pipeline today. */
+    platform?: { labels: object; spec: object };
+    hasRepository?: boolean;
+  } = {},
 ): TemplateForm {
   const { metadata, spec } = template;
   const { name, namespace, annotations = {}, labels = {} } = metadata;
@@ -161,7 +172,9 @@ export function buildPipelineForm(
     notInForm: [
       ...others.map(({ title }) => title),
       ...Object.keys({ ...own.metadata.annotations, ...own.metadata.labels })
-        .filter(key => !KNOWN_METADATA.includes(key))
+        .filter(
+          key => !KNOWN_METADATA.includes(key) && !GITOPS_METADATA.test(key),
+        )
         .map(key => `“${key}”`),
       // The first releases kept an empty choice, even as the default. Today's skeleton drops it.
       ...(spec.arguments?.parameters ?? [])
@@ -171,6 +184,7 @@ export function buildPipelineForm(
       ...(problem ? ['an invalid budget'] : []),
     ],
   };
+  if (hasRepository && findPipelineManager(template)) form.pullRequest = true;
   const needsReview = listReviewReasons(form);
   return { ...form, ...(needsReview.length > 0 && { needsReview }) };
 }
@@ -180,8 +194,9 @@ function listReviewReasons({
   managers,
   locked,
   notInForm,
+  pullRequest,
 }: TemplateForm): string[] {
-  if (managers.length > 0)
+  if (managers.length > 0 && !pullRequest)
     return [
       `It is managed by ${managers.join(
         ' and ',

@@ -12,6 +12,7 @@ import {
   type RouteHelpers,
   toPipelineEditor,
 } from '../../../core';
+import { findRepository } from '../environments/gitRepository';
 import { buildPipelineForm } from './buildPipelineForm';
 import {
   buildCurrentFields,
@@ -50,7 +51,12 @@ export function addPipelineFormRoutes(
           credentials.principal.userEntityRef,
           access,
         ),
-        buildCurrentFields(template, shared),
+        {
+          platform: buildCurrentFields(template, shared),
+          hasRepository:
+            findRepository(services.config.provisioning, store.name) !==
+            undefined,
+        },
       );
       return { ...form, ...(outdated.length > 0 && { outdated }) };
     }),

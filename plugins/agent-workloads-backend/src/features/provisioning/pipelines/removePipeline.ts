@@ -28,6 +28,7 @@ import {
 } from '../apply/manifestRestrictions';
 import { TRIAL_TEMPLATE } from '../apply/operations';
 import { getProvisioning } from '../createProvisioning';
+import { describeFilesToDelete } from '../environments/gitRepository';
 import {
   listCallingTemplates,
   listPipelineSchedules,
@@ -121,7 +122,10 @@ async function planRemoval(
     })),
   });
   const callers = listCallingTemplates(store, ref).slice(0, MAX_LISTED_NAMES);
-  const protection = findProtection(template);
+  const protection = findProtection(
+    template,
+    describeFilesToDelete(context.config.provisioning, ref, name),
+  );
   return {
     state: 'Planned',
     uid: template.metadata.uid,
@@ -149,12 +153,18 @@ async function planRemoval(
 }
 
 /** Why Backstage never removes this template. */
-function findProtection(template: KubeObject): string | undefined {
+function findProtection(
+  template: KubeObject,
+  filesToDelete: string,
+): string | undefined {
   const { name, labels } = template.metadata;
   if (labels?.[LABELS.pipeline] !== 'true' || name === TRIAL_TEMPLATE)
     return "This WorkflowTemplate isn't a pipeline.";
   const manager = findPipelineManager(template);
-  if (manager) return `It is managed by ${manager}. Remove it there.`;
+  if (manager) {
+    const files = isPartOfEnvironment(template) ? '' : ` ${filesToDelete}`;
+    return `It is managed by ${manager}. Remove it there.${files}`;
+  }
   return isPartOfEnvironment(template)
     ? 'It is part of its environment, whose next change would create it again. Remove the environment instead.'
     : undefined;

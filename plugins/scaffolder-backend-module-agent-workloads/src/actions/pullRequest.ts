@@ -1,0 +1,227 @@
+import { randomUUID } from 'node:crypto';
+import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import {
+  resolveSafeChildPath,
+  type UrlReaderService,
+} from '@backstage/backend-plugin-api';
+import type { Config } from '@backstage/config';
+import {
+  createTemplateAction,
+  serializeDirectoryContents,
+} from '@backstage/plugin-scaffolder-node';
+import { createFileFilter } from '../gitops/locateFolder';
+import { preparePullRequest } from '../gitops/preparePullRequest';
+import { readRepository, type Files } from '../gitops/readRepository';
+import { resolveRepository } from '../gitops/resolveRepository';
+import { escapeUnprintable } from '../manifests';
+import { createExamples, withReadableErrors } from '../support';
+
+const ID = 'agent-workload:pull-request:prepare';
+const SOURCE_PATH = 'pull-request';
+/** These become parts of paths and of the branch's name. */
+const DNS_LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
+
+async function readFolder(workspacePath: string, path: string): Promise<Files> {
+  const files = await serializeDirectoryContents(
+    resolveSafeChildPath(workspacePath, path),
+  );
+  // The skeletons write users' texts as JSON strings.
+  return new Map(
+    files.map(file => [
+      file.path,
+      file.path.endsWith('.yaml')
+        ? escapeUnprintable(file.content.toString())
+        : file.content.toString(),
+    ]),
+  );
+}
+
+async function writeFolder(workspacePath: string, files: Files): Promise<void> {
+  const folder = resolveSafeChildPath(workspacePath, SOURCE_PATH);
+  await rm(folder, { recursive: true, force: true });
+  for (const [path, text] of files) {
+    const file = resolveSafeChildPath(folder, path);
+    await mkdir(dirname(file), { recursive: true });
+    await writeFile(file, text);
+  }
+}
+
+/** Compares rendered manifests with a GitOps repository. Backstage's own actions then open the pull request. */
+export const createPullRequestAction = ({
+  config,
+  reader,
+}: {
+  config: Config;
+  reader: UrlReaderService;
+}) =>
+  createTemplateAction({
+    id: ID,
+    description:
+      "Reads an environment's folder from a GitHub or GitLab repository, and prepares the files and the description of a pull request for the environment or one of its pipelines. Pass the outputs to `publish:github:pull-request` or `publish:gitlab:merge-request`. A dry run treats the repository as empty.",
+    supportsDryRun: true,
+    examples: createExamples(
+      { id: 'git', name: 'Compare with Git', action: ID },
+      {
+        "Prepare a pull request for the platform's repository": {
+          cluster: 'production',
+          namespace: 'team-a',
+          path: 'environment',
+        },
+      },
+    ),
+    schema: {
+      input: {
+        cluster: z =>
+          z
+            .string()
+            .regex(DNS_LABEL)
+            .describe("The name of the environment's cluster."),
+        namespace: z =>
+          z
+            .string()
+            .regex(DNS_LABEL)
+            .describe('The namespace of the environment.'),
+        pipeline: z =>
+          z
+            .string()
+            .regex(DNS_LABEL)
+            .describe(
+              'The name of the pipeline, if the pull request is for one instead of the environment.',
+            )
+            .optional(),
+        path: z =>
+          z
+            .string()
+            .describe(
+              "The workspace folder with the environment's rendered files, or with the pipeline's `pipeline.yaml`.",
+            ),
+        repoUrl: z =>
+          z
+            .string()
+            .describe(
+              'The repository, as a web address or from a `RepoUrlPicker`. Default: the one that `agentWorkloads.provisioning.sharedServices` names for the cluster.',
+            )
+            .optional(),
+        basis: z =>
+          z
+            .string()
+            .describe(
+              'The value of the form field `AgentWorkloadChanges`. Unless it identifies an existing version, the step fails if the repository already has this environment or pipeline with another owner.',
+            )
+            .optional(),
+        unattended: z =>
+          z
+            .boolean()
+            .describe(
+              'If true, the step fails with a `ConflictError` unless the repository already has this environment or pipeline. Default: `false`.',
+            )
+            .optional(),
+      },
+      output: {
+        publishTo: z =>
+          z
+            .enum(['github', 'gitlab', 'none'])
+            .describe(
+              "Which host's action must open the pull request. `none` if the repository already has these files.",
+            ),
+        repoUrl: z =>
+          z
+            .string()
+            .describe('The repository, in the format of the publish actions.'),
+        branchName: z =>
+          z
+            .string()
+            .describe(
+              "A name for the pull request's branch, which differs for each task.",
+            ),
+        targetBranchName: z =>
+          z
+            .string()
+            .describe(
+              "The branch that the platform names. Absent for the repository's default branch.",
+            )
+            .optional(),
+        sourcePath: z =>
+          z
+            .string()
+            .describe(
+              "The workspace folder with the files that differ from the repository's.",
+            ),
+        targetPath: z =>
+          z
+            .string()
+            .describe(
+              'The folder in the repository that those files go to. Absent for its root.',
+            )
+            .optional(),
+        filesToDelete: z =>
+          z
+            .array(z.string())
+            .describe(
+              'The generated files that are no longer needed, relative to `targetPath`.',
+            ),
+        notes: z =>
+          z
+            .string()
+            .describe(
+              "Markdown for the pull request's description: the Secrets to create, the files to delete by hand, and the edits that it overwrites.",
+            ),
+      },
+    },
+    handler: ctx =>
+      withReadableErrors(
+        ctx.signal,
+        'No pull request was opened.',
+        async () => {
+          const { input, workspacePath } = ctx;
+          const { cluster, namespace, pipeline } = input;
+          const repository = resolveRepository(config, cluster, input.repoUrl);
+          const { provider, repoUrl, branch } = repository;
+          // A dry run shows its files to the user, who may not be allowed to read the repository.
+          const stored = ctx.isDryRun
+            ? new Map<string, string>()
+            : await readRepository(
+                reader,
+                repository,
+                createFileFilter(input, repository.folder),
+                ctx.signal,
+              );
+          const { written, unneeded, folder, notes } = preparePullRequest({
+            ...input,
+            repository,
+            stored,
+            rendered: await readFolder(workspacePath, input.path),
+            hasOneCluster:
+              config.getOptionalConfigArray('agentWorkloads.clusters')
+                ?.length === 1,
+          });
+          await writeFolder(workspacePath, written);
+          ctx.logger.info(
+            `Files that differ in ${repository.url}/${folder}: ${
+              [...written.keys()].join(', ') || 'none'
+            }`,
+          );
+          const suffix = (ctx.task?.id ?? randomUUID()).slice(0, 8);
+          ctx.output('publishTo', written.size > 0 ? provider : 'none');
+          ctx.output('repoUrl', repoUrl);
+          ctx.output(
+            'branchName',
+            [
+              pipeline ? 'pipeline' : 'environment',
+              cluster,
+              namespace,
+              pipeline,
+              suffix,
+            ]
+              .filter(Boolean)
+              .join('-'),
+          );
+          if (branch) ctx.output('targetBranchName', branch);
+          ctx.output('sourcePath', SOURCE_PATH);
+          if (folder) ctx.output('targetPath', folder);
+          ctx.output('filesToDelete', unneeded);
+          ctx.output('notes', notes);
+        },
+      ),
+  });

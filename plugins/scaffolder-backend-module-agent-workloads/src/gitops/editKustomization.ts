@@ -1,0 +1,65 @@
+import { InputError } from '@backstage/errors';
+import { isSeq, parseDocument, type Document } from 'yaml';
+
+export const KUSTOMIZATION = 'kustomization.yaml';
+
+export const createKustomization = (
+  comment: string,
+  namespace?: string,
+): string =>
+  [
+    `# ${comment}`,
+    'apiVersion: kustomize.config.k8s.io/v1beta1',
+    'kind: Kustomization',
+    ...(namespace ? [`namespace: ${JSON.stringify(namespace)}`] : []),
+    'resources: []',
+    '',
+  ].join('\n');
+
+function parseKustomization(
+  path: string,
+  text: string,
+): { document: Document; resources: string[] } {
+  const document = parseDocument(text);
+  const resources: unknown =
+    document.errors.length === 0 && (document.toJS()?.resources ?? []);
+  if (!Array.isArray(resources))
+    throw new InputError(
+      `Can't read the resources of ${path} in the repository, so no pull request was opened. Correct that file first`,
+    );
+  return {
+    document,
+    resources: resources.map(entry => String(entry).replace(/^\.\/|\/$/g, '')),
+  };
+}
+
+export const listResources = (path: string, text: string): string[] =>
+  parseKustomization(path, text).resources;
+
+/** Lists or unlists a resource, and keeps everything else. The text stays as it is if nothing changes. */
+export function setResource(
+  path: string,
+  text: string,
+  resource: string,
+  isListed = true,
+): string {
+  const { document, resources } = parseKustomization(path, text);
+  const index = resources.indexOf(resource);
+  if (index >= 0 === isListed) return text;
+  const node = document.get('resources');
+  const list = isSeq(node) ? node : document.createNode([]);
+  // Two pull requests that both append conflict in Git. Sorted, they only do so if they are neighbors.
+  const next = resource.includes('/')
+    ? resources.findIndex(other => other > resource)
+    : -1;
+  if (isListed)
+    list.items.splice(
+      next < 0 ? resources.length : next,
+      0,
+      document.createNode(resource),
+    );
+  else list.items.splice(index, 1);
+  list.flow = false;
+  document.set('resources', list);
+  return document.toString({ lineWidth: 0 });
+}

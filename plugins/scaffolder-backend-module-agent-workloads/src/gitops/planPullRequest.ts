@@ -1,0 +1,176 @@
+import { isMap, parseAllDocuments } from 'yaml';
+import {
+  createKustomization,
+  KUSTOMIZATION,
+  listResources,
+  setResource,
+} from './editKustomization';
+import { SECRET_PROTECTION } from './emptySecrets';
+import {
+  describeOverwrite,
+  parseStoredFile,
+  withHeader,
+} from './generatedFiles';
+import type { Files } from './readRepository';
+
+/** What a pull request does to a folder. Paths are relative to it. */
+export interface FolderChange {
+  /** Only the files that differ. */
+  written: Files;
+  unneeded: string[];
+  /** Other people's edits that it overwrites, as Markdown. */
+  overwritten: string[];
+}
+
+const SECRETS = 'secrets.yaml';
+const PIPELINES = `pipelines/${KUSTOMIZATION}`;
+const OWN_FOLDERS = {
+  pipelines:
+    'Backstage lists each pipeline here. A change of the environment leaves this folder alone.',
+  company: 'List your own manifests here. Backstage never changes this folder.',
+};
+/** What earlier releases generated for services, without saying so. */
+const OLD_SERVICE_FILE =
+  /^services\/((browserless|litellm|minio|opa|postgres|versitygw)\/\2|postgres\/pgbouncer|opa\/policy)\.yaml$/;
+
+function replaceFiles(
+  stored: Files,
+  bodies: Files,
+  advice: string,
+  basis?: string,
+) {
+  const written = new Map<string, string>();
+  const overwritten: string[] = [];
+  for (const [path, body] of bodies) {
+    const text = stored.get(path);
+    const file = text === undefined ? undefined : parseStoredFile(text);
+    // Leaving a file alone keeps two open pull requests from conflicting in it.
+    if (file?.checksum && file.body === body) continue;
+    written.set(path, withHeader(path, body, advice, basis));
+    const overwrite = file && describeOverwrite(path, file, body, basis);
+    if (overwrite) overwritten.push(overwrite);
+  }
+  return { written, overwritten };
+}
+
+/** Keeps every Secret of the file, because a GitOps tool would delete the one that is missing, with its values. */
+function protectSecrets(text: string): string {
+  const documents = parseAllDocuments(text);
+  const missing = documents
+    .filter(
+      document =>
+        document.errors.length === 0 && document.get('kind') === 'Secret',
+    )
+    .filter(document => isMap(document.getIn(['metadata', 'annotations'])))
+    .flatMap(document =>
+      Object.entries(SECRET_PROTECTION)
+        .map(([key, value]) => ({
+          document,
+          path: ['metadata', 'annotations', key],
+          value,
+        }))
+        .filter(({ path }) => !document.hasIn(path)),
+    );
+  for (const { document, path, value } of missing) document.setIn(path, value);
+  return missing.length > 0
+    ? documents.map(document => document.toString({ lineWidth: 0 })).join('')
+    : text;
+}
+
+/** Replaces an environment's generated files. It only creates the kustomizations of its pipelines and the company's files. */
+export function planEnvironmentChange(
+  stored: Files,
+  rendered: Files,
+  basis?: string,
+): FolderChange {
+  const secrets = stored.get(SECRETS);
+  const hasSecrets =
+    secrets !== undefined &&
+    listResources(KUSTOMIZATION, stored.get(KUSTOMIZATION) ?? '').includes(
+      SECRETS,
+    );
+  const bodies = new Map(rendered);
+  bodies.delete(SECRETS);
+  bodies.set(
+    KUSTOMIZATION,
+    Object.keys(OWN_FOLDERS).reduce(
+      (text, folder) => setResource(KUSTOMIZATION, text, folder),
+      setResource(
+        KUSTOMIZATION,
+        rendered.get(KUSTOMIZATION) ?? '',
+        SECRETS,
+        hasSecrets,
+      ),
+    ),
+  );
+  const { written, overwritten } = replaceFiles(
+    stored,
+    bodies,
+    'Add your own manifests to company/.',
+    basis,
+  );
+  if (hasSecrets && protectSecrets(secrets) !== secrets)
+    written.set(SECRETS, protectSecrets(secrets));
+  for (const [folder, comment] of Object.entries(OWN_FOLDERS))
+    if (!stored.has(`${folder}/${KUSTOMIZATION}`))
+      written.set(`${folder}/${KUSTOMIZATION}`, createKustomization(comment));
+  const unneeded = [...stored]
+    .map(([path, text]) => ({ path, file: parseStoredFile(text) }))
+    .filter(
+      ({ path }) =>
+        !bodies.has(path) &&
+        path !== SECRETS &&
+        !/^(pipelines|company)\//.test(path),
+    )
+    .filter(({ path, file }) => file.checksum ?? OLD_SERVICE_FILE.test(path));
+  return {
+    written,
+    unneeded: unneeded.map(({ path }) => path),
+    overwritten: [
+      ...overwritten,
+      ...unneeded.flatMap(
+        ({ path, file }) =>
+          (file.checksum && describeOverwrite(path, file, '')) || [],
+      ),
+    ],
+  };
+}
+
+export const toPipelinePath = (name: string): string =>
+  `pipelines/${name}/pipeline.yaml`;
+
+/** Writes a pipeline. With `namespace`, `stored` is an environment's folder, whose kustomizations must then list it. */
+export function planPipelineChange(
+  stored: Files,
+  { name, text, namespace }: { name: string; text: string; namespace?: string },
+  basis?: string,
+): FolderChange {
+  const advice =
+    'Select "Change" on the pipeline\'s page instead of editing it.';
+  const { written, overwritten } = replaceFiles(
+    stored,
+    new Map([[toPipelinePath(name), text]]),
+    advice,
+    basis,
+  );
+  const list = (path: string, resource: string, empty: string) => {
+    const updated = setResource(path, stored.get(path) ?? empty, resource);
+    if (updated !== stored.get(path)) written.set(path, updated);
+  };
+  if (namespace) {
+    list(
+      PIPELINES,
+      `${name}/pipeline.yaml`,
+      createKustomization(OWN_FOLDERS.pipelines),
+    );
+    list(
+      KUSTOMIZATION,
+      'pipelines',
+      createKustomization(
+        "This folder has only the environment's pipelines.",
+        namespace,
+      ),
+    );
+  }
+  return { written, overwritten, unneeded: [] };
+}

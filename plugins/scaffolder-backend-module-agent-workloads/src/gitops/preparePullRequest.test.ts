@@ -1,0 +1,187 @@
+import { mockServices } from '@backstage/backend-test-utils';
+import { parse, parseAllDocuments } from 'yaml';
+import { SECRET_PROTECTION } from './emptySecrets';
+import {
+  preparePullRequest,
+  type PullRequestInput,
+} from './preparePullRequest';
+import { resolveRepository } from './resolveRepository';
+
+const FOLDER = 'environments/prod/team-a';
+const anObject = (namespace: string, owner = 'a') =>
+  `metadata:\n  namespace: ${namespace}\n  annotations:\n    agent-workloads.io/owner: ${owner}\n`;
+const aSecret = (name: string) =>
+  `---\nkind: Secret\nmetadata:\n  name: ${name}\n  annotations:\n    agent-workloads.io/secret-source: generate\n`;
+/** As 0.6.0 left it. */
+const RELEASED = {
+  [`${FOLDER}/kustomization.yaml`]:
+    'resources:\n  - secrets.yaml\n  - configmap.yaml\n  - team-access.yaml\n',
+  [`${FOLDER}/configmap.yaml`]: anObject('team-a'),
+  [`${FOLDER}/secrets.yaml`]: `# Without values.\n${aSecret('s3')}${aSecret(
+    'postgres',
+  )}`,
+  [`${FOLDER}/team-access.yaml`]: 'kind: RoleBinding\n',
+  [`${FOLDER}/services/opa/opa.yaml`]: 'kind: Deployment\n',
+};
+const ENVIRONMENT = {
+  'kustomization.yaml': 'resources:\n  - secrets.yaml\n  - configmap.yaml\n',
+  'configmap.yaml': anObject('team-a'),
+  'secrets.yaml': aSecret('s3'),
+};
+
+const prepare = (
+  stored: Record<string, string>,
+  rendered: Record<string, string>,
+  more: Partial<PullRequestInput> = {},
+) =>
+  preparePullRequest({
+    cluster: 'prod',
+    namespace: 'team-a',
+    repository: {
+      provider: 'github',
+      repoUrl: '',
+      url: 'https://github.com/acme/gitops',
+    },
+    stored: new Map(Object.entries(stored)),
+    rendered: new Map(Object.entries(rendered)),
+    hasOneCluster: false,
+    ...more,
+  });
+const preparePipeline = (
+  stored: Record<string, string>,
+  more: Partial<PullRequestInput> = {},
+) =>
+  prepare(
+    stored,
+    { 'pipeline.yaml': `${anObject('team-a')}spec: {}\n` },
+    { pipeline: 'vouchers', ...more },
+  );
+
+describe('an environment from 0.6.0', () => {
+  it('keeps and protects all its Secrets', () => {
+    const { written } = prepare(RELEASED, ENVIRONMENT);
+    expect(parse(written.get('kustomization.yaml') ?? '').resources).toContain(
+      'secrets.yaml',
+    );
+    const secrets = parseAllDocuments(written.get('secrets.yaml') ?? '').map(
+      document => document.toJS().metadata,
+    );
+    expect(secrets).toMatchObject(
+      ['s3', 'postgres'].map(name => ({
+        name,
+        annotations: SECRET_PROTECTION,
+      })),
+    );
+  });
+
+  it("deletes only generated files, and names the company's line", () => {
+    const { unneeded, notes } = prepare(RELEASED, ENVIRONMENT);
+    expect(unneeded).toEqual(['services/opa/opa.yaml']);
+    expect(notes).toMatch(
+      /`kustomization.yaml` has no checksum.*- team-access.yaml/s,
+    );
+  });
+
+  it('stays in its folder when the platform names another', () => {
+    const repository = {
+      provider: 'github',
+      repoUrl: '',
+      url: '',
+      folder: 'clusters/prod',
+    } as const;
+    expect(prepare(RELEASED, ENVIRONMENT, { repository }).folder).toBe(FOLDER);
+  });
+
+  it('applies a new pipeline', () => {
+    const { written } = preparePipeline(RELEASED);
+    expect(parse(written.get('kustomization.yaml') ?? '').resources).toEqual([
+      'secrets.yaml',
+      'configmap.yaml',
+      'team-access.yaml',
+      'pipelines',
+    ]);
+    expect(
+      parse(written.get('pipelines/kustomization.yaml') ?? '').resources,
+    ).toEqual(['vouchers/pipeline.yaml']);
+  });
+});
+
+it.each([
+  ['its own change', 'team-a', '0123abcd', ''],
+  ["another team's pipeline", 'team-b', '0123abcd', FOLDER],
+  ['a new one in another stage', 'team-a', 'new', FOLDER],
+])(
+  'chooses the folder beside a pipeline at the old path, for %s',
+  (_, namespace, basis, folder) => {
+    expect(
+      preparePipeline(
+        { 'pipelines/vouchers/pipeline.yaml': anObject(namespace) },
+        { basis },
+      ).folder,
+    ).toBe(folder);
+  },
+);
+
+it('takes no line endings for an edit', () => {
+  const { written } = prepare({}, ENVIRONMENT);
+  const stored = Object.fromEntries(
+    [...written].map(([path, text]) => [
+      `${FOLDER}/${path}`,
+      text.replaceAll('\n', '\r\n'),
+    ]),
+  );
+  expect(prepare(stored, ENVIRONMENT).written.size).toBe(0);
+});
+
+it("doesn't replace a kustomization that it can't read", () => {
+  expect(() =>
+    preparePipeline({
+      ...RELEASED,
+      [`${FOLDER}/pipelines/kustomization.yaml`]: '<<<<<<< HEAD\nresources: [',
+    }),
+  ).toThrow("Can't read the resources of pipelines/kustomization.yaml");
+});
+
+it("doesn't add an environment to the repository unattended", () => {
+  expect(() => prepare({}, ENVIRONMENT, { unattended: true })).toThrow(
+    `has no file ${FOLDER}/configmap.yaml`,
+  );
+});
+
+describe('the repository', () => {
+  const config = mockServices.rootConfig({
+    data: {
+      integrations: {
+        gitlab: [
+          { host: 'git.example', baseUrl: 'https://git.example/gitlab' },
+        ],
+      },
+    },
+  });
+
+  it.each([
+    [
+      'github.com?owner=acme&repo=gitops',
+      'https://github.com/acme/gitops',
+      'github.com?owner=acme&repo=gitops',
+    ],
+    [
+      'https://git.example/gitlab/a/b/c.git',
+      'https://git.example/gitlab/a/b/c',
+      'git.example?owner=a%2Fb&repo=c',
+    ],
+  ])('can be %s', (given, url, repoUrl) => {
+    expect(resolveRepository(config, 'prod', given)).toMatchObject({
+      url,
+      repoUrl,
+    });
+  });
+
+  it.each([
+    ['', 'The platform names none'],
+    ['other.example?owner=a&repo=b', "isn't a GitHub or GitLab host"],
+    ['github.com?owner=..&repo=b', "isn't the path of a repository"],
+  ])("can't be %j", (given, message) => {
+    expect(() => resolveRepository(config, 'prod', given)).toThrow(message);
+  });
+});
