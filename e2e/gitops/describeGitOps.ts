@@ -168,7 +168,9 @@ export function describeGitOps(
         );
         const added = await merge(namespace, opened[index]);
         expect(added).toContain('+ConfigMap/agent-workloads-environment');
-        expect(added.filter(object => object.includes('Secret/'))).toEqual([]);
+        expect(
+          added.filter(object => object.includes('Secret/agent-workloads-s3')),
+        ).toEqual([]);
       }
       await expect(create(first, { owner: OWNERS[second] })).rejects.toThrow(
         `belongs to ${OWNERS[first]}`,

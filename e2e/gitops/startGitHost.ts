@@ -180,7 +180,12 @@ const HOSTS = {
 export async function startGitHost(provider: Provider, port: number) {
   const { path, root, prefix, answer } = HOSTS[provider];
   const git = new GitRepository();
-  const host = `${provider}.example.com`;
+  // GitLab's action ignores `apiBaseUrl`.
+  const baseUrl =
+    provider === 'gitlab'
+      ? `http://127.0.0.1:${port}`
+      : 'https://github.example.com';
+  const { host } = new URL(baseUrl);
   const apiBaseUrl = `http://127.0.0.1:${port}${root}`;
   const state = { isDown: false };
   const server = createServer(async (request, response) => {
@@ -222,8 +227,17 @@ export async function startGitHost(provider: Provider, port: number) {
   return {
     git,
     state,
-    url: `https://${host}/${path}`,
-    integrations: { [provider]: [{ host, apiBaseUrl, token: TOKEN }] },
+    url: `${baseUrl}/${path}`,
+    integrations: {
+      [provider]: [
+        {
+          host,
+          apiBaseUrl,
+          token: TOKEN,
+          ...(provider === 'gitlab' && { baseUrl }),
+        },
+      ],
+    },
     stop(): void {
       server.close();
       server.closeAllConnections();

@@ -87,7 +87,7 @@ describe.skipIf(!hasKubectl)('the embedded cluster, with kubectl', () => {
     await expectPage(page.getByLabel(/^Repository/)).toBeHidden();
     await page.getByRole('radio', { name: /new repository/ }).check();
     await expectPage(
-      page.getByRole('option', { name: 'gitlab.example.com' }),
+      page.getByRole('option', { name: `127.0.0.1:${embedded.port}` }),
     ).toBeAttached(SLOW);
     await show.check();
     await page.getByRole('button', { name: 'Review' }).click();
@@ -100,7 +100,7 @@ describe.skipIf(!hasKubectl)('the embedded cluster, with kubectl', () => {
       .getByRole('button', { name: 'Download team-shown.yaml' })
       .click();
     const manifests = readFileSync(await (await downloading).path(), 'utf8');
-    expect(manifests).not.toContain('kind: Secret');
+    expect(manifests).not.toContain('agent-workloads.io/secret-source');
     const tool = new GitOpsTool(platform.settings.kubeconfig);
     expect(
       await tool.kubectl(

@@ -27,6 +27,8 @@ export interface PortalChanges {
     sharedServices?: object[];
     kinds?: string[];
   };
+  /** Backstage's `integrations`. */
+  integrations?: object;
   /** The address pattern for object stores that were installed with environments. */
   environmentEndpoint?: string;
   /** A file with entities. With it, the catalog has only these, the sample users and the templates. */
@@ -119,6 +121,7 @@ async function writeConfig(
     changes.entities,
   ];
   const config = {
+    integrations: changes.integrations,
     ...(changes.entities && {
       catalog: {
         rules: [
