@@ -204,7 +204,7 @@ describe.skipIf(whyMissing(RELEASE))('Update all', () => {
     await expectPage(
       page.getByRole('region', { name: 'What changes' }).getByRole('listitem'),
     ).toHaveText([
-      /^The Secret agent-workloads-s3 gets its new values from app-config\s*3 environments$/,
+      /^The Secret agent-workloads-s3 gets its new values from app-config.*\s*3 environments$/,
     ]);
     await update(page);
     for (const namespace of FIRST_THREE)

@@ -968,7 +968,8 @@ spec:
         namespace: ${{ parameters.namespace }}
         mustPass: ${{ parameters.unattended }}
   output:
-    # "Update all" and the download page read these two.
+    # "Update all" and the download page read these.
+    problems: ${{ steps.apply.output.lacking }}
     pullRequestUrl: ${{ steps.pullRequest.output.remoteUrl or steps.mergeRequest.output.mergeRequestUrl }}
     manifest: ${{ steps.show.output.manifest }}
     links:

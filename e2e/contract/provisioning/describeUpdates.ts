@@ -274,6 +274,55 @@ export function describeUpdates(
       });
     });
 
+    it("keeps a Secret that somebody else has set if only the platform's source changes", async () => {
+      const { restart, get, patch } = await create();
+      await patch(S3_SECRET, { stringData: { secretkey: 'own' } });
+      const forms = restart(
+        { secrets: { s3: 'config:next' } },
+        { next: { accesskey: 'new', secretkey: 'new' } },
+      );
+      await forms.submit({}, false);
+      expect((await get(S3_SECRET)).data.secretkey).toBe(btoa('own'));
+      expect(forms.getWarnings()).toEqual([
+        expect.stringContaining('somebody else wrote its secretkey'),
+      ]);
+    });
+
+    it('lets the form change approvers and readers that were edited by hand', async () => {
+      const { restart, get, patch } = await create({ readerGroup: 'a' });
+      const { metadata } = await get(
+        'workflowtemplates/visual-analysis-template',
+        'apis/argoproj.io/v1alpha1',
+      );
+      const floor = metadata.annotations[ANNOTATIONS.approvalFloor]?.replace(
+        '"group:default/approvers"',
+        '"group:default/a", "group:default/b"',
+      );
+      const annotations = { [ANNOTATIONS.approvalFloor]: floor };
+      await patch(
+        'workflowtemplates/visual-analysis-template',
+        { metadata: { annotations } },
+        'k9s',
+        'apis/argoproj.io/v1alpha1',
+      );
+      await patch(
+        'rolebindings/agent-workloads-reader',
+        { subjects: [{ kind: 'Group', name: 'b' }] },
+        'k9s',
+        'apis/rbac.authorization.k8s.io/v1',
+      );
+      const forms = restart();
+      expect((await forms.read()).form).toMatchObject({
+        notInForm: [],
+        answers: { approvers: 'group:default/a', readerGroup: 'b' },
+      });
+      await forms.submit({ readerGroup: 'c' }, false);
+      expect((await forms.read()).form).toMatchObject({
+        answers: { readerGroup: 'c' },
+        values: { approvers: ['group:default/a', 'group:default/b'] },
+      });
+    });
+
     it('stops at an edit that it has not named, and overwrites it the next time', async () => {
       const { restart, get, patch } = await create();
       await patch('', { metadata: { labels: { tier: 'own' } } }, 'headlamp');

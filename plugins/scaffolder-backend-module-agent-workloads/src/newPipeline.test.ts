@@ -480,6 +480,28 @@ describe("the platform's rules", () => {
     expect(listEdits()).toEqual(['“nodeSelector”']);
   });
 
+  it('are no edits once they are withdrawn, nor is what any client adds by hand', async () => {
+    const pipeline = await renderWith(RULES);
+    Object.assign(pipeline.spec, { imagePullSecrets: [], priority: 1 });
+    pipeline.spec.podMetadata.labels.added = 'by-hand';
+    const added = {
+      'f:priority': {},
+      'f:podMetadata': { 'f:labels': { 'f:added': {} } },
+    };
+    pipeline.metadata.managedFields = [
+      { manager: RITA.fieldManager, operation: 'Apply' },
+      {
+        manager: 'headlamp',
+        operation: 'Update',
+        fieldsV1: { 'f:spec': added },
+      },
+    ];
+    expect(buildPipelineForm('embedded', pipeline, RITA)).toMatchObject({
+      notInForm: [],
+      managers: [],
+    });
+  });
+
   it("keep the bucket's identity from the agent", async () => {
     const { spec } = await renderWith({
       s3Identity: { credentialsUrl: 'https://sts.example' },

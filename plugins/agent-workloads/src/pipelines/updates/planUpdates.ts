@@ -21,7 +21,7 @@ export type UpdateState =
 
 export interface Update extends Target {
   state: UpdateState;
-  /** Why it was skipped, or why it failed. */
+  /** Why it was skipped or has failed, or what it still needs after the update. */
   reason?: string;
   taskId?: string;
   pullRequestUrl?: string;

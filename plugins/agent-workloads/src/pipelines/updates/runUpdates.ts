@@ -78,7 +78,12 @@ async function runUpdate(
             state: 'skipped',
             reason: t('updates.skips.inRepository'),
           };
-    if (status === 'completed') return { ...running, state: 'updated' };
+    if (status === 'completed')
+      return {
+        ...running,
+        state: 'updated',
+        reason: formatProblems(output?.problems),
+      };
     const reason =
       error?.message ??
       t(`updates.skips.${status === 'cancelled' ? status : 'unknown'}`);
@@ -102,6 +107,15 @@ async function runUpdate(
           }),
         };
   }
+}
+
+/** What an updated environment still needs, such as a Secret that it has kept. */
+function formatProblems(problems: unknown): string | undefined {
+  return (
+    (Array.isArray(problems) &&
+      problems.map(({ reason }) => reason).join('\n')) ||
+    undefined
+  );
 }
 
 function formatSchemaErrors(body: string): string {

@@ -35,7 +35,8 @@ export const updateMessages = {
   changes: {
     title: 'What changes',
     template: 'The current template, with all of the platform’s current values',
-    secret: 'The Secret {{name}} gets its new values from app-config',
+    secret:
+      'The Secret {{name}} gets its new values from app-config, unless somebody else wrote them',
     undecided: '{{name}} is recorded as you answered',
   },
   environments_one: '{{count}} environment',
@@ -45,7 +46,7 @@ export const updateMessages = {
   and: '{{first}} and {{second}}',
   start: 'Update {{targets}}',
   nothingReady: 'Nothing can be updated from here.',
-  how: 'One environment goes first, and then three at a time. Manual edits are never overwritten. Keep this page open: if you leave, the running updates finish, and the rest stay outdated.',
+  how: 'One environment goes first, and then three at a time. No field that somebody else has set is overwritten. Keep this page open: if you leave, the running updates finish, and the rest stay outdated.',
   stop: 'Stop',
   again: 'Review again',
   progress: '{{done}} of {{total}} done',
@@ -54,7 +55,7 @@ export const updateMessages = {
     done: 'The update has finished.',
     stopped: 'You stopped the update. The rest is still outdated.',
     failed:
-      'The update stopped at a failure. Fix the cause, and then review again. What failed goes last next time.',
+      'The update stopped at a failure. What failed may already have the new values, and then no longer counts as outdated. Fix the cause, and check it with “Test” under Pipelines, before you start again with the others.',
   },
   states: {
     failed: 'Failed',

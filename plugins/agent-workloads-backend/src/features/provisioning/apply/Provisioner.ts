@@ -60,7 +60,6 @@ import {
   type WriteResult,
 } from './outcomes';
 import { tryKubeCall, tryKubeCallAfterWrite } from './kubeFailures';
-import { readSecretDigests } from './secretDigests';
 import type { SecretPlan } from './secretValues';
 import type { ManifestAuthor, ApplyItem, ApplyPlan } from './ApplyPlan';
 
@@ -335,7 +334,8 @@ export class Provisioner {
       : manifest;
     const after = await applyObject(objects, kind, whole, {
       fieldManager: applyPlan.author.fieldManager,
-      mayOverwrite: conflict => mayOverwriteEdit(applyPlan, before, conflict),
+      mayOverwrite: conflict =>
+        mayOverwriteEdit(applyPlan, before, manifest, conflict),
       dryRun: true,
     });
     if (!secret || !before)
@@ -365,7 +365,8 @@ export class Provisioner {
     const filled = target && (await fillSecret(objects, kind, target));
     const after = await applyObject(objects, kind, manifest, {
       fieldManager: applyPlan.author.fieldManager,
-      mayOverwrite: conflict => mayOverwriteEdit(applyPlan, before, conflict),
+      mayOverwrite: conflict =>
+        mayOverwriteEdit(applyPlan, before, manifest, conflict),
     });
     const result = classifyWrite(isReplaced ? undefined : before, after);
     if (!target || !filled) return result;
@@ -379,7 +380,7 @@ export class Provisioner {
     request: ApplyPlan,
   ): Promise<SecretTarget> {
     const { objects, sharedValues = {} } = this.#options;
-    const { namespace = '', name } = manifest.metadata;
+    const { namespace = '' } = manifest.metadata;
     const stored = await objects.read(KINDS.configMaps, {
       namespace,
       name: ENVIRONMENT_CONFIGMAP,
@@ -390,7 +391,7 @@ export class Provisioner {
       request,
       sharedValues,
       environment: getData(findConfigMap(request.items, namespace) ?? stored),
-      recordedSource: readSecretDigests(stored)?.[name]?.source,
+      configMap: stored,
     };
   }
 }

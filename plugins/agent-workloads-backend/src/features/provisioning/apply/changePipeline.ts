@@ -68,7 +68,7 @@ export async function changePipeline(
     fieldManager,
     mayOverwrite: (conflict: FieldConflict) =>
       [...replaceManagers, ...editors].includes(conflict.manager) ||
-      mayOverwriteEdit(plan, before, conflict),
+      mayOverwriteEdit(plan, before, manifest, conflict),
   };
   const isMarked =
     before.metadata.annotations?.[HANDED_OVER_ANNOTATION] === 'true';

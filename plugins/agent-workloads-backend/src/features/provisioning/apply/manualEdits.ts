@@ -1,8 +1,10 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
   ANNOTATIONS,
   parsePlatformRecord,
   type ManualEdit,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { parse } from 'yaml';
 import { isManualEditManager, type KubeObject } from '../../../core';
 import type { ApplyPlan } from './ApplyPlan';
 import { isManualEditor, isOnlyAppliedBy } from './fieldManagers';
@@ -12,6 +14,7 @@ import {
   getData,
   isEnvironmentConfigMap,
   toObjectKey,
+  type Manifest,
 } from './manifests';
 
 const annotations = (...keys: string[]) =>
@@ -46,8 +49,41 @@ const HIDDEN_KEYS: Partial<Record<string, string>> = {
   model_name: 'modelName',
 };
 
+const FLOOR = `.metadata.annotations.${ANNOTATIONS.approvalFloor}`;
+
+/** The approval floor without its approvers, which the form shows. Undefined if it has none or can't be read. */
+function readOtherRules({ metadata }: Manifest): unknown {
+  try {
+    const { approvers, ...rules } = parse(
+      metadata.annotations?.[ANNOTATIONS.approvalFloor] ?? '',
+    );
+    return approvers?.length > 0 ? rules : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
 /** Whether the form starts with the field's edited value, so that it stays unless the user changes it there. */
-export function isShownInForm(object: KubeObject, field: string): boolean {
+export function isShownInForm(
+  object: KubeObject,
+  manifest: Manifest,
+  field: string,
+): boolean {
+  if (field === FLOOR) {
+    const rules = readOtherRules(object);
+    return (
+      rules !== undefined && isDeepStrictEqual(rules, readOtherRules(manifest))
+    );
+  }
+  if (
+    field === '.subjects' &&
+    object.metadata.name === 'agent-workloads-reader'
+  )
+    return (
+      Array.isArray(object.subjects) &&
+      object.subjects.length === 1 &&
+      object.subjects[0].kind === 'Group'
+    );
   const paths = FIELDS_IN_FORM[formatKindAndName(toObjectKey(object))] ?? [];
   if (paths.some(path => field.startsWith(path))) return true;
   if (!isEnvironmentConfigMap(object) || !field.startsWith('.data.'))
@@ -68,6 +104,7 @@ export function isShownInForm(object: KubeObject, field: string): boolean {
 export function mayOverwriteEdit(
   { replaceEdits, overwrite }: Pick<ApplyPlan, 'replaceEdits' | 'overwrite'>,
   object: KubeObject | undefined,
+  manifest: Manifest,
   { field, manager }: FieldConflict,
 ): boolean {
   if (replaceEdits && isManualEditManager(manager)) return true;
@@ -79,6 +116,7 @@ export function mayOverwriteEdit(
     edit.manager === manager;
   return (
     overwrite.some(isSame) ||
-    (isShownInForm(object, field) && !isOnlyAppliedBy(manager, object))
+    (isShownInForm(object, manifest, field) &&
+      !isOnlyAppliedBy(manager, object))
   );
 }

@@ -1,10 +1,12 @@
 import {
   ANNOTATIONS,
   ENVIRONMENT_SERVICES,
+  parsePlatformRecord,
   readEnvironmentValue,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isRecord, type KubeObject } from '../../../core';
 import type { ApplyPlan } from './ApplyPlan';
+import { readSecretDigests } from './secretDigests';
 import { getData, type Manifest } from './manifests';
 import {
   buildMissingSecretData,
@@ -20,8 +22,8 @@ export interface SecretTarget {
   /** The data of the environment's ConfigMap after this request. */
   environment: Readonly<Record<string, string>>;
   sharedValues: Readonly<Record<string, unknown>>;
-  /** The source from which the backend last filled a Secret of this name. */
-  recordedSource?: string;
+  /** The environment's ConfigMap before this request. */
+  configMap?: KubeObject;
 }
 
 type Addresses = Pick<SecretTarget, 'environment' | 'sharedValues'>;
@@ -47,15 +49,16 @@ function readWriters({ metadata }: KubeObject): Map<string, string[]> {
   return writers;
 }
 
+const findService = (secret: string) =>
+  ENVIRONMENT_SERVICES.find(({ name }) => secret === `agent-workloads-${name}`);
+
 function findServiceObstacle(
   name: string,
   { environment, sharedValues }: Addresses,
 ): string | undefined {
   if (name === 'agent-workloads-litellm-upstream')
     return 'it belongs to an installed service, which reads it only when it starts';
-  const service = ENVIRONMENT_SERVICES.find(
-    each => name === `agent-workloads-${each.name}`,
-  );
+  const service = findService(name);
   if (!service) return undefined;
   const { address, addressKey, title } = service;
   const own = readEnvironmentValue(
@@ -92,24 +95,44 @@ export function findRenewalObstacle(
   );
 }
 
+/** Whether the user has chosen another source for a Secret, and so asked to replace its values. */
+function hasChosenSource(target: SecretTarget, present: KubeObject): boolean {
+  const { manifest, request, configMap, environment } = target;
+  const { name, annotations = {} } = manifest.metadata;
+  // Somebody who recreates the Secret by hand removes its annotation, but chooses no other source.
+  const before =
+    present.metadata.annotations?.[ANNOTATIONS.secretSource] ??
+    readSecretDigests(configMap)?.[name]?.source;
+  if (before === annotations[ANNOTATIONS.secretSource]) return false;
+  if (!request.overwrite) return request.replaceEdits === true;
+  const service = findService(name);
+  const record = parsePlatformRecord(
+    configMap?.metadata.annotations?.[ANNOTATIONS.platformValues],
+  );
+  const platformSource =
+    service &&
+    readEnvironmentValue(target.sharedValues, `secrets.${service.name}`);
+  const isPlatformChange =
+    service &&
+    record?.values[`secrets.${service.name}`] !== undefined &&
+    platformSource === annotations[ANNOTATIONS.secretSource] &&
+    getData(configMap)[service.addressKey] === environment[service.addressKey];
+  return !isPlatformChange;
+}
+
 /** Decides which values of a Secret to write. */
 export function planSecretWrite(
   target: SecretTarget,
   present: KubeObject | undefined,
   random: () => string,
 ): SecretWrite {
-  const { manifest, plan, request, recordedSource } = target;
+  const { manifest, plan, request } = target;
   const stored = getData(present);
   const replacing = (keys: string[]) => ({
     ...Object.fromEntries(keys.map(key => [key, null])),
     ...buildMissingSecretData(plan, {}, random),
   });
-  // Somebody who recreates the Secret by hand removes its annotation, but chooses no other source.
-  const isNewSource =
-    (present?.metadata.annotations?.[ANNOTATIONS.secretSource] ??
-      recordedSource) !==
-    manifest.metadata.annotations?.[ANNOTATIONS.secretSource];
-  if (!present || (isNewSource && (request.replaceEdits || request.overwrite)))
+  if (!present || hasChosenSource(target, present))
     return {
       data: replacing(Object.keys(stored)),
       keptBecause: findServiceObstacle(manifest.metadata.name, target),

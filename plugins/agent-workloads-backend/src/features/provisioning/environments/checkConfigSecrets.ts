@@ -63,12 +63,12 @@ export function checkConfigSecrets(
     if (isRenewable(secret, values))
       return {
         ...line,
-        reason: `It differs from ${path} in ${differing}. To renew it, select "Update all" under Pipelines, or "Change this environment"`,
+        reason: `The Secret ${name} differs from ${path} in ${differing}. To renew it, select "Update all" under Pipelines, or "Change this environment"`,
       };
     const command = secretCommand(namespace, { name, keys }, { exists: true });
     return {
       ...line,
-      reason: `It differs from ${path} in ${differing}. Update whichever is outdated. If that is the Secret, then restart the services that use it`,
+      reason: `The Secret ${name} differs from ${path} in ${differing}. Update whichever is outdated. If that is the Secret, then restart the services that use it`,
       ...(command && { cure: [command] }),
     };
   });

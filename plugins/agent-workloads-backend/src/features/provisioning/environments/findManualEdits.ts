@@ -1,9 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
-import {
-  ANNOTATIONS,
-  type ManualEdit,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { parse } from 'yaml';
+import { type ManualEdit } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   PLATFORM_MANAGER,
   type ClusterObjects,
@@ -24,44 +19,14 @@ import {
 import { isShownInForm } from '../apply/manualEdits';
 import type { SharedValues } from './separatePlatformValues';
 
-const FLOOR = `.metadata.annotations.${ANNOTATIONS.approvalFloor}`;
-
-/** The approval floor without its approvers, which the form shows. Undefined if it has none or can't be read. */
-function readOtherRules({ metadata }: Manifest): unknown {
-  try {
-    const { approvers, ...rules } = parse(
-      metadata.annotations?.[ANNOTATIONS.approvalFloor] ?? '',
-    );
-    return approvers?.length > 0 ? rules : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-/** Whether an update sets the field to the value that it has now. */
-function staysAsEdited(
+/** Somebody has set the image by hand that the update would set. */
+const hasCurrentImage = (
   object: KubeObject,
-  manifest: Manifest,
   field: string,
   shared: SharedValues,
-): boolean {
-  if (isShownInForm(object, field)) return true;
-  if (field === FLOOR)
-    return isDeepStrictEqual(readOtherRules(object), readOtherRules(manifest));
-  if (
-    field === '.subjects' &&
-    object.metadata.name === 'agent-workloads-reader'
-  )
-    return (
-      Array.isArray(object.subjects) &&
-      object.subjects.length === 1 &&
-      object.subjects[0].kind === 'Group'
-    );
-  return (
-    field === '.data.agent_image' &&
-    getData(object).agent_image === shared.agentImage
-  );
-}
+) =>
+  field === '.data.agent_image' &&
+  getData(object).agent_image === shared.agentImage;
 
 /**
  * The fields that other clients have changed and that an update would overwrite. The API server names them in a dry run
@@ -97,7 +62,8 @@ export async function findManualEdits(
         ({ field, manager }) =>
           isManualEditor(manager, object) &&
           !(configMap && isOnlyAppliedBy(manager, configMap)) &&
-          !staysAsEdited(object, manifest, field, shared),
+          !isShownInForm(object, manifest, field) &&
+          !hasCurrentImage(object, field, shared),
       )
       .toSorted((a, b) => a.field.localeCompare(b.field, 'en'))
       .map(conflict => ({ kind, name, ...conflict }));

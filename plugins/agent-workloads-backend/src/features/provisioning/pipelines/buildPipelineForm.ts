@@ -124,7 +124,12 @@ export function buildPipelineForm(
   const { metadata, spec } = template;
   const { name, namespace, annotations = {}, labels = {} } = metadata;
   const platformKeys = [readPlatformFields(template), platform].flatMap(
-    fields => Object.keys({ ...fields?.labels, ...fields?.spec }),
+    fields =>
+      Object.keys({
+        ...fields?.labels,
+        ...fields?.spec,
+        ...readPodAnnotations(fields?.spec),
+      }),
   );
   const own = omitPlatformFields(omitManualAdditions(template, platformKeys));
   const { steps, questions, others } = splitPipelineSpec(own);
@@ -187,6 +192,12 @@ export function buildPipelineForm(
   if (hasRepository && findPipelineManager(template)) form.pullRequest = true;
   const needsReview = listReviewReasons(form);
   return { ...form, ...(needsReview.length > 0 && { needsReview }) };
+}
+
+function readPodAnnotations(spec: unknown): object | undefined {
+  return z
+    .object({ podMetadata: z.object({ annotations: z.looseObject({}) }) })
+    .safeParse(spec).data?.podMetadata.annotations;
 }
 
 /** Why a pipeline must not be updated without a person looking at its form. */

@@ -59,6 +59,7 @@ function listReasons(
     recorded ?? { labels: {}, spec: {} },
     current,
   ].map(toNamedValues);
+  // A pipeline records no version, so this looks for the latest addition to the skeleton.
   const hasCurrentTemplate = JSON.stringify(
     template.spec.volumes ?? [],
   ).includes('agent-workloads-ca');

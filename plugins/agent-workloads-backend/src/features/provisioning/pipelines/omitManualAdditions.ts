@@ -45,6 +45,15 @@ export function omitManualAdditions<
     Object.fromEntries(
       Object.entries(fields).filter(([key]) => !isAdded(path, key)),
     );
+  const { podMetadata } = spec;
+  const pods = isRecord(podMetadata) && {
+    podMetadata: Object.fromEntries(
+      Object.entries(podMetadata).map(([part, map]) => [
+        part,
+        isRecord(map) ? omit(map, 'spec', 'podMetadata', part) : map,
+      ]),
+    ),
+  };
   return {
     ...template,
     metadata: {
@@ -52,6 +61,6 @@ export function omitManualAdditions<
       labels: omit(metadata.labels ?? {}, 'metadata', 'labels'),
       annotations: omit(metadata.annotations ?? {}, 'metadata', 'annotations'),
     },
-    spec: omit(spec, 'spec'),
+    spec: { ...omit(spec, 'spec'), ...pods },
   };
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { canonicalJson, type WorkflowTemplate } from '../../../core';
+import { canonicalJson, isRecord, type WorkflowTemplate } from '../../../core';
 
 /** Where `templates/new-pipeline` records what it took from the platform's values, which may have changed since. */
 const PLATFORM_FIELDS = 'agent-workloads.io/platform-fields';
@@ -20,6 +20,18 @@ export function readPlatformFields({
   }
 }
 
+const isEmpty = (value: unknown): boolean =>
+  typeof value === 'object' &&
+  value !== null &&
+  Object.values(value).every(isEmpty);
+
+const withoutEmptyMembers = (value: unknown): unknown =>
+  isRecord(value)
+    ? Object.fromEntries(
+        Object.entries(value).filter(([, member]) => !isEmpty(member)),
+      )
+    : value;
+
 const omitEqual = <T>(
   own: Record<string, T>,
   recorded: Record<string, unknown>,
@@ -27,7 +39,23 @@ const omitEqual = <T>(
   Object.fromEntries(
     Object.entries(own).filter(
       ([key, value]) =>
-        canonicalJson([value]) !== canonicalJson([recorded[key]]),
+        canonicalJson([withoutEmptyMembers(value)]) !==
+        canonicalJson([recorded[key]]),
+    ),
+  );
+
+/** The platform's list or map can stay behind empty when it is withdrawn. */
+const PLATFORM_COLLECTIONS = [
+  'podMetadata',
+  'imagePullSecrets',
+  'nodeSelector',
+  'tolerations',
+];
+
+const omitEmpty = <T>(spec: Record<string, T>) =>
+  Object.fromEntries(
+    Object.entries(spec).filter(
+      ([key, value]) => !PLATFORM_COLLECTIONS.includes(key) || !isEmpty(value),
     ),
   );
 
@@ -38,11 +66,11 @@ export function omitPlatformFields(
   const { metadata, spec } = template;
   const { [PLATFORM_FIELDS]: _, ...annotations } = metadata.annotations ?? {};
   const recorded = readPlatformFields(template);
-  if (!recorded) return template;
+  if (!recorded) return { ...template, spec: omitEmpty(spec) };
   const labels = omitEqual(metadata.labels ?? {}, recorded.labels);
   return {
     ...template,
     metadata: { ...metadata, annotations, labels },
-    spec: omitEqual(spec, recorded.spec),
+    spec: omitEmpty(omitEqual(spec, recorded.spec)),
   };
 }
