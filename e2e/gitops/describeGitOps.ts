@@ -173,7 +173,7 @@ export function describeGitOps(
         ).toEqual([]);
       }
       await expect(create(first, { owner: OWNERS[second] })).rejects.toThrow(
-        `belongs to ${OWNERS[first]}`,
+        /exists/,
       );
       const ref = { cluster, namespace: first };
       const readChecks = () =>
@@ -204,7 +204,7 @@ export function describeGitOps(
         ]);
       await expect(
         addPipeline(first, { owner: OWNERS[second] }),
-      ).rejects.toThrow(`belongs to ${OWNERS[first]}`);
+      ).rejects.toThrow(/exists/);
 
       const { petra, adam } = people;
       const readJob = () =>
@@ -253,6 +253,10 @@ export function describeGitOps(
       expect(limit.description).toMatch(
         /`namespace.yaml` was edited by hand.*edited: by-hand/s,
       );
+      const { form: stale } = await people.petra.client.getEnvironment({
+        cluster,
+        namespace: first,
+      });
       git.merge(limit);
       expect((await change(first, { title: 'Early' })).description).toContain(
         "`quota.yaml` has a change that isn't in the cluster yet",
@@ -268,6 +272,9 @@ export function describeGitOps(
           '.spec.hard.limits\\.cpu',
         ),
       ).toBe('8');
+      await expect(
+        change(first, { ...stale?.answers, basis: stale?.basis }),
+      ).rejects.toThrow('Somebody changed');
       await expect(change(first, {})).rejects.toThrow('opened no pull request');
     });
 
@@ -335,7 +342,7 @@ export function describeGitOps(
       ).not.toBe('');
     });
 
-    it('names the files to delete', async () => {
+    it('names the files to delete, and still builds without them', async () => {
       const ref = { cluster, namespace: second };
       const { client } = people.petra;
       expect((await client.getEnvironment(ref)).filesToDelete).toContain(
@@ -345,9 +352,16 @@ export function describeGitOps(
         { ...ref, name: 'vouchers' },
         { dryRun: true },
       );
-      expect(problems.join()).toContain(
-        `${FOLDER}/${second}/pipelines/vouchers`,
-      );
+      const folder = `${FOLDER}/${second}/pipelines`;
+      expect(problems.join()).toContain(`${folder}/vouchers`);
+      const { git } = host;
+      git.git(['rm', '-r', `${folder}/vouchers`]);
+      git.commit({
+        [`${folder}/kustomization.yaml`]: git
+          .read(`${folder}/kustomization.yaml`)
+          .replace(/.*vouchers.*\n/, ''),
+      });
+      expect(await merge(second)).toEqual(['-WorkflowTemplate/vouchers']);
     });
   });
 }

@@ -924,7 +924,7 @@ spec:
         namespace: ${{ parameters.namespace }}
         path: environment
         repoUrl: ${{ parameters.repoUrl }}
-        basis: ${{ steps.values.output.basis }}
+        basis: ${{ parameters.basis }}
         unattended: ${{ parameters.unattended }}
     # Each description starts with a label, because GitLab runs a line that starts with a slash as a quick action.
     - id: pullRequest

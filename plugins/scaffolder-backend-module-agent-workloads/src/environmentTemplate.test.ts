@@ -517,8 +517,11 @@ describe('templates/pipeline-environment', () => {
       'kubernetes:apply',
       'kubernetes:manifests:show',
       'publish:github',
+      'publish:gitlab',
       'catalog:register',
+      'agent-workload:pull-request:prepare',
       'publish:github:pull-request',
+      'publish:gitlab:merge-request',
       'agent-workload:environment:test',
     ]);
   });

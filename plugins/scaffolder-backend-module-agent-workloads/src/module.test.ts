@@ -53,6 +53,7 @@ describe('the scaffolder module', () => {
       'agent-workload:environment:values',
       'agent-workload:launch',
       'agent-workload:pipeline:values',
+      'agent-workload:pull-request:prepare',
       'kubernetes:manifests:show',
       'agent-workload:environment:test',
       'agent-workload:wait',

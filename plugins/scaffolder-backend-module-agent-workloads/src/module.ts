@@ -94,7 +94,11 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
           }),
           createLaunchAction(backend),
           createPipelineValuesAction({ shared }),
-          createPullRequestAction(services),
+          createPullRequestAction({
+            ...backend,
+            config,
+            reader: services.reader,
+          }),
           createShowManifestsAction(),
           createTestEnvironmentAction({ ...backend, catalog }),
           createWaitAction({ ...backend, catalog }),

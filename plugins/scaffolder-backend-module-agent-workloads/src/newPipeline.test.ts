@@ -489,14 +489,15 @@ describe("the platform's rules", () => {
       'f:podMetadata': { 'f:labels': { 'f:added': {} } },
     };
     pipeline.metadata.managedFields = [
-      { manager: RITA.fieldManager, operation: 'Apply' },
+      { manager: 'user:default/rita', operation: 'Apply' },
       {
         manager: 'headlamp',
         operation: 'Update',
         fieldsV1: { 'f:spec': added },
       },
     ];
-    expect(buildPipelineForm('embedded', pipeline, RITA)).toMatchObject({
+    const rita = { ...RITA, fieldManager: 'user:default/rita' };
+    expect(buildPipelineForm('embedded', pipeline, rita)).toMatchObject({
       notInForm: [],
       managers: [],
     });

@@ -1,7 +1,7 @@
 # The environment's manifests, for `kubectl apply --server-side -k .`, GitOps tools and the action kubernetes:apply.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-namespace: ${{ values.namespace }}
+namespace: ${{ values.namespace | dump }}
 resources:
   - namespace.yaml
   - quota.yaml

@@ -2,7 +2,7 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  name: ${{ values.namespace }}
+  name: ${{ values.namespace | dump }}
   labels:
     app.kubernetes.io/part-of: agent-workloads
     agent-workloads.io/environment: 'true'

@@ -13,7 +13,7 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: agent-workloads-workflow
-    namespace: ${{ values.namespace }}
+    namespace: ${{ values.namespace | dump }}
 ---
 # Lets the backend see and run the workloads in this namespace.
 apiVersion: rbac.authorization.k8s.io/v1

@@ -5,4 +5,4 @@
  * with the hash recorded on an environment to tell whether that environment is out of date.
  * @public
  */
-export const TEMPLATE_VERSION = 'dcc63a60';
+export const TEMPLATE_VERSION = '97a28901';

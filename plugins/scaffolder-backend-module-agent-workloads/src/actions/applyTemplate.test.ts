@@ -122,7 +122,7 @@ describe('argo:workflow-template:apply', () => {
       managers: '',
       mayLaunch: false,
       environmentOwner: 'research',
-      manifest: expect.stringContaining('labels: { a: c, team: a }'),
+      manifest: expect.stringContaining('labels:\n    a: c\n    team: a'),
       outcome: 'configured',
       problems: [WARNING],
       url: '/agent-workloads/launch?pipeline=embedded%2Fteam-a%2FWorkflowTemplate%2Fanalysis',

@@ -26,7 +26,7 @@ import {
   type BackendOptions,
 } from '../support';
 import { hasErrorName } from '../support/hasErrorName';
-import { assertNoReviewNeeded, assertUnchanged, NEW_BASIS } from './checkBasis';
+import { assertNoReviewNeeded, NEW_BASIS } from './checkBasis';
 import { examples } from './environmentValues.examples';
 
 function completeOrThrow(formValues: JsonObject): EnvironmentValues {
@@ -217,13 +217,6 @@ export const createEnvironmentValuesAction = (
                 },
               );
         if (existing) assertSamePipeline(formValues, existing);
-        // A pull request has no later step that checks the version.
-        if (unattended && existing?.pullRequest)
-          assertUnchanged(
-            existing,
-            basis ?? '',
-            `the environment ${environmentRef.namespace}`,
-          );
         ctx.output('emptySecrets', existing?.emptySecrets ?? []);
         const questions = (existing?.questions ?? []).filter(
           ({ id }) => !teamValues.includes(id),

@@ -10,12 +10,16 @@ import {
   createTemplateAction,
   serializeDirectoryContents,
 } from '@backstage/plugin-scaffolder-node';
+import { checkCluster } from '../gitops/checkCluster';
 import { createFileFilter } from '../gitops/locateFolder';
 import { preparePullRequest } from '../gitops/preparePullRequest';
 import { readRepository, type Files } from '../gitops/readRepository';
 import { resolveRepository } from '../gitops/resolveRepository';
-import { escapeUnprintable } from '../manifests';
-import { createExamples, withReadableErrors } from '../support';
+import {
+  createExamples,
+  withReadableErrors,
+  type BackendOptions,
+} from '../support';
 
 const ID = 'agent-workload:pull-request:prepare';
 const SOURCE_PATH = 'pull-request';
@@ -26,15 +30,7 @@ async function readFolder(workspacePath: string, path: string): Promise<Files> {
   const files = await serializeDirectoryContents(
     resolveSafeChildPath(workspacePath, path),
   );
-  // The skeletons write users' texts as JSON strings.
-  return new Map(
-    files.map(file => [
-      file.path,
-      file.path.endsWith('.yaml')
-        ? escapeUnprintable(file.content.toString())
-        : file.content.toString(),
-    ]),
-  );
+  return new Map(files.map(file => [file.path, file.content.toString()]));
 }
 
 async function writeFolder(workspacePath: string, files: Files): Promise<void> {
@@ -51,10 +47,8 @@ async function writeFolder(workspacePath: string, files: Files): Promise<void> {
 export const createPullRequestAction = ({
   config,
   reader,
-}: {
-  config: Config;
-  reader: UrlReaderService;
-}) =>
+  ...backend
+}: BackendOptions & { config: Config; reader: UrlReaderService }) =>
   createTemplateAction({
     id: ID,
     description:
@@ -107,7 +101,7 @@ export const createPullRequestAction = ({
           z
             .string()
             .describe(
-              'The value of the form field `AgentWorkloadChanges`. Unless it identifies an existing version, the step fails if the repository already has this environment or pipeline with another owner.',
+              'The value of the form field `AgentWorkloadChanges`. The step fails if the cluster has another version. Unless it identifies an existing one, the step also fails if the repository has this environment or pipeline with another owner.',
             )
             .optional(),
         unattended: z =>
@@ -187,11 +181,17 @@ export const createPullRequestAction = ({
                 createFileFilter(input, repository.folder),
                 ctx.signal,
               );
+          const rendered = await readFolder(workspacePath, input.path);
+          const warnings = await checkCluster(backend, ctx, {
+            ...input,
+            manifest: rendered.get('pipeline.yaml'),
+          });
           const { written, unneeded, folder, notes } = preparePullRequest({
             ...input,
             repository,
             stored,
-            rendered: await readFolder(workspacePath, input.path),
+            rendered,
+            warnings,
             hasOneCluster:
               config.getOptionalConfigArray('agentWorkloads.clusters')
                 ?.length === 1,

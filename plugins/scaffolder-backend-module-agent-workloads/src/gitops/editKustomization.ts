@@ -3,15 +3,16 @@ import { isSeq, parseDocument, type Document } from 'yaml';
 
 export const KUSTOMIZATION = 'kustomization.yaml';
 
+/** Kustomize refuses a file without any field, so the namespace keeps it valid when its last resource is removed. */
 export const createKustomization = (
   comment: string,
-  namespace?: string,
+  namespace: string,
 ): string =>
   [
     `# ${comment}`,
     'apiVersion: kustomize.config.k8s.io/v1beta1',
     'kind: Kustomization',
-    ...(namespace ? [`namespace: ${JSON.stringify(namespace)}`] : []),
+    `namespace: ${JSON.stringify(namespace)}`,
     'resources: []',
     '',
   ].join('\n');

@@ -15,6 +15,7 @@ export interface Subject {
 }
 
 interface Metadata {
+  name?: unknown;
   namespace?: unknown;
   annotations?: Record<string, unknown>;
 }
@@ -23,8 +24,8 @@ interface Metadata {
 export function readMetadata(text = ''): Metadata {
   const [document] = parseAllDocuments(text);
   const object = toJsonObject(document?.errors.length === 0 && document.toJS());
-  const { namespace, annotations } = toJsonObject(object.metadata);
-  return { namespace, annotations: toJsonObject(annotations) };
+  const { name, namespace, annotations } = toJsonObject(object.metadata);
+  return { name, namespace, annotations: toJsonObject(annotations) };
 }
 
 export const readOwner = (text?: string): unknown =>
@@ -43,10 +44,10 @@ export function createFileFilter(
 ): (path: string) => boolean {
   const folders = listFolders(subject, folder);
   return path =>
-    /\.(ya?ml|md)$/.test(path) &&
+    /(\.ya?ml|\.md|\/Kustomization)$/.test(path) &&
     (folders.some(each => path.startsWith(`${each}/`)) ||
       path === toPipelinePath(subject.pipeline ?? '') ||
-      /^([^/]+|(pipelines|company)\/kustomization\.yaml|(services\/[^/]+|extra)\/[^/]+)$/.test(
+      /^([^/]+|(pipelines|company)\/[kK]ustomization[^/]*|(services\/[^/]+|extra)\/[^/]+)$/.test(
         path,
       ));
 }

@@ -1,4 +1,5 @@
 import { isMap, parseAllDocuments } from 'yaml';
+import { KUSTOMIZATION_FILES } from '../manifests/kustomization';
 import {
   createKustomization,
   KUSTOMIZATION,
@@ -23,7 +24,6 @@ export interface FolderChange {
 }
 
 const SECRETS = 'secrets.yaml';
-const PIPELINES = `pipelines/${KUSTOMIZATION}`;
 const OWN_FOLDERS = {
   pipelines:
     'Backstage lists each pipeline here. A change of the environment leaves this folder alone.',
@@ -32,6 +32,12 @@ const OWN_FOLDERS = {
 /** What earlier releases generated for services, without saying so. */
 const OLD_SERVICE_FILE =
   /^services\/((browserless|litellm|minio|opa|postgres|versitygw)\/\2|postgres\/pgbouncer|opa\/policy)\.yaml$/;
+
+/** Kustomize accepts three names, but only one of them in a folder. */
+const findKustomization = (stored: Files, folder: string) =>
+  KUSTOMIZATION_FILES.map(name => `${folder}/${name}`).find(path =>
+    stored.has(path),
+  );
 
 function replaceFiles(
   stored: Files,
@@ -56,6 +62,13 @@ function replaceFiles(
 /** Keeps every Secret of the file, because a GitOps tool would delete the one that is missing, with its values. */
 function protectSecrets(text: string): string {
   const documents = parseAllDocuments(text);
+  // Somebody has filled the file, so it is theirs. An edit would also break the signature of SOPS.
+  if (
+    documents.some(
+      document => document.has('data') || document.has('stringData'),
+    )
+  )
+    return text;
   const missing = documents
     .filter(
       document =>
@@ -81,6 +94,7 @@ function protectSecrets(text: string): string {
 export function planEnvironmentChange(
   stored: Files,
   rendered: Files,
+  namespace: string,
   basis?: string,
 ): FolderChange {
   const secrets = stored.get(SECRETS);
@@ -112,8 +126,11 @@ export function planEnvironmentChange(
   if (hasSecrets && protectSecrets(secrets) !== secrets)
     written.set(SECRETS, protectSecrets(secrets));
   for (const [folder, comment] of Object.entries(OWN_FOLDERS))
-    if (!stored.has(`${folder}/${KUSTOMIZATION}`))
-      written.set(`${folder}/${KUSTOMIZATION}`, createKustomization(comment));
+    if (!findKustomization(stored, folder))
+      written.set(
+        `${folder}/${KUSTOMIZATION}`,
+        createKustomization(comment, namespace),
+      );
   const unneeded = [...stored]
     .map(([path, text]) => ({ path, file: parseStoredFile(text) }))
     .filter(
@@ -159,9 +176,9 @@ export function planPipelineChange(
   };
   if (namespace) {
     list(
-      PIPELINES,
+      findKustomization(stored, 'pipelines') ?? `pipelines/${KUSTOMIZATION}`,
       `${name}/pipeline.yaml`,
-      createKustomization(OWN_FOLDERS.pipelines),
+      createKustomization(OWN_FOLDERS.pipelines, namespace),
     );
     list(
       KUSTOMIZATION,

@@ -122,6 +122,51 @@ it.each([
   },
 );
 
+it("leaves a company's kustomization.yml and filled Secrets alone", () => {
+  const { written } = prepare(
+    {
+      ...RELEASED,
+      [`${FOLDER}/company/kustomization.yml`]: '',
+      [`${FOLDER}/secrets.yaml`]: `${aSecret('s3')}data: { key: ENC }\n`,
+    },
+    ENVIRONMENT,
+  );
+  expect([...written.keys()].sort()).toEqual([
+    'configmap.yaml',
+    'kustomization.yaml',
+    'pipelines/kustomization.yaml',
+  ]);
+});
+
+it.each([
+  [
+    "another team's name",
+    { 'configmap.yaml': anObject('team-a', 'b') },
+    {},
+    'belongs to a',
+  ],
+  [
+    'a control character',
+    { 'configmap.yaml': `${anObject('team-a')}a: "\u0092"` },
+    {},
+    '\\u0092',
+  ],
+  [
+    "the name of the environment's pipeline",
+    {},
+    { pipeline: 'included' },
+    'part of its environment',
+  ],
+])('refuses %s', (_, rendered, more, message) => {
+  const stored = {
+    ...RELEASED,
+    [`${FOLDER}/workflowtemplate.yaml`]: 'metadata: { name: included }',
+  };
+  expect(() => prepare(stored, { ...ENVIRONMENT, ...rendered }, more)).toThrow(
+    message,
+  );
+});
+
 it('takes no line endings for an edit', () => {
   const { written } = prepare({}, ENVIRONMENT);
   const stored = Object.fromEntries(

@@ -1,4 +1,5 @@
-import { ConflictError } from '@backstage/errors';
+import { ConflictError, InputError } from '@backstage/errors';
+import { escapeUnprintable, UNPRINTABLE } from '../manifests';
 import { describePullRequest } from './describePullRequest';
 import { listSecretsToCreate } from './emptySecrets';
 import {
@@ -25,6 +26,8 @@ export interface PullRequestInput extends Subject {
   basis?: string;
   unattended?: boolean;
   hasOneCluster: boolean;
+  /** What the reviewer should know about the cluster, as Markdown. */
+  warnings?: readonly string[];
 }
 
 const ENVIRONMENT_FILE = 'configmap.yaml';
@@ -65,12 +68,33 @@ function assertMayWrite(
     );
 }
 
+/** One file that Kustomize refuses would stop the whole environment from syncing. */
+function assertBuilds(
+  { rendered, pipeline }: PullRequestInput,
+  environment: Files,
+): void {
+  const taken = ['workflowtemplate.yaml', 'trial.yaml'].map(
+    path => readMetadata(environment.get(path)).name,
+  );
+  if (pipeline && taken.includes(pipeline))
+    throw new ConflictError(
+      `No pull request was opened, because ${pipeline} is part of its environment. Choose another name, or change the environment`,
+    );
+  const [character] = [...rendered.values()].join('').match(UNPRINTABLE) ?? [];
+  if (character)
+    throw new InputError(
+      `No pull request was opened, because a text has the control character ${escapeUnprintable(
+        character,
+      )}, which Kustomize can't read. Type that text again instead of pasting it`,
+    );
+}
+
 /** Decides what a pull request writes, and into which folder of the repository. */
 export function preparePullRequest(
   input: PullRequestInput,
 ): FolderChange & { folder: string; notes: string } {
   const { repository, stored, rendered, namespace, pipeline } = input;
-  const basis = /^[0-9a-f]{8}$/.test(input.basis ?? '')
+  const basis = /^([0-9a-f]{8}|new)$/.test(input.basis ?? '')
     ? input.basis
     : undefined;
   const environmentFolder = locateFolder(stored, input, repository.folder);
@@ -86,7 +110,13 @@ export function preparePullRequest(
   ]
     .filter(Boolean)
     .join('/');
-  assertMayWrite(input, mainFile, readOwner(text), basis !== undefined);
+  assertMayWrite(
+    input,
+    mainFile,
+    readOwner(text),
+    basis !== undefined && basis !== 'new',
+  );
+  assertBuilds(input, environment);
 
   const change = pipeline
     ? planPipelineChange(
@@ -98,20 +128,25 @@ export function preparePullRequest(
         },
         basis,
       )
-    : planEnvironmentChange(environment, rendered, basis);
-  const lacksEnvironment =
-    pipeline !== undefined &&
-    !staysAtOldPath &&
-    !environment.has(ENVIRONMENT_FILE);
+    : planEnvironmentChange(environment, rendered, namespace, basis);
+  const isElsewhere = !staysAtOldPath && !environment.has(ENVIRONMENT_FILE);
   const notes = describePullRequest(change, {
     provider: repository.provider,
     folder,
     secrets: listSecretsToCreate(rendered.get('README.md')),
-    notes: lacksEnvironment
-      ? [
-          `**The environment's own manifests aren't in \`${folder}\`.** Make sure that your GitOps tool applies this folder. If a pull request for the environment is open, merge it first, and submit this pipeline again.`,
-        ]
-      : [],
+    notes: [
+      ...(input.warnings ?? []),
+      ...(isElsewhere && pipeline
+        ? [
+            `**The environment's own manifests aren't in \`${folder}\`.** Make sure that your GitOps tool applies this folder. If a pull request for the environment is open, merge it first, and submit this pipeline again.`,
+          ]
+        : []),
+      ...(isElsewhere && !pipeline && basis && basis !== 'new'
+        ? [
+            `**The environment exists, but \`${folder}\` doesn't have it yet.** If its manifests are in another place, change them there instead, or two copies will overwrite each other.`,
+          ]
+        : []),
+    ],
   });
   return { ...change, folder, notes };
 }

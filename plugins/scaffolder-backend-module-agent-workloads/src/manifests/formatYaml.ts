@@ -3,7 +3,7 @@ import type { JsonObject } from '@backstage/types';
 import { visit } from 'yaml';
 
 /** Kubernetes' parser refuses these, or takes them for line breaks. JSON and the YAML library leave them as they are. */
-const UNPRINTABLE = /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g;
+export const UNPRINTABLE = /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g;
 
 /** No YAML version reads such a text as a number or a date. The library quotes words such as `no` itself. */
 const PLAIN = /^[a-zA-Z/]([-\w./:=@, ]*[\w/])?$/;
