@@ -1,10 +1,9 @@
-import type { JsonArray, JsonObject } from '@backstage/types';
 import type { PlatformValues } from './platformValues';
 
 const INSTANCE_ID_LABEL = 'workflows.argoproj.io/controller-instanceid';
 const SKIP_CONTAINERS = 'eks.amazonaws.com/skip-containers';
 
-const omitEmpty = (fields: Record<string, JsonObject | JsonArray>) =>
+const omitEmpty = (fields: Record<string, object>) =>
   Object.fromEntries(
     Object.entries(fields).filter(([, value]) => Object.keys(value).length > 0),
   );
@@ -12,7 +11,7 @@ const omitEmpty = (fields: Record<string, JsonObject | JsonArray>) =>
 /** Converts the platform's rules to labels and spec fields for the WorkflowTemplate of a team's own agent. @internal */
 export function buildPlatformFields(values: PlatformValues): {
   labels: Record<string, string>;
-  spec: JsonObject;
+  spec: Record<string, unknown>;
 } {
   const labels = { ...values.labels };
   if (values.instanceID) labels[INSTANCE_ID_LABEL] = values.instanceID;

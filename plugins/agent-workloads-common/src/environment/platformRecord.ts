@@ -1,4 +1,3 @@
-import type { JsonValue } from '@backstage/types';
 import { z } from 'zod';
 import { isRecord } from '../isRecord';
 import { CHANGE_FIELDS, CHANGE_PIPELINE } from './changeValues';
@@ -11,7 +10,7 @@ type Values = Readonly<Record<string, unknown>>;
 /** Which values of an environment came from the platform's config. @internal */
 export interface PlatformRecord {
   /** What follows the platform, by names such as `proxyUrl` or `images.opa`. Null if the platform had no value. */
-  values: Record<string, JsonValue>;
+  values: Record<string, unknown>;
   /** Entries of the platform's lists that the team has entered too, and keeps if the platform withdraws them. */
   alsoOwn: Record<string, string[]>;
   /** Values that may be the platform's or the team's, because nobody has said yet. */
@@ -76,7 +75,7 @@ const SCHEMAS = new Map<string, z.ZodType>(
  * unset or the default.
  * @internal
  */
-export function readEnvironmentValue(values: Values, name: string): JsonValue {
+export function readEnvironmentValue(values: Values, name: string): unknown {
   const [field = '', member] = name.split('.');
   const pick = (value: unknown): unknown =>
     member === undefined ? value : isRecord(value) && value[member];
@@ -88,7 +87,7 @@ export function readEnvironmentValue(values: Values, name: string): JsonValue {
   const given = values[field] ?? undefined;
   const text = toText(given);
   if (given === '' || text === toText(undefined)) return null;
-  const value: JsonValue = JSON.parse(text);
+  const value: unknown = JSON.parse(text);
   if (name === 'litellmUrl') return String(value).replace(/\/(v1\/?)?$/, '');
   return name.startsWith('secrets.') && value === 'existing' ? null : value;
 }
@@ -103,7 +102,7 @@ export function listSharedServiceValues({
 }
 
 const recordSchema = z.object({
-  values: z.record(z.string(), z.json()),
+  values: z.record(z.string(), z.unknown()),
   alsoOwn: z.record(z.string(), z.array(z.string())).default({}),
   undecided: z.array(z.string()).default([]),
 });

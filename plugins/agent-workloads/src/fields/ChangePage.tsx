@@ -9,15 +9,15 @@ import { Await } from '../shared/components/Await';
 import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { PageHeader } from '../shared/components/PageHeader';
 import { useLinks } from '../shared/hooks/useLinks';
-import { useServerMutation } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
 import { readLinkedValues } from './fieldProps';
 import { toInitialAnswers } from './toInitialAnswers';
+import { useAnsweredForm } from './useAnsweredForm';
 import {
   type ExistingResource,
   useExistingResource,
 } from './useExistingResource';
-import { splitAnswers, toQuestionKey, type ValueAnswers } from './valueAnswers';
+import { toQuestionKey, type ValueAnswers } from './valueAnswers';
 import { ValueQuestions } from './ValueQuestions';
 
 /** Opens the form of a template with the values of the environment or pipeline in the URL. */
@@ -47,21 +47,12 @@ export const ChangePage = () => {
 function AskAndRedirect({ existing }: { existing: ExistingResource }) {
   const {
     questions = [],
-    answers: { title, cluster, namespace },
+    answers: { title, namespace },
   } = existing.form;
   const t = useText();
   const links = useLinks();
   const [answers, setAnswers] = useState<ValueAnswers>({});
-  const ids = splitAnswers(questions, answers);
-  const reload = useServerMutation(async api => {
-    const ref = { cluster: String(cluster), namespace: String(namespace) };
-    const { form } = await api.getEnvironment({
-      ...ref,
-      platformValues: ids.platformValues,
-    });
-    if (!form) throw new Error(t('fields.changes.refused'));
-    return { ...form, answers: { ...form.answers, ...ids } };
-  });
+  const reload = useAnsweredForm(existing.form);
   const form = questions.length > 0 ? reload.data : existing.form;
   if (form) return <RedirectToForm {...existing} form={form} />;
   return (
@@ -89,7 +80,7 @@ function AskAndRedirect({ existing }: { existing: ExistingResource }) {
           reload.isPending ||
           questions.some(question => !answers[toQuestionKey(question)])
         }
-        onClick={() => reload.mutate()}
+        onClick={() => reload.mutate(answers)}
       >
         {t('updates.questions.continue')}
       </Button>

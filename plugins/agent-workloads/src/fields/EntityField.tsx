@@ -6,9 +6,9 @@ import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { useMissingEntities } from '../shared/hooks/useMissingEntities';
 import { useOwnGroup } from '../shared/hooks/usePeople';
-import { useServerQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
 import { getTextFieldProps } from './fieldProps';
+import { useDefaultApprovers } from './useDefaultApprovers';
 import { useDerivedValue } from './useDerivedValue';
 
 type Options = {
@@ -34,12 +34,7 @@ export const EntityField = (
   // A template's default can name a group that this catalog doesn't have. Only full refs can be looked up.
   const missing = useMissingEntities(value.filter(ref => /:.+\//.test(ref)));
   const group = useOwnGroup();
-  const { data: approvers = [] } = useServerQuery(
-    ['default-approvers'],
-    async (api, options) =>
-      (await api.listClusters(options))[0]?.defaultApprovers ?? [],
-    { enabled: defaultApprovers === true },
-  );
+  const approvers = useDefaultApprovers(defaultApprovers);
   const getInitialValue = () => {
     if (!defaultApprovers) return ownGroup ? group : undefined;
     if (schema.type === 'array')

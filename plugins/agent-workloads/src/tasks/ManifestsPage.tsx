@@ -1,5 +1,3 @@
-import { useApi } from '@backstage/core-plugin-api';
-import { scaffolderApiRef } from '@backstage/plugin-scaffolder-react';
 import { taskPath } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import Button from '@material-ui/core/Button';
 import { useParams } from 'react-router-dom';
@@ -7,23 +5,14 @@ import { useDownload } from '../files/useDownload';
 import { Await } from '../shared/components/Await';
 import { Notice } from '../shared/components/Notice';
 import { PageHeader } from '../shared/components/PageHeader';
-import { useServerQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
-import { readTaskEnd } from './readTaskEnd';
+import { useTaskManifests } from './useTaskManifests';
 
 /** Saves the manifests that a task has printed. The scaffolder's own page can only show text and links. */
 export const ManifestsPage = () => {
   const t = useText();
   const { task = '' } = useParams();
-  const scaffolder = useApi(scaffolderApiRef);
-  const query = useServerQuery(['manifests', task], async () => {
-    const { spec } = await scaffolder.getTask(task);
-    const { output } = await readTaskEnd(scaffolder, task);
-    return {
-      name: `${spec.parameters.name ?? spec.parameters.namespace}.yaml`,
-      manifest: output?.manifest,
-    };
-  });
+  const query = useTaskManifests(task);
   return (
     <>
       <PageHeader

@@ -29,9 +29,8 @@ const TRICKY = [
   '😀',
 ];
 
-(hasKubectl ? it : it.skip)(
-  "gives Kubernetes' own parser the same values, whatever they are",
-  () => {
+(hasKubectl ? describe : describe.skip)('with kubectl', () => {
+  it("gives Kubernetes' own parser the same values, whatever they are", () => {
     const text = fc.oneof(
       fc.string({ unit: fc.constantFrom(...TRICKY), maxLength: 2 }),
       fc.string({
@@ -64,8 +63,8 @@ const TRICKY = [
     const parsed = JSON.parse(output).values;
     values.forEach((each, index) => expect(parsed[index]).toEqual(each));
     expect(input).not.toMatch(/^ {0,3}```/m);
-  },
-);
+  });
+});
 
 it('writes words without quotes, and scripts as blocks', () => {
   expect(

@@ -1,7 +1,4 @@
-import { useApi, useApiHolder } from '@backstage/core-plugin-api';
-import { scaffolderApiRef } from '@backstage/plugin-scaffolder-react';
-import { useMemo, useState } from 'react';
-import { agentWorkloadsApiRef } from '../../api';
+import { useState } from 'react';
 import { EmptyState } from '../../shared/components/EmptyState';
 import { ErrorAlert } from '../../shared/components/ErrorAlert';
 import { GapNotice } from '../../shared/components/GapNotice';
@@ -9,21 +6,16 @@ import { Notice } from '../../shared/components/Notice';
 import { PageHeader } from '../../shared/components/PageHeader';
 import { useLinks } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
-import type { UpdateClients } from './loadTargets';
 import { UpdateProgress } from './UpdateProgress';
 import { UpdateReview } from './UpdateReview';
 import { useTargets } from './useUpdateAll';
+import { type UpdateClients, useUpdateClients } from './useUpdateClients';
 
 /** Reviews all outdated environments and pipelines, and updates them with one scaffolder task each. */
 export const UpdateAllPage = () => {
   const t = useText();
   const links = useLinks();
-  const api = useApi(agentWorkloadsApiRef);
-  const scaffolder = useApiHolder().get(scaffolderApiRef);
-  const clients = useMemo(
-    () => scaffolder && { api, scaffolder },
-    [api, scaffolder],
-  );
+  const clients = useUpdateClients();
   const [round, setRound] = useState(0);
   const [failed] = useState(() => new Set<string>());
   return (

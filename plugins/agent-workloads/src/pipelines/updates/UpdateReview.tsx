@@ -8,7 +8,8 @@ import { Muted } from '../../shared/components/Muted';
 import { Notice } from '../../shared/components/Notice';
 import { Section } from '../../shared/components/Section';
 import { useText } from '../../shared/hooks/useText';
-import type { LoadedTargets, UpdateClients } from './loadTargets';
+import type { LoadedTargets } from './loadTargets';
+import type { UpdateClients } from './useUpdateClients';
 import {
   countTargets,
   groupQuestions,

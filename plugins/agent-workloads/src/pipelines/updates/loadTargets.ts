@@ -1,6 +1,4 @@
-import type { ScaffolderApi } from '@backstage/plugin-scaffolder-common';
 import type {
-  AgentWorkloadsApi,
   EnvironmentRef,
   EnvironmentView,
   Gap,
@@ -8,18 +6,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { asError } from '../../shared/format/errors';
 import { forEachLimited } from './forEachLimited';
-
-/** The clients with which the user updates environments. */
-export interface UpdateClients {
-  api: Pick<
-    AgentWorkloadsApi,
-    'listEnvironments' | 'getEnvironment' | 'getPipelineForm'
-  >;
-  scaffolder: Pick<
-    ScaffolderApi,
-    'getTemplateParameterSchema' | 'scaffold' | 'getTask' | 'streamLogs'
-  >;
-}
+import type { UpdateClients } from './useUpdateClients';
 
 /** An outdated environment, or an outdated pipeline in it. */
 export interface Target extends EnvironmentRef {

@@ -1,11 +1,14 @@
-import type { JsonValue } from '@backstage/types';
 import { splitAnswers, type ValueAnswers } from '../../fields/valueAnswers';
 import { asError } from '../../shared/format/errors';
 import type { Text } from '../../shared/hooks/useText';
 import { forEachLimited } from './forEachLimited';
-import { readForm, toEnvironmentKey, type UpdateClients } from './loadTargets';
+import { readForm, toEnvironmentKey } from './loadTargets';
+import type { UpdateClients } from './useUpdateClients';
 import type { Update } from './planUpdates';
 import { waitForTask } from './waitForTask';
+
+type Submit = UpdateClients['scaffolder']['scaffold'];
+type TaskRequest = Parameters<Submit>[0];
 
 export interface RunOptions extends UpdateClients {
   t: Text;
@@ -21,9 +24,7 @@ export interface RunOptions extends UpdateClients {
 const SUBMIT_INTERVAL_MS = 1_000;
 
 /** Wraps the client, so that it submits tasks one after the other, with a pause. */
-function spaceOutTasks(
-  scaffolder: UpdateClients['scaffolder'],
-): UpdateClients['scaffolder']['scaffold'] {
+function spaceOutTasks(scaffolder: UpdateClients['scaffolder']): Submit {
   let turn: Promise<unknown> = Promise.resolve();
   return request => {
     const submitted = turn.then(() => scaffolder.scaffold(request));
@@ -40,7 +41,7 @@ function spaceOutTasks(
 async function runUpdate(
   options: RunOptions,
   update: Update,
-  submit: UpdateClients['scaffolder']['scaffold'],
+  submit: Submit,
 ): Promise<Update> {
   const { t, answers, onChange } = options;
   const { form } = update;
@@ -61,7 +62,7 @@ async function runUpdate(
     };
     const { taskId } = await submit({
       templateRef: form.template,
-      values: values as Record<string, JsonValue>,
+      values: values as TaskRequest['values'],
     });
     running = { ...running, taskId };
     onChange(running);

@@ -3,11 +3,8 @@ import type { ValueAnswers } from '../../fields/valueAnswers';
 import { asError } from '../../shared/format/errors';
 import { useInvalidate } from '../../shared/hooks/useServerQuery';
 import { useText } from '../../shared/hooks/useText';
-import {
-  type LoadedTargets,
-  loadTargets,
-  type UpdateClients,
-} from './loadTargets';
+import { type LoadedTargets, loadTargets } from './loadTargets';
+import type { UpdateClients } from './useUpdateClients';
 import type { Update } from './planUpdates';
 import { runUpdates } from './runUpdates';
 

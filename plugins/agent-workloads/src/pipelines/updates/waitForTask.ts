@@ -1,5 +1,5 @@
 import { readTaskEnd, type TaskEnd } from '../../tasks/readTaskEnd';
-import type { UpdateClients } from './loadTargets';
+import type { UpdateClients } from './useUpdateClients';
 
 const POLL_MS = 1_000;
 /** A backend that restarts doesn't answer for a moment. */

@@ -8,7 +8,6 @@ import {
   type PlatformRecord,
   type ValueQuestion,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { JsonValue } from '@backstage/types';
 import type { ExtractedValues } from './extractEnvironmentValues';
 import { formatValue } from './formatValue';
 import { compareWithShipped, isShippedRepository } from './litellmImage';
@@ -58,7 +57,7 @@ const isRecordedAsOwn = ({ record }: ValueSources, name: string) =>
   !(name in record.values) &&
   !record.undecided.includes(name);
 
-const isSame = (a: JsonValue | undefined, b: JsonValue | undefined) =>
+const isSame = (a: unknown, b: unknown) =>
   Array.isArray(a) && Array.isArray(b)
     ? isDeepStrictEqual(new Set(a), new Set(b))
     : isDeepStrictEqual(a, b);
