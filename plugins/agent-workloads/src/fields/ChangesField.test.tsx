@@ -44,6 +44,19 @@ describe('AgentWorkloadChanges', () => {
     );
   });
 
+  it("shows a field that now follows the platform once, with the platform's value", async () => {
+    const questions = [
+      { id: 'q', name: 'command', value: 'a', platformValue: 'b' },
+    ];
+    const { command: _, ...rest } = FORM.answers;
+    await renderForm([PIPELINE], {
+      answers: new Map([[PATH, { ...FORM, questions }]]),
+      initial: { ...rest, platformValues: ['q'] },
+    });
+    expect(await screen.findByText('command: a → b')).toBeVisible();
+    expect(screen.queryByText('empty')).toBeNull();
+  });
+
   it('repeats the changes and their warnings in the review', async () => {
     const options = {
       pipelineField: 'name',

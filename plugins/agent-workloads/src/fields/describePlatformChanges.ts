@@ -12,7 +12,7 @@ export function describePlatformChanges(
   t: Text,
   { outdated = [], questions = [] }: TemplateForm,
   answers: Answers,
-): { changes: string[]; warnings: string[] } {
+): { changes: string[]; followed: ValueQuestion[]; warnings: string[] } {
   const isIn =
     (ids: unknown) =>
     ({ id }: ValueQuestion) =>
@@ -47,6 +47,7 @@ export function describePlatformChanges(
       : [];
   return {
     changes: reasons.map(reason => formatOutdatedReason(t, reason)),
+    followed,
     warnings: [...warn('kept', kept), ...warn('open', open)],
   };
 }

@@ -42,12 +42,21 @@ export function useChanges<T>({
     answers,
   );
   const unused = listUnusedServices(existing?.dataServices ?? [], answers);
+  const platform =
+    existing && describePlatformChanges(t, existing.form, answers);
+  // Such a field is only empty because it gets the platform's value, which is listed below.
+  const followsPlatform = ({ field, before, after }: Change) =>
+    after === '' &&
+    platform?.followed.some(
+      ({ name, value }) => name === field && value === before,
+    );
   const edits = existing
     ? listChanges(existing.pages, [existing.form.answers, answers], {
         yes: t('fields.changes.yes'),
         no: t('fields.changes.no'),
       })
         .filter(({ field }) => !ignored.includes(field))
+        .filter(change => !followsPlatform(change))
         .flatMap(change =>
           isPipeline && change.field === 'parameters'
             ? rewordParameterChange(t, change, [existing.form.answers, answers])
@@ -60,8 +69,6 @@ export function useChanges<T>({
     before: t('fields.changes.kept'),
     after: t('fields.changes.deleted'),
   }));
-  const platform =
-    existing && describePlatformChanges(t, existing.form, answers);
   const updates = (platform?.changes ?? []).map(sentence => ({
     field: '',
     title: sentence,
