@@ -35,6 +35,7 @@ nav:
       - tutorial/new-environment.md
       - how-to/add-agents.md
       - how-to/provisioning.md
+      - how-to/gitops.md
       - reference/provisioning.md
       - reference/network.md
       - how-to/managed-clusters.md
