@@ -17,7 +17,7 @@ afterEach(() => opa.stop());
 
 const waiting = () =>
   waitingCluster(undefined, {
-    policy: new OpaPolicyEvaluator({ url: opa.url, timeoutMs: 200 }),
+    policy: new OpaPolicyEvaluator({ url: opa.url, timeoutMs: 1000 }),
   });
 
 /** Retry interval for a policy engine that fails. */
