@@ -88,3 +88,8 @@ it('quotes only what needs it', () => {
     'a: plain words\nb: "yes"\nc: true\nd: 1000\n',
   );
 });
+
+it('keeps a line of one space in a long quoted text', () => {
+  const text = `${'a'.repeat(50)}\u0001\n \nb`;
+  expect(parse(writeYaml({ text }))).toEqual({ text });
+});

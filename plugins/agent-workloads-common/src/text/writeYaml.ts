@@ -16,5 +16,9 @@ export function writeYaml(
   const { lineWidth = 100, change } = options;
   const document = new Document<Node>(value, { compat: 'yaml-1.1' });
   change?.(document);
-  return document.toString({ lineWidth });
+  return document.toString({
+    lineWidth,
+    // When the library spreads a quoted text over lines, it turns a line of one space into a backslash.
+    doubleQuotedMinMultiLineLength: Infinity,
+  });
 }
