@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   AgentWorkloadsClient,
+  ApiError,
   type DecisionRequest,
   type DecisionView,
   type WorkloadDetail,
@@ -131,7 +132,13 @@ export class Person {
     const { nodeId, evidenceDigest } = gate;
     const body = { ...decision, evidenceDigest };
     const once = { idempotencyKey: randomUUID() };
-    return this.client.decide(toRef(which), nodeId, body, once);
+    const send = () => this.client.decide(toRef(which), nodeId, body, once);
+    // On a busy machine the catalog can answer too late, and the portal then asks to try again.
+    return send().catch(async cause => {
+      if (!(cause instanceof ApiError && cause.status === 503)) throw cause;
+      await sleep(5000);
+      return send();
+    });
   }
 
   private fetch(
