@@ -111,6 +111,19 @@ const EXCEPTIONS = [
         })),
       ),
   ),
+  ...[
+    ...['0a21568', 'c36184e4', '15110028', '4aff8503'],
+    ...['47d01907', '0723820a', '24e77f59', '4f77c68f'],
+  ].flatMap(release =>
+    [
+      'pipeline-environment/template.yaml > approvers no longer has the default "group:default/approvers"',
+      'new-pipeline/template.yaml > approvers no longer has the default ["group:default/approvers"]',
+    ].map(change => ({
+      change: `${release}: templates/${change}`,
+      reason:
+        'Only the sample data has that group. The forms now start with defaults.approvers, and no task needs the field that did not before.',
+    })),
+  ),
 ];
 
 module.exports = { EXCEPTIONS };
