@@ -48,7 +48,7 @@ export function useChanges<T>({
   const followsPlatform = ({ field, before, after }: Change) =>
     after === '' &&
     platform?.followed.some(
-      ({ name, value }) => name === field && value === before,
+      question => question.name === field && question.value === before,
     );
   const edits = existing
     ? listChanges(existing.pages, [existing.form.answers, answers], {
