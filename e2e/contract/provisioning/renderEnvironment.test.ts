@@ -322,7 +322,7 @@ describe('scripts/render-environment.js', () => {
       ),
     ).toBe('');
     expect(readFileSync(join(to, 'kustomization.yaml'), 'utf8')).toContain(
-      'namespace: team-b',
+      'namespace: "team-b"',
     );
     expect(readFileSync(join(to, 'services/opa/opa.yaml'), 'utf8')).toContain(
       'registry.example/opa:1',
