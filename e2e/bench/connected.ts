@@ -44,8 +44,8 @@ async function measure(count: number) {
     await Promise.race([once(cluster, 'message'), exited]);
     const since = performance.now();
     backend = await startBackend(join(folder, 'kubeconfig'));
-    const { connections } = backend.services;
-    while (!connections[0]?.store.externalWorkflows.hasSynced(NAMESPACE))
+    const { clusterClients } = backend.services;
+    while (!clusterClients[0]?.store.externalWorkflows.hasSynced(NAMESPACE))
       await sleep(10);
     const startSeconds = (performance.now() - since) / 1000;
     await sleep(IDLE_MS);

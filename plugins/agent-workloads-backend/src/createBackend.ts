@@ -52,7 +52,8 @@ export function createBackend(options: BackendOptions): Backend {
   });
   const limits: StartLimits = initFeatures(services, extensions, signer);
 
-  const { connections, clock, db, execution, metrics, stops, usage } = services;
+  const { clusterClients, clock, db, execution, metrics, stops, usage } =
+    services;
   const approverCredentials = new ApproverCredentials(clock);
   const actionRunner = new ActionRunner({
     ...services,
@@ -64,7 +65,7 @@ export function createBackend(options: BackendOptions): Backend {
   const controllers = createControllerManager({
     ...services,
     ...config.reconciler,
-    clusters: connections,
+    clusters: clusterClients,
     clusterControllers: [
       (store, wake) => stops.createController(store, wake),
       ({ name }, wake) => usage.createRetrier(name, wake),
@@ -111,12 +112,12 @@ export function createBackend(options: BackendOptions): Backend {
     async start() {
       const started = background.map(service => service.start?.());
       metrics.watch({
-        clusters: connections,
+        clusters: clusterClients,
         health: () => controllers.health(),
         now: () => clock.now(),
       });
       metrics.watchDatabase(() =>
-        readDatabaseMetrics(db, connections, clock.now()),
+        readDatabaseMetrics(db, clusterClients, clock.now()),
       );
       // Logs a wrong policy address now, not at the first gate.
       void services.policyHealth.read();
@@ -131,7 +132,9 @@ export function createBackend(options: BackendOptions): Backend {
       await Promise.all(background.map(service => service.stop?.()));
       await Promise.all([
         services.policyUpgrade.stop(),
-        ...connections.map(({ pipelinePolicies }) => pipelinePolicies.stop()),
+        ...clusterClients.map(({ pipelinePolicies }) =>
+          pipelinePolicies.stop(),
+        ),
       ]);
     },
   };

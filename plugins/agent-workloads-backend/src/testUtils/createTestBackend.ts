@@ -90,7 +90,7 @@ export function createTestBackend(
     },
     edges: {
       clock,
-      connections: [{ ...aConnection(store), ...options.connection }],
+      clusterClients: [{ ...aConnection(store), ...options.connection }],
       artifactStores: {
         forNamespace: (cluster, namespace) =>
           bucket ?? configuredStores.forNamespace(cluster, namespace),
@@ -105,7 +105,7 @@ export function createTestBackend(
     validation: options.validation ?? validation,
   });
   const { services } = backend;
-  const [connection] = services.connections;
+  const [connection] = services.clusterClients;
   if (!connection) throw new Error('The backend has no cluster');
   // A spread would build the router.
   return Object.assign(backend, {

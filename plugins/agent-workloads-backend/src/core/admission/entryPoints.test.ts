@@ -296,7 +296,7 @@ async function hasEffect(
         at,
       });
     if (stops === 'unreadable')
-      for (const { stopNote } of services.connections)
+      for (const { stopNote } of services.clusterClients)
         stopNote.read = () => Promise.reject(new Error('no answer'));
     return await act().catch(error => {
       // The queues retry these.

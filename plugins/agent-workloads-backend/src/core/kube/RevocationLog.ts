@@ -17,13 +17,13 @@ export class RevocationLog {
   readonly #notes: ReadonlyMap<string, LeaseNote>;
 
   constructor(
-    connections: ReadonlyArray<{
+    clusterClients: ReadonlyArray<{
       store: { name: string };
       revocationNote: LeaseNote;
     }>,
   ) {
     this.#notes = new Map(
-      connections.map(each => [each.store.name, each.revocationNote]),
+      clusterClients.map(each => [each.store.name, each.revocationNote]),
     );
   }
 

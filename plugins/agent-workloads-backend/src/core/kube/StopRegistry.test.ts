@@ -15,14 +15,14 @@ const fail = () => Promise.reject(new Error('ECONNREFUSED'));
 function twoClusters() {
   const clock = new FakeClock();
   const [east, west] = [new InMemoryLeaseNote(), new InMemoryLeaseNote()];
-  const connections = Object.entries({ east, west }).map(
+  const clusterClients = Object.entries({ east, west }).map(
     ([name, stopNote]) => ({
       store: new InMemoryClusterStore({ name, clusterUid: name }),
       stopNote,
     }),
   );
   const replica = () =>
-    new StopRegistry({ clock, connections, sealer: TEST_SEALER });
+    new StopRegistry({ clock, clusterClients, sealer: TEST_SEALER });
   return { clock, east, west, replica };
 }
 

@@ -25,7 +25,7 @@ import type { ObjectRef } from './storedObjects';
 
 interface Options {
   clock: Clock;
-  connections: ReadonlyArray<{ store: ClusterStore; stopNote: LeaseNote }>;
+  clusterClients: ReadonlyArray<{ store: ClusterStore; stopNote: LeaseNote }>;
   sealer: Sealer;
 }
 
@@ -40,9 +40,9 @@ export class StopRegistry {
   readonly #ledClusters = new Set<string>();
   #stopTimers: Array<() => void> = [];
 
-  constructor({ clock, connections, sealer }: Options) {
+  constructor({ clock, clusterClients, sealer }: Options) {
     this.#clock = clock;
-    this.leases = connections.map(
+    this.leases = clusterClients.map(
       ({ store, stopNote }) => new StopLease(store, stopNote, sealer),
     );
   }

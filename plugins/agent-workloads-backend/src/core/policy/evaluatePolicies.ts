@@ -9,7 +9,7 @@ import type { PipelinePolicies } from './PipelinePolicies';
 interface Services {
   policy: PolicyEvaluator;
   policyTimeoutMs: number;
-  connections: ReadonlyArray<{
+  clusterClients: ReadonlyArray<{
     store: { name: string };
     pipelinePolicies: PipelinePolicies;
   }>;
@@ -17,16 +17,16 @@ interface Services {
 
 /** Asks the platform's and the pipeline's policy, as they are now. */
 export async function evaluatePolicies(
-  { policy, policyTimeoutMs, connections }: Services,
+  { policy, policyTimeoutMs, clusterClients }: Services,
   { cluster, ...key }: PipelineKey & { cluster: string },
   input: PolicyInput,
 ): Promise<PolicyVerdicts> {
-  const connection = connections.find(({ store }) => store.name === cluster);
-  if (!connection) throw new Error(`The config has no cluster "${cluster}"`);
+  const client = clusterClients.find(({ store }) => store.name === cluster);
+  if (!client) throw new Error(`The config has no cluster "${cluster}"`);
   const signal = AbortSignal.timeout(policyTimeoutMs);
   const [platform, pipelineVerdict] = await Promise.all([
     policy.evaluate(input, { signal }),
-    connection.pipelinePolicies.evaluate(key, input, { signal }),
+    client.pipelinePolicies.evaluate(key, input, { signal }),
   ]);
   return { platform, pipelineVerdict };
 }

@@ -138,9 +138,10 @@ export function createCoreServices(
 }
 
 function withSettings({ backstage, db, config, edges }: CoreOptions) {
-  const { connections, artifactStores, policy, openRegoEngine, clock } = edges;
+  const { clusterClients, artifactStores, policy, openRegoEngine, clock } =
+    edges;
   const clusters: Clusters = new Map(
-    connections.map(({ store }) => [store.name, store]),
+    clusterClients.map(({ store }) => [store.name, store]),
   );
   const secrets = [
     config.integrityKey,
@@ -149,7 +150,7 @@ function withSettings({ backstage, db, config, edges }: CoreOptions) {
   ];
   return {
     ...backstage,
-    connections,
+    clusterClients,
     artifactStores,
     policy,
     openRegoEngine,
@@ -182,7 +183,7 @@ function withSettings({ backstage, db, config, edges }: CoreOptions) {
 
 function withStores(base: ReturnType<typeof withSettings>) {
   const { db, clock, config } = base;
-  const restores = new RestoreGuard({ ...base, clusters: base.connections });
+  const restores = new RestoreGuard({ ...base, clusters: base.clusterClients });
   const usageStore = new UsageStore(db);
   const wakeUps = new WakeUpStore(base);
   const execution: ExecutionServices = {
@@ -208,7 +209,7 @@ function withStores(base: ReturnType<typeof withSettings>) {
     objections: new ObjectionStore(db),
     policyChanges: new PolicyChangeStore(db),
     retiredPipelines: new RetiredPipelineStore(db),
-    revocations: new RevocationLog(base.connections),
+    revocations: new RevocationLog(base.clusterClients),
     stops: new StopRegistry(base),
     trials: new TrialStore(db),
     usage: new UsageCollector({ ...base, store: usageStore }),
@@ -233,11 +234,11 @@ function withPolicies(base: ReturnType<typeof withStores>) {
   const openEngine = () => base.openRegoEngine(PIPELINE_POLICY_MS);
   return {
     ...policies,
-    connections: base.connections.map(connection => ({
-      ...connection,
+    clusterClients: base.clusterClients.map(client => ({
+      ...client,
       pipelinePolicies: new PipelinePolicies({
         ...policies,
-        store: connection.store,
+        store: client.store,
         openEngine,
       }),
     })),

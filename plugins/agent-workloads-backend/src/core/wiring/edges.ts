@@ -17,7 +17,7 @@ import { HmacSealer } from '../config/integrity';
 import type { LoadedConfig } from '../config/loadConfig';
 import type { Service } from '../runtime/Service';
 
-/** The connection to one cluster. */
+/** The clients of one cluster. */
 export interface Cluster {
   store: ClusterStore;
   resolver: GateResolver;
@@ -36,7 +36,7 @@ export interface Cluster {
 
 /** What the backend has outside Backstage. Tests and benchmarks replace these, and nothing else. */
 export interface Edges {
-  connections: readonly Cluster[];
+  clusterClients: readonly Cluster[];
   artifactStores: Pick<ArtifactStores, 'forNamespace' | 'listSecrets'>;
   /** The platform's policy. */
   policy: PolicyEngine;
@@ -59,8 +59,8 @@ export function openEdges(
     config.retiredIntegrityKeys,
   );
   const clock = systemClock;
-  const connections = config.clusters.map(cluster => {
-    const connection = connectCluster({
+  const clusterClients = config.clusters.map(cluster => {
+    const client = connectCluster({
       cluster,
       namespaces: config.namespaces,
       namespaceSelector: config.namespaceSelector,
@@ -78,21 +78,21 @@ export function openEdges(
       clock,
       logger,
     });
-    const provisioner = connectProvisioner(cluster, { ...connection, clock });
-    return { ...connection, provisioner };
+    const provisioner = connectProvisioner(cluster, { ...client, clock });
+    return { ...client, provisioner };
   });
   const artifactStores = new ArtifactStores(config);
   const { settings } = config.policy;
   return {
-    connections,
+    clusterClients,
     artifactStores,
     policy,
     openRegoEngine: timeoutMs => new RegoEngine({ settings, timeoutMs }),
     clock,
-    start: () => connections.forEach(({ store }) => store.start()),
+    start: () => clusterClients.forEach(({ store }) => store.start()),
     async stop() {
       await Promise.all([
-        ...connections.map(({ store }) => store.stop()),
+        ...clusterClients.map(({ store }) => store.stop()),
         policy.stop(),
       ]);
       artifactStores.close();

@@ -69,10 +69,10 @@ async function ensureArchived(
   context: CleanupContext,
   workload: AgentWorkload,
 ): Promise<boolean> {
-  const { store, history, config, clock, connections, signal } = context;
+  const { store, history, config, clock, clusterClients, signal } = context;
   const endedAt = getEndTime(workload);
-  const connection = connections.find(one => one.store.name === store.name);
-  if (!endedAt || !connection) return false;
+  const client = clusterClients.find(one => one.store.name === store.name);
+  if (!endedAt || !client) return false;
   const { retentionMs = Infinity } = config.history;
   if (clock.now().getTime() - endedAt.getTime() > retentionMs) return true;
   const previous = await history.get({
@@ -84,7 +84,7 @@ async function ensureArchived(
     await completeRecords(context, workload, previous);
     return true;
   }
-  return archiveEndedAttempt({ ...context, ...connection }, workload, {
+  return archiveEndedAttempt({ ...context, ...client }, workload, {
     previous,
     endedAt,
     signal,

@@ -58,8 +58,12 @@ async function play({ policy, steps, moment }: Scenario, seen: Set<string>) {
   let atStop: ReturnType<typeof countStarts> | undefined;
   let calls = 0;
   // The stop is pulled at another replica, so it can overtake this one's reads.
-  const connections = [{ store, stopNote: note }];
-  const other = new StopRegistry({ clock, connections, sealer: TEST_SEALER });
+  const clusterClients = [{ store, stopNote: note }];
+  const other = new StopRegistry({
+    clock,
+    clusterClients,
+    sealer: TEST_SEALER,
+  });
   const pull = async () => {
     calls = Infinity;
     const at = clock.now().toISOString();

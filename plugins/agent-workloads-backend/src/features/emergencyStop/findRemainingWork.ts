@@ -23,7 +23,7 @@ const MAX_CONCURRENT_POD_LISTS = 8;
 
 export type RemainingWorkOptions = Pick<
   CoreServices,
-  'connections' | 'execution' | 'liveWorkloads'
+  'clusterClients' | 'execution' | 'liveWorkloads'
 > & { registry: StopRegistry };
 
 /** Something that may still run. If it has a `resource`, only those who may read that workload see it. */
@@ -72,10 +72,10 @@ export async function findRemainingWork(
 }
 
 export function listCoveredWorkloads(
-  { connections, liveWorkloads }: RemainingWorkOptions,
+  { clusterClients, liveWorkloads }: RemainingWorkOptions,
   stop: StoredStop,
 ): LiveWorkload[] {
-  return connections.flatMap(({ store }) =>
+  return clusterClients.flatMap(({ store }) =>
     store.workloads
       .list(stop.scope.namespace)
       .map(workload => liveWorkloads.getSnapshot(store, workload))

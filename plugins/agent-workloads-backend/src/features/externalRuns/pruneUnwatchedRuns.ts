@@ -9,10 +9,10 @@ import {
  * them. Other runs stay: if their namespace is watched again, their records keep actions from running twice.
  */
 export async function pruneUnwatchedRuns(
-  { connections, history }: CoreServices,
+  { clusterClients, history }: CoreServices,
   before: Date,
 ): Promise<void> {
-  for (const { store } of connections) {
+  for (const { store } of clusterClients) {
     const { name: cluster } = store;
     for (const workload of await history.listUnfinishedNames(cluster)) {
       if (getNamespaceState(store, workload.namespace) !== 'unwatched')

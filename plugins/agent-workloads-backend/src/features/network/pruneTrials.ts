@@ -4,11 +4,11 @@ import { tryRead } from './readEnvironmentNetwork';
 /** Deletes the trials of namespaces that are gone. Age doesn't count, because a trial is an environment's proof of isolation. */
 export async function pruneTrials({
   trials,
-  connections,
+  clusterClients,
   logger,
 }: CoreServices): Promise<void> {
   const records = await trials.list();
-  for (const { store } of connections) {
+  for (const { store } of clusterClients) {
     for (const [uid, { cluster, namespace }] of records) {
       if (cluster !== store.name) continue;
       const reading = await tryRead(store.network.readNamespace(namespace));

@@ -47,22 +47,22 @@ export function findProvisioning(
   services: CoreServices,
   cluster: string,
 ): ClusterProvisioning | undefined {
-  const { connections, clock, logger } = services;
+  const { clusterClients, clock, logger } = services;
   const config = services.config.provisioning;
-  const connection = connections.find(({ store }) => store.name === cluster);
+  const client = clusterClients.find(({ store }) => store.name === cluster);
   const objects =
-    connection?.provisioner &&
-    withPipelineInheritance(services, connection.store, connection.provisioner);
+    client?.provisioner &&
+    withPipelineInheritance(services, client.store, client.provisioner);
   const shared = config.sharedServices.find(one => one.cluster === cluster);
   return (
     objects &&
     createProvisioning({
       objects,
-      clusterTemplates: connection?.store.clusterTemplates,
+      clusterTemplates: client?.store.clusterTemplates,
       config,
       clock,
       sealer: services.sealer,
-      lastManifests: new LastManifestStore(services.db, connection.store),
+      lastManifests: new LastManifestStore(services.db, client.store),
       sharedValues: shared?.values,
       logger: logger.child({ cluster }),
     })

@@ -111,7 +111,7 @@ it('stays revoked after a restore of the database', async () => {
 it("holds an approval while the revocations can't be read", async () => {
   const run = await approved([MAIL]);
   await portal.settle();
-  for (const { revocationNote } of portal.api.services.connections)
+  for (const { revocationNote } of portal.api.services.clusterClients)
     await revocationNote.write('edited', undefined);
   expect(await run.answer()).toMatchObject({
     state: 'Approved',

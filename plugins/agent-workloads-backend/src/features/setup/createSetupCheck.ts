@@ -79,7 +79,7 @@ export function createSetupCheck(
     return lines;
   }
   return async (visible, person, credentials) => {
-    const sections = services.connections.map(
+    const sections = services.clusterClients.map(
       async (cluster): Promise<SetupSection> => {
         const { store } = cluster;
         const lines = await deduplicate(store.name, () =>

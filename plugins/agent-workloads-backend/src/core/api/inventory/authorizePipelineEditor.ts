@@ -76,7 +76,7 @@ export function toPipelineEditor(
 
 /** What the pages may offer. Applying and removing check again, against the cluster. */
 export function describePipelineAccess(
-  { clusters, connections }: CoreServices,
+  { clusters, clusterClients }: CoreServices,
   access: PipelineAccess,
   view: PipelineView,
 ): Pick<
@@ -91,9 +91,8 @@ export function describePipelineAccess(
     return { mayChange: false, mayRemove: false };
   const managedBy = findPipelineManager(template);
   const partOfEnvironment = isPartOfEnvironment(template);
-  const canWrite = connections.some(
-    connection =>
-      connection.store.name === view.cluster && connection.provisioner,
+  const canWrite = clusterClients.some(
+    client => client.store.name === view.cluster && client.provisioner,
   );
   const mayApply =
     pipelines.includes(view) &&

@@ -33,7 +33,7 @@ export function addClusterRoutes(
   router: Router,
   { read }: RouteHelpers,
 ): void {
-  const { clusters, connections, newNamespaces } = services;
+  const { clusters, clusterClients, newNamespaces } = services;
   const { namespacePermissions, policyHealth, settings } = services;
   router.get(
     '/clusters',
@@ -64,7 +64,7 @@ export function addClusterRoutes(
           ...(!visible.isDenied && {
             defaultApprovers: [...settings.defaultApprovers],
           }),
-          newNamespaces: connections.some(
+          newNamespaces: clusterClients.some(
             ({ store, provisioner }) => provisioner && store.name === view.name,
           )
             ? newNamespaces

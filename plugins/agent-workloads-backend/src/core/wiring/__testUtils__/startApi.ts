@@ -271,7 +271,7 @@ export async function startApi(
       await backend.stop();
       await Promise.all([
         services.policyUpgrade.stop(),
-        ...services.connections.map(one => one.pipelinePolicies.stop()),
+        ...services.clusterClients.map(one => one.pipelinePolicies.stop()),
       ]);
     },
     services,
