@@ -33,3 +33,18 @@ agentWorkloads:
             parameters: { env: production }
           approvers: [group:default/approvers]
       artifacts: { bucket: agent-artifacts, prefix: team-platform }
+    # The namespaces of the template Argo namespace: docs/how-to/connect-many-namespaces.md.
+    - namespace: jobs-*
+      cluster: embedded
+      owner: group:default/platform
+      approvers: [group:default/approvers]
+      showAllRuns: true
+      templates: [{ name: '*', parameters: '*' }]
+      approvalRules:
+        - name: production
+          beforeStart: true
+          match:
+            template: '*'
+            parameters:
+              env: { except: [dev, staging] }
+          approvers: [group:default/approvers]

@@ -170,10 +170,17 @@ export interface Config {
      */
     connectedNamespaces?: Array<{
       /**
-       * The name of the Kubernetes namespace to connect. It must not be an Agent Workloads
-       * environment.
+       * The name of the Kubernetes namespace to connect, which must not be an Agent Workloads
+       * environment. Or a pattern such as `jobs-*`, which connects each matching namespace while it
+       * has the `label`. A namespace uses the entry with its exact name, or else the first pattern
+       * that matches. A pattern must not overlap `provisioning.namespaces`.
        */
       namespace: string;
+      /**
+       * For a pattern, the label by which a Namespace consents, as `key=value`, or as a key for any
+       * value. Default: `agent-workloads.io/connected=true`.
+       */
+      label?: string;
       /**
        * The cluster that has the namespace. Must match a name in `agentWorkloads.clusters`. It can
        * be omitted if there is only one cluster.
@@ -181,7 +188,9 @@ export interface Config {
       cluster?: string;
       /**
        * The entity ref of the group or user that owns the namespace's runs in Backstage, such as
-       * `group:default/platform`.
+       * `group:default/platform`. With a pattern, a group in the Namespace's annotation
+       * `agent-workloads.io/owner` takes precedence. `approvers` and `launchers` can refer to the
+       * owner as `'{owner}'`.
        */
       owner: string;
       /**
@@ -241,7 +250,7 @@ export interface Config {
         /**
          * The entity refs of up to 6 users and groups whose approvals count for this rule. They
          * needn't be among the namespace's `approvers`. If `agentWorkloads.approvalFloor` names
-         * approvers, they must be among those.
+         * approvers, they must be among those. `'{owner}'` must be the only entry.
          */
         approvers: string[];
         /** How many different people among the rule's approvers must approve, from 1 to 10. Default: `1`. */
@@ -309,6 +318,11 @@ export interface Config {
        */
       showAllRuns?: boolean;
       /**
+       * Whether the catalog has an entity for each template that can be launched. Default: `true`,
+       * but `false` for a pattern, because the catalog keeps reprocessing each entity.
+       */
+      catalogEntities?: boolean;
+      /**
        * The templates and CronWorkflows whose runs `showAllRuns` leaves out, by name or as patterns
        * with `*`. A run that reaches a gate is never left out. Default: none.
        */
@@ -321,8 +335,8 @@ export interface Config {
         /** The S3 bucket in which Argo stores the namespace's artifacts. */
         bucket: string;
         /**
-         * The folder in the bucket to which the backend's reads are limited. Default: the whole
-         * bucket.
+         * The folder in the bucket to which the backend's reads are limited, in which `{namespace}`
+         * stands for the namespace's name. Default: the whole bucket.
          */
         prefix?: string;
         /**

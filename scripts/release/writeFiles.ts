@@ -22,7 +22,11 @@ export function writeFiles(): void {
   mkdirSync(FOLDER, { recursive: true });
   for (const [name, folder] of Object.entries(MANIFESTS))
     writeFileSync(`${FOLDER}/${name}`, renderManifest(folder));
-  for (const name of ['connected-namespace.yaml', 'connected-retry.yaml'])
+  for (const name of [
+    'connected-namespace.yaml',
+    'connected-patterns.yaml',
+    'connected-retry.yaml',
+  ])
     copyFileSync(`install/${name}`, `${FOLDER}/${name}`);
   execFileSync('tar', ['-czf', `${FOLDER}/templates.tar.gz`, 'templates']);
   execFileSync('tar', [

@@ -92,7 +92,7 @@ export const ANNOTATIONS = {
   title: `${GROUP}/title`,
   /** On a WorkflowTemplate or an environment's ConfigMap: the description shown in the UI. */
   description: `${GROUP}/description`,
-  /** On a WorkflowTemplate or an environment's ConfigMap: entity ref of the owner in the catalog. */
+  /** On a WorkflowTemplate, an environment's ConfigMap or a Namespace that a pattern connects: entity ref of the owner in the catalog. */
   owner: `${GROUP}/owner`,
   /** On a WorkflowTemplate or an environment's ConfigMap: entity ref of the system it belongs to. */
   system: `${GROUP}/system`,
@@ -136,6 +136,8 @@ export const LABELS = {
   launchable: `${GROUP}/launchable`,
   /** `"true"` on the Namespace of a pipeline environment. */
   environment: `${GROUP}/environment`,
+  /** `"true"` on a Namespace that consents to being connected by a pattern in `connectedNamespaces`. */
+  connected: `${GROUP}/connected`,
   /** On an AgentWorkload: name of the schedule that launched it. */
   schedule: `${GROUP}/schedule`,
   /** On an AgentWorkload: ID of the batch that launched it. */

@@ -659,3 +659,4 @@ export { TRIGGER_LABELS } from './domain/run/triggerLabels';
 export { WatermarkStore, type Watermark } from './storage/WatermarkStore';
 export { listSkippedRuns } from './api/inventory/listSkippedRuns';
 export { getSharedValues } from './config/provisioningConfig';
+export { type ConnectionPattern } from './domain/pipeline/connected/patterns';

@@ -33,6 +33,11 @@ import { InMemorySchedules } from './InMemorySchedules';
 import { applyJsonPatch } from './jsonPatch';
 import { TEST_PLACE } from './testSealer';
 import type { Connection } from '../core/domain/pipeline/connected/Connection';
+import {
+  type ConnectionPattern,
+  findPattern,
+} from '../core/domain/pipeline/connected/patterns';
+import type { PatternStatus } from '../core/kube/patterns/PatternStatus';
 import { type StepPod } from '../core/kube/listStepPods';
 
 interface StoredObject {
@@ -53,6 +58,13 @@ export class InMemoryClusterStore implements ClusterStore {
   readonly workflows = new InMemoryCache<Workflow>();
   readonly externalWorkflows = new InMemoryCache<Workflow>();
   readonly connections = new Map<string, Connection>();
+  readonly patterns: ConnectionPattern[] = [];
+  patternsSynced = true;
+  patternStatus: PatternStatus = {
+    namespaces: [],
+    unbound: [],
+    environments: [],
+  };
   readonly templates = new InMemoryCache<WorkflowTemplate>();
   readonly clusterTemplates = new InMemoryCache<WorkflowTemplate>();
   readonly connectedClusterTemplates = this.clusterTemplates;
@@ -144,7 +156,34 @@ export class InMemoryClusterStore implements ClusterStore {
     if (stored) this.#drop(kind, stored);
   }
 
+  findPattern(namespace: string): ConnectionPattern | undefined {
+    const connection = this.connections.get(namespace);
+    if (connection && !connection.pattern) return undefined;
+    return findPattern(this.patterns, namespace);
+  }
+
+  getPatternStatus(): PatternStatus {
+    return this.patternStatus;
+  }
+
+  /** Connects a namespace, or changes its connection. */
+  connect(connection: Connection): void {
+    const { namespace } = connection;
+    this.connections.set(namespace, connection);
+    if (!this.watchesAll && !this.namespaces.includes(namespace))
+      this.namespaces = [...this.namespaces, namespace];
+    this.namespaceChanged(namespace);
+  }
+
+  /** Unlike the real store, it leaves the namespace's objects in the caches. */
+  disconnect(namespace: string): void {
+    this.connections.delete(namespace);
+    this.namespaces = this.namespaces.filter(name => name !== namespace);
+    this.namespaceChanged(namespace);
+  }
+
   watches(namespace: string): boolean {
+    if (this.findPattern(namespace)) return this.connections.has(namespace);
     return this.watchesAll || this.namespaces.includes(namespace);
   }
 

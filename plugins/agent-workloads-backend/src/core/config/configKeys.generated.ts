@@ -45,6 +45,7 @@ export const CONFIG_KEYS = {
   "namespaceSelector": {},
   "connectedNamespaces": {
     "namespace": {},
+    "label": {},
     "cluster": {},
     "owner": {},
     "approvers": {},
@@ -65,6 +66,7 @@ export const CONFIG_KEYS = {
     "timedGates": {},
     "excludedSteps": {},
     "showAllRuns": {},
+    "catalogEntities": {},
     "excludedRuns": {},
     "artifacts": {
       "bucket": {},

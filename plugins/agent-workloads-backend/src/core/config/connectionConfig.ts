@@ -7,14 +7,21 @@ import {
   strict,
   text,
 } from './configValues';
-import type { Connection } from '../domain/pipeline/connected/Connection';
 import { isUserOrGroup } from '../domain/pipeline/connected/launchers';
-import type { ApprovalFloor } from '../domain/pipeline/floor';
+import { OWNER_PLACEHOLDER } from '../domain/pipeline/connected/patterns';
 import { isRecord } from '../domain/isRecord';
 
-const entityRef = text.regex(
-  /^(user|group):[a-zA-Z0-9][-\w.]*\/[a-zA-Z0-9][-\w.]*$/,
-  'must be a full entity ref, such as group:default/platform',
+const ENTITY_REF = /^(user|group):[a-zA-Z0-9][-\w.]*\/[a-zA-Z0-9][-\w.]*$/;
+const NO_ENTITY_REF =
+  'must be a full entity ref, such as group:default/platform';
+const NAMESPACE_PATTERN = /^(?=.*\*)[-a-z0-9*]{1,63}$/;
+const LABEL = /^([a-z0-9][-a-z0-9.]*\/)?[a-zA-Z0-9][-\w.]*(=[-\w.]*)?$/;
+
+const entityRef = text.regex(ENTITY_REF, NO_ENTITY_REF);
+
+const approver = text.refine(
+  value => value === OWNER_PLACEHOLDER || ENTITY_REF.test(value),
+  `${NO_ENTITY_REF}, or "${OWNER_PLACEHOLDER}"`,
 );
 
 export const unknownRequesterSchema = z.enum(
@@ -46,7 +53,7 @@ const templateSchema = z.preprocess(
   }),
 );
 
-const approverList = (max: number, ref = entityRef) =>
+const approverList = (max: number, ref = approver) =>
   z
     .array(ref, 'must be a list of users and groups')
     .min(1, 'must name at least one user or group')
@@ -105,7 +112,10 @@ const approvalRuleSchema = strict({
   }).prefault({}),
   approvers: approverList(
     6,
-    entityRef.max(133, 'is too long for an entity ref'),
+    approver.max(133, 'is too long for an entity ref'),
+  ).refine(
+    refs => refs.length === 1 || !refs.includes(OWNER_PLACEHOLDER),
+    `can't have ${OWNER_PLACEHOLDER} beside others, because whoever annotates the Namespace could then approve in their place. Write a second rule for the owner`,
   ),
   requiredApprovals,
 })
@@ -131,7 +141,16 @@ const approvalRuleSchema = strict({
 
 /** An entry of `connectedNamespaces`. */
 export const connectionSchema = strict({
-  namespace: text.regex(DNS_LABEL, 'must be the name of a namespace'),
+  namespace: text.refine(
+    name => DNS_LABEL.test(name) || NAMESPACE_PATTERN.test(name),
+    'must be the name of a namespace, or a pattern such as jobs-*',
+  ),
+  label: text
+    .regex(
+      LABEL,
+      'must be one label, such as example.com/argo=true, or only its key',
+    )
+    .optional(),
   cluster: text.optional(),
   owner: entityRef,
   approvers: approverList(16),
@@ -149,6 +168,7 @@ export const connectionSchema = strict({
   timedGates: z.array(text).default([]),
   excludedSteps: z.array(text).default([]),
   showAllRuns: flag.optional(),
+  catalogEntities: flag.unwrap().optional(),
   excludedRuns: z
     .array(
       text.regex(
@@ -170,53 +190,4 @@ export const connectionSchema = strict({
   argoUrl: httpUrl.transform(url => url.replace(/\/+$/, '')).optional(),
 });
 
-interface Section {
-  clusters: ReadonlyArray<{ name: string }>;
-  connectedNamespaces: ReadonlyArray<z.infer<typeof connectionSchema>>;
-}
-
-/** With a single cluster, an entry needn't name it. */
-export function listConnections({
-  clusters,
-  connectedNamespaces,
-}: Section): Connection[] {
-  const only = clusters.length === 1 ? clusters[0]?.name : undefined;
-  return connectedNamespaces.map(entry => ({
-    ...entry,
-    cluster: entry.cluster ?? only ?? '',
-  }));
-}
-
-export function checkConnections(
-  section: Section & { approvalFloor: ApprovalFloor },
-  { addIssue }: z.RefinementCtx,
-): void {
-  const clusters = section.clusters.map(({ name }) => name);
-  const seen = new Set<string>();
-  // This also runs if the floor is malformed.
-  const allowed = [section.approvalFloor?.approvers ?? []]
-    .flat()
-    .map(ref => String(ref).toLowerCase());
-  listConnections(section).forEach((connection, index) => {
-    const { cluster, namespace, approvalRules } = connection;
-    const report = (key: string, message: string) =>
-      addIssue({
-        code: 'custom',
-        path: ['connectedNamespaces', index, key],
-        message,
-      });
-    if (!clusters.includes(cluster))
-      report('cluster', `must be one of ${clusters.join(', ')}`);
-    if (seen.has(`${cluster}/${namespace}`))
-      report('namespace', 'is connected twice. Merge the two entries');
-    seen.add(`${cluster}/${namespace}`);
-    const excluded = approvalRules
-      .flatMap(({ approvers }) => approvers)
-      .find(ref => allowed.length > 0 && !allowed.includes(ref.toLowerCase()));
-    if (excluded)
-      report(
-        'approvalRules',
-        `names ${excluded}, whom the approval floor excludes. Add them to agentWorkloads.approvalFloor.approvers`,
-      );
-  });
-}
+export type ConnectionEntry = z.infer<typeof connectionSchema>;

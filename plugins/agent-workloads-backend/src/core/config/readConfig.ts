@@ -26,12 +26,9 @@ import {
 import { duration } from './duration';
 import { policySchema } from './policyConfig';
 import { provisioningSchema } from './provisioningConfig';
-import {
-  checkConnections,
-  connectionSchema,
-  listConnections,
-  unknownRequesterSchema,
-} from './connectionConfig';
+import { checkConnections } from './checkConnections';
+import { connectionSchema, unknownRequesterSchema } from './connectionConfig';
+import { listConnections, listPatterns } from './listConnections';
 
 export type { ClusterConfig } from './clusterConfig';
 
@@ -228,7 +225,8 @@ export function readConfig(root: Config) {
   };
   return {
     ...section,
-    connectedNamespaces: listConnections(section),
+    connectedNamespaces: listConnections(data),
+    connectionPatterns: listPatterns(data),
     approvals: { ...section.approvals, isOAuthEnabled: isOAuthEnabled(root) },
     policy,
     cleanupAfterMs: cleanup.after,

@@ -1,15 +1,25 @@
-import { once } from 'node:events';
-import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  LABELS,
+  type ObjectMeta,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import type { Clock } from '../runtime/Clock';
-import type { Namespace, ObjectCache } from './storedObjects';
+import type { Namespace, ObjectCache, ObjectRef } from './storedObjects';
 import { NamespaceWatcher } from './NamespaceWatcher';
 import type { KubeHttp } from './KubeHttp';
 import { KINDS, type KindInfo } from './kinds';
-import { type CacheFilter, listWatch } from './listWatch';
+import { type CacheFilter, listWatch, NO_OBJECTS } from './listWatch';
 import { MultiNamespaceCache } from './MultiNamespaceCache';
-import { type ListWatch, Reflector } from './Reflector';
+import { Reflector } from './Reflector';
 import type { Connection } from '../domain/pipeline/connected/Connection';
+import {
+  type ConnectionPattern,
+  findPattern,
+} from '../domain/pipeline/connected/patterns';
+import { createWatchErrorLogger } from './createWatchErrorLogger';
+import { CombinedCache } from './patterns/CombinedCache';
+import type { PatternStatus } from './patterns/PatternStatus';
+import { PatternWatches } from './patterns/PatternWatches';
 
 export interface ClusterWatchesOptions {
   /** Empty means all, unless `namespaceSelector` is set. */
@@ -18,6 +28,7 @@ export interface ClusterWatchesOptions {
   namespaceSelector?: string;
   /** Watched in addition to the others. */
   connections?: readonly Connection[];
+  patterns?: readonly ConnectionPattern[];
   http: KubeHttp;
   clock: Clock;
   logger: LoggerService;
@@ -34,32 +45,45 @@ interface NamespacedWatchFactory {
   close(namespace: string): void;
 }
 
-const NO_OBJECTS: ListWatch<never> = {
-  list: async () => ({ items: [], resourceVersion: '' }),
-  async watch(_version, _onEvent, signal) {
-    await once(signal, 'abort');
-  },
-};
+/** One kind in the connected namespaces. */
+export interface ConnectedWatch<T extends { metadata: ObjectMeta }> {
+  cache: ObjectCache<T>;
+  evict(ref: ObjectRef): void;
+  /** Changes whenever events of the namespace may have been missed. */
+  countLists(namespace: string): number;
+}
 
-/** All watches of a cluster: one per kind and namespace, or one per kind for all namespaces. */
+/** All watches of a cluster: one per kind and namespace, or one per kind for all namespaces. Patterns add one per kind. */
 export class ClusterWatches {
   readonly connections: ReadonlyMap<string, Connection>;
   readonly #options: ClusterWatchesOptions;
+  readonly #exact: ReadonlyMap<string, Connection>;
+  readonly #patternWatches: PatternWatches | undefined;
   readonly #namespaceWatcher: NamespaceWatcher | undefined;
   readonly #factories: NamespacedWatchFactory[] = [];
   readonly #staticWatches: Watch[] = [];
   readonly #watches = new Map<string, Watch[]>();
   readonly #stopping = new Set<Promise<unknown>>();
   readonly #listeners = new Set<(namespace: string) => void>();
+  #allEnvironments: ObjectCache<{ metadata: ObjectMeta }> | undefined;
 
   constructor(options: ClusterWatchesOptions) {
     this.#options = options;
-    this.connections = new Map(
+    this.#exact = new Map(
       options.connections?.map(connection => [
         connection.namespace,
         connection,
       ]),
     );
+    const connections = new Map(this.#exact);
+    this.connections = connections;
+    if (options.patterns?.length)
+      this.#patternWatches = new PatternWatches({
+        ...options,
+        connections,
+        findPattern: namespace => this.findPattern(namespace),
+        onNamespaceChange: namespace => this.#notifyListeners(namespace),
+      });
     const { namespaceSelector: labelSelector } = options;
     if (labelSelector === undefined) return;
     this.#namespaceWatcher = new NamespaceWatcher({
@@ -69,7 +93,7 @@ export class ClusterWatches {
         undefined,
       ),
       clock: options.clock,
-      onError: this.#createErrorLogger(KINDS.namespaces, ''),
+      onError: createWatchErrorLogger(options.logger, KINDS.namespaces),
       onCome: namespace => this.#addNamespace(namespace),
       onLeave: namespace => this.#removeNamespace(namespace),
     });
@@ -81,13 +105,50 @@ export class ClusterWatches {
 
   get names(): readonly string[] {
     if (this.all) return [];
-    const environments =
-      this.#namespaceWatcher?.names ?? this.#options.namespaces;
+    const environments = this.#listEnvironmentNames().filter(
+      name => !this.findPattern(name),
+    );
     return [...new Set([...environments, ...this.connections.keys()])];
+  }
+
+  /** False while the backend doesn't know which namespaces the patterns connect. */
+  get patternsSynced(): boolean {
+    return this.#patternWatches?.synced ?? true;
+  }
+
+  findPattern(namespace: string): ConnectionPattern | undefined {
+    if (this.#exact.has(namespace)) return undefined;
+    return findPattern(this.#options.patterns ?? [], namespace);
+  }
+
+  getPatternStatus(): PatternStatus {
+    const { namespaces = [], unbound = [] } = this.#patternWatches ?? {};
+    const environments = [
+      ...namespaces
+        .filter(
+          ({ metadata }) => metadata.labels?.[LABELS.environment] === 'true',
+        )
+        .map(({ metadata }) => metadata.name),
+      ...this.#listEnvironmentNames(),
+      ...(this.#allEnvironments?.list() ?? []).map(
+        ({ metadata }) => metadata.namespace,
+      ),
+    ].filter(name => this.findPattern(name) && !this.connections.has(name));
+    return {
+      problem: this.#patternWatches?.findWatchProblem(),
+      namespaces,
+      unbound,
+      environments: [...new Set(environments)],
+    };
+  }
+
+  onForbidden(namespace: string): void {
+    this.#patternWatches?.onForbidden(namespace);
   }
 
   has(namespace: string): boolean {
     if (this.connections.has(namespace)) return true;
+    if (this.findPattern(namespace)) return false;
     if (this.#namespaceWatcher) return this.#namespaceWatcher.has(namespace);
     return this.all || this.#options.namespaces.includes(namespace);
   }
@@ -101,10 +162,78 @@ export class ClusterWatches {
   namespaced<T extends { metadata: ObjectMeta }>(
     kind: KindInfo,
   ): ObjectCache<T> {
-    if (this.all) return this.clusterWide(kind);
+    const cache = this.all ? this.#watchAll<T>(kind) : this.#watchEach<T>(kind);
+    return this.#addPatterns(cache, kind) ?? cache;
+  }
+
+  /** Watches a kind only in the connected namespaces. */
+  connected<T extends { metadata: ObjectMeta }>(
+    kind: KindInfo,
+    createFilter: (connection: Connection) => CacheFilter<T>,
+  ): ConnectedWatch<T> {
+    const cache = new MultiNamespaceCache<T>(undefined, this.#exact);
+    const reflectors = new Map<string, Reflector<T>>();
+    for (const [namespace, connection] of this.#exact) {
+      const reflector = this.#createReflector(
+        kind,
+        namespace,
+        createFilter(connection),
+      );
+      cache.add(namespace, reflector);
+      reflectors.set(namespace, reflector);
+      this.#staticWatches.push(reflector);
+    }
+    const combined = this.#addPatterns(cache, kind, createFilter);
+    return {
+      cache: combined ?? cache,
+      evict: ref =>
+        (reflectors.get(ref.namespace) ?? combined?.shared)?.evict(ref),
+      countLists: namespace =>
+        reflectors.get(namespace)?.lists ??
+        combined?.shared.getListNumber(namespace) ??
+        0,
+    };
+  }
+
+  /** Watches a kind in the whole cluster. */
+  clusterWide<T extends { metadata: ObjectMeta }>(
+    kind: KindInfo,
+    keep?: CacheFilter<T>,
+  ): ObjectCache<T> {
+    const reflector = this.#createReflector<T>(kind, undefined, keep);
+    this.#staticWatches.push(reflector);
+    return reflector;
+  }
+
+  start(): void {
+    this.#staticWatches.forEach(watch => watch.start());
+    this.#namespaceWatcher?.start();
+    this.#patternWatches?.start();
+  }
+
+  async stop(): Promise<void> {
+    await this.#namespaceWatcher?.stop();
+    const watches = [
+      ...this.#staticWatches,
+      ...[...this.#watches.values()].flat(),
+    ];
+    await Promise.all([
+      ...watches.map(watch => watch.stop()),
+      ...this.#stopping,
+      this.#patternWatches?.stop(),
+    ]);
+  }
+
+  #listEnvironmentNames(): readonly string[] {
+    return this.#namespaceWatcher?.names ?? this.#options.namespaces;
+  }
+
+  #watchEach<T extends { metadata: ObjectMeta }>(
+    kind: KindInfo,
+  ): ObjectCache<T> {
     const cache = new MultiNamespaceCache<T>(
       this.#namespaceWatcher,
-      this.connections,
+      this.#exact,
     );
     const factory: NamespacedWatchFactory = {
       open: namespace => {
@@ -121,54 +250,41 @@ export class ClusterWatches {
     return cache;
   }
 
-  /** Watches a kind only in the connected namespaces. */
-  connected<T extends { metadata: ObjectMeta }>(
-    kind: KindInfo,
-    createFilter: (connection: Connection) => CacheFilter<T>,
-  ): { cache: ObjectCache<T>; reflectors: ReadonlyMap<string, Reflector<T>> } {
-    const cache = new MultiNamespaceCache<T>(undefined, this.connections);
-    const reflectors = new Map<string, Reflector<T>>();
-    for (const [namespace, connection] of this.connections) {
-      const reflector = this.#createReflector(
-        kind,
-        namespace,
-        createFilter(connection),
-      );
-      cache.add(namespace, reflector);
-      reflectors.set(namespace, reflector);
-      this.#staticWatches.push(reflector);
-    }
-    return { cache, reflectors };
-  }
-
-  /** Watches a kind in the whole cluster. */
-  clusterWide<T extends { metadata: ObjectMeta }>(
+  #watchAll<T extends { metadata: ObjectMeta }>(
     kind: KindInfo,
   ): ObjectCache<T> {
-    const reflector = this.#createReflector<T>(kind, undefined);
-    this.#staticWatches.push(reflector);
-    return reflector;
+    if (!this.#patternWatches) return this.clusterWide(kind);
+    if (kind !== KINDS.environments)
+      return this.clusterWide<T>(
+        kind,
+        ({ metadata }, isDeleted) =>
+          !isDeleted && !this.findPattern(metadata.namespace),
+      );
+    // Setup names the environments that a pattern hides.
+    const environments = this.clusterWide<T>(kind);
+    this.#allEnvironments = environments;
+    return environments;
   }
 
-  start(): void {
-    this.#staticWatches.forEach(watch => watch.start());
-    this.#namespaceWatcher?.start();
-  }
-
-  async stop(): Promise<void> {
-    await this.#namespaceWatcher?.stop();
-    const watches = [
-      ...this.#staticWatches,
-      ...[...this.#watches.values()].flat(),
-    ];
-    await Promise.all([
-      ...watches.map(watch => watch.stop()),
-      ...this.#stopping,
-    ]);
+  #addPatterns<T extends { metadata: ObjectMeta }>(
+    others: ObjectCache<T>,
+    kind: KindInfo,
+    createFilter?: (connection: Connection) => CacheFilter<T>,
+  ): CombinedCache<T> | undefined {
+    const patterns = this.#patternWatches;
+    return (
+      patterns &&
+      new CombinedCache<T>({
+        others,
+        patterns,
+        matchesPattern: namespace => this.findPattern(namespace) !== undefined,
+        openShared: onChange => patterns.watch(kind, onChange, createFilter),
+      })
+    );
   }
 
   #addNamespace(namespace: string): void {
-    if (this.connections.has(namespace)) return;
+    if (this.#exact.has(namespace) || this.findPattern(namespace)) return;
     const watches = this.#factories.map(factory => factory.open(namespace));
     this.#watches.set(namespace, watches);
     watches.forEach(watch => watch.start());
@@ -177,7 +293,7 @@ export class ClusterWatches {
 
   /** Only stops the watches: the objects may still exist. */
   #removeNamespace(namespace: string): void {
-    if (this.connections.has(namespace)) return;
+    if (this.#exact.has(namespace) || this.findPattern(namespace)) return;
     const watches = this.#watches.get(namespace) ?? [];
     this.#watches.delete(namespace);
     const stopped = Promise.all(watches.map(watch => watch.stop()));
@@ -198,30 +314,13 @@ export class ClusterWatches {
   ): Reflector<T> {
     // A connected namespace is no environment, and the backend may not read its ConfigMaps.
     const isAbsent =
-      kind === KINDS.environments && this.connections.has(namespace ?? '');
+      kind === KINDS.environments && this.#exact.has(namespace ?? '');
     return new Reflector<T>({
       source: isAbsent
         ? NO_OBJECTS
         : listWatch<T>(this.#options.http, kind, namespace, keep),
       clock: this.#options.clock,
-      onError: this.#createErrorLogger(kind, namespace ?? ''),
+      onError: createWatchErrorLogger(this.#options.logger, kind, namespace),
     });
-  }
-
-  #createErrorLogger({ kind, isNew }: KindInfo, namespace: string) {
-    const { logger } = this.#options;
-    let lastError = '';
-    return (problem: unknown, retryInMs: number) => {
-      const error = String(problem);
-      // An older installation may lack this kind for months while its other kinds work.
-      const level = isNew && error === lastError ? 'debug' : 'warn';
-      lastError = error;
-      logger[level]('Failed to watch resources', {
-        kind,
-        namespace,
-        retryInMs,
-        error,
-      });
-    };
   }
 }

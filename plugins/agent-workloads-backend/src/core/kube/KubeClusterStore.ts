@@ -25,9 +25,13 @@ import type {
   PolicyCopy,
   PolicyFiles,
 } from './storedObjects';
-import { ClusterWatches, type ClusterWatchesOptions } from './ClusterWatches';
+import {
+  ClusterWatches,
+  type ClusterWatchesOptions,
+  type ConnectedWatch,
+} from './ClusterWatches';
 import { EventRecorder } from './EventRecorder';
-import { hasStatus, isFailedPatchTest, translateError } from './errors';
+import { isFailedPatchTest, translateError } from './errors';
 import { KubeApi } from './KubeApi';
 import type { KubeHttp, RetryOptions } from './KubeHttp';
 import { KubeNetworkReader, type NetworkReader } from './KubeNetworkReader';
@@ -49,7 +53,9 @@ import { KubePolicyStore } from './KubePolicyStore';
 import { openPodLog } from './openPodLog';
 import { createRunFile } from './createRunFile';
 import { listStepPods, type StepPod } from './listStepPods';
-import { type Reflector } from './Reflector';
+import { reviewAccess } from './reviewAccess';
+import type { PatternStatus } from './patterns/PatternStatus';
+import type { ConnectionPattern } from '../domain/pipeline/connected/patterns';
 import { evictRecordedWorkflows } from './evictRecordedWorkflows';
 import { listFinishedWorkflows } from './listFinishedWorkflows';
 
@@ -93,7 +99,7 @@ export class KubeClusterStore {
   readonly #identity: ClusterIdentity;
   readonly #events: EventRecorder;
   readonly #watches: ClusterWatches;
-  readonly #externalWatches: ReadonlyMap<string, Reflector<Workflow>>;
+  readonly #externalWatch: ConnectedWatch<Workflow>;
   readonly #hydrated: HydratedWorkflows[] = [];
 
   constructor(options: ClusterStoreOptions) {
@@ -120,7 +126,7 @@ export class KubeClusterStore {
     const external = watches.connected(KINDS.externalWorkflows, connection =>
       filterExternalWorkflows(connection, this.workloads, options.clock),
     );
-    this.#externalWatches = external.reflectors;
+    this.#externalWatch = external;
     this.externalWorkflows = this.#withOffloadedNodes(external.cache);
     evictRecordedWorkflows(this);
     this.templates = watches.namespaced(KINDS.templates);
@@ -131,7 +137,8 @@ export class KubeClusterStore {
     );
     if (
       options.clusterTemplates ||
-      options.connections?.some(listsClusterTemplates)
+      options.connections?.some(listsClusterTemplates) ||
+      options.patterns?.some(listsClusterTemplates)
     )
       this.connectedClusterTemplates = watches.clusterWide(
         KINDS.clusterTemplates,
@@ -160,16 +167,43 @@ export class KubeClusterStore {
     return this.#watches.all;
   }
 
-  /** The connected namespaces of this cluster, by name. They are among the watched ones. */
+  /** The connected namespaces of this cluster, by name. They are among the watched ones. Those of patterns come and go. */
   get connections(): ReadonlyMap<string, Connection> {
     return this.#watches.connections;
+  }
+
+  /** The entries of `connectedNamespaces` that have a pattern. */
+  get patterns(): readonly ConnectionPattern[] {
+    return this.#options.patterns ?? [];
+  }
+
+  /** Until then, a name that matches a pattern only looks disconnected. */
+  get patternsSynced(): boolean {
+    return this.#watches.patternsSynced;
+  }
+
+  /** The pattern that a name matches, whether or not the Namespace exists and consents. */
+  findPattern(namespace: string): ConnectionPattern | undefined {
+    return this.#watches.findPattern(namespace);
+  }
+
+  getPatternStatus(): PatternStatus {
+    return this.#watches.getPatternStatus();
+  }
+
+  /** Call it when the API server has refused a request in a namespace. */
+  onForbidden(namespace: string): void {
+    this.#watches.onForbidden(namespace);
   }
 
   watches(namespace: string): boolean {
     return this.#watches.has(namespace);
   }
 
-  /** Called when the backend starts or stops watching a namespace. Unwatched objects are not cached, but may exist. */
+  /**
+   * Called when the backend starts or stops watching a namespace. Unwatched objects are not cached, but may exist. With a
+   * pattern, it is also called when the namespace's owner or its state changes.
+   */
   onNamespaceChange(listener: (namespace: string) => void): () => void {
     return this.#watches.onNamespaceChange(listener);
   }
@@ -193,12 +227,12 @@ export class KubeClusterStore {
 
   /** Drops a finished Workflow from `externalWorkflows`. */
   evictExternalWorkflow(ref: ObjectRef): void {
-    this.#externalWatches.get(ref.namespace)?.evict(ref);
+    this.#externalWatch.evict(ref);
   }
 
   /** Changes whenever `externalWorkflows` may have missed the end of a run. */
   countExternalLists(namespace: string): number {
-    return this.#externalWatches.get(namespace)?.lists ?? 0;
+    return this.#externalWatch.countLists(namespace);
   }
 
   /** A live read of the finished Workflows that `externalWorkflows` doesn't list, a page at a time. */
@@ -267,30 +301,9 @@ export class KubeClusterStore {
   }
 
   /** False without the optional role for retries. */
-  async mayDeletePods(namespace: string): Promise<boolean> {
-    const { status } = await this.#http
-      .request<{ status?: { allowed?: boolean } }>({
-        method: 'POST',
-        path: '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
-        body: {
-          apiVersion: 'authorization.k8s.io/v1',
-          kind: 'SelfSubjectAccessReview',
-          spec: {
-            resourceAttributes: {
-              verb: 'delete',
-              group: '',
-              resource: 'pods',
-              namespace,
-            },
-          },
-        },
-      })
-      .catch(error => {
-        // The embedded cluster has no authorization, and so no access reviews.
-        if (hasStatus(error, 404)) return { status: { allowed: true } };
-        throw translateError(error, `checking permissions in ${namespace}`);
-      });
-    return status?.allowed === true;
+  mayDeletePods(namespace: string): Promise<boolean> {
+    const right = { verb: 'delete', group: '', resource: 'pods' };
+    return reviewAccess(this.#http, { ...right, namespace });
   }
 
   deletePod(ref: ObjectRef, uid: string): Promise<void> {

@@ -46,6 +46,7 @@ export class KubeHttp {
   #config: KubeConfig | undefined;
   #reloadedAt = 0;
   readonly #beforeWrite: (() => Promise<void>) | undefined;
+  readonly #onForbidden: ((namespace: string) => void) | undefined;
   readonly #library = new clientNode.IsomorphicFetchHttpLibrary();
   readonly #authenticate = createAuthenticator();
   #dispatcher: { value: Dispatcher; until: number } | undefined;
@@ -54,13 +55,18 @@ export class KubeHttp {
    * `load` runs before the first request, and again after it failed or the server rejects the
    * credentials: client-node caches a plugin's credentials forever if they have no expiry.
    * `beforeWrite` runs before each write. If it rejects, the write is not sent.
+   * `onForbidden` learns the namespace of each request that the server refuses with a 403.
    */
   constructor(
     load: () => KubeConfig,
-    options: { beforeWrite?: () => Promise<void> } = {},
+    options: {
+      beforeWrite?: () => Promise<void>;
+      onForbidden?: (namespace: string) => void;
+    } = {},
   ) {
     this.#load = load;
     this.#beforeWrite = options.beforeWrite;
+    this.#onForbidden = options.onForbidden;
   }
 
   /** Rejects with KubeApiError if the server refuses, and with the network's error otherwise. */
@@ -163,6 +169,10 @@ export class KubeHttp {
     await this.#authenticate(config, context);
     this.#shareDispatcher(context);
     const response = await this.#library.send(context).toPromise();
+    if (response.httpStatusCode === 403) {
+      const namespace = /\/namespaces\/([^/]+)\//.exec(path)?.[1];
+      if (namespace) this.#onForbidden?.(namespace);
+    }
     if (response.httpStatusCode >= 400)
       throw new KubeApiError({
         statusCode: response.httpStatusCode,

@@ -1,7 +1,7 @@
 import { FakeClock } from '../../testUtils';
 import type { Namespace } from './storedObjects';
 import { NamespaceWatcher } from './NamespaceWatcher';
-import type { ListWatch, WatchEvent } from './Reflector';
+import type { ListWatch, WatchEvent } from './WatchLoop';
 
 const named = (name: string, uid = name): Namespace => ({
   metadata: {

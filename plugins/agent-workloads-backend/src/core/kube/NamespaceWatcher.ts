@@ -1,6 +1,7 @@
 import type { Clock } from '../runtime/Clock';
 import type { Namespace } from './storedObjects';
-import { Reflector, type ListWatch } from './Reflector';
+import { Reflector } from './Reflector';
+import type { ListWatch } from './WatchLoop';
 
 export interface NamespaceWatcherOptions {
   source: ListWatch<Namespace>;

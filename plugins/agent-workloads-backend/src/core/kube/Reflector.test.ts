@@ -1,6 +1,7 @@
 import { aWorkload, FakeClock } from '../../testUtils';
 import { KubeApiError } from './errors';
-import { Reflector, type ListWatch, type WatchEvent } from './Reflector';
+import { Reflector } from './Reflector';
+import type { ListWatch, WatchEvent } from './WatchLoop';
 
 type Workload = ReturnType<typeof aWorkload>;
 

@@ -54,7 +54,7 @@ export function connectCluster(options: ConnectOptions): ClusterConnection {
     logger,
   });
   const beforeWrite = identity && (() => lease.assertMayWrite());
-  const http = new KubeHttp(load, { beforeWrite });
+  const http = new KubeHttp(load, { beforeWrite, onForbidden });
   const server = argoServer && connectArgoServer(name, argoServer, load);
   const store = new KubeClusterStore({
     ...rest,
@@ -64,6 +64,9 @@ export function connectCluster(options: ConnectOptions): ClusterConnection {
     logger,
     readHydrated: server && ((ref, uid) => server.read(ref, uid)),
   });
+  function onForbidden(namespace: string): void {
+    store.onForbidden(namespace);
+  }
   const offloaded = server && new ArgoServerGateResolver(server);
   return {
     store,

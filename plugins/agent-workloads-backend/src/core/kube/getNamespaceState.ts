@@ -19,5 +19,6 @@ export function getNamespaceState(
       (clusterTemplates?.synced ?? true);
     return isListed ? 'synced' : 'syncing';
   }
+  if (!store.patternsSynced && store.findPattern(namespace)) return 'syncing';
   return caches.every(cache => cache.synced) ? 'unwatched' : 'syncing';
 }

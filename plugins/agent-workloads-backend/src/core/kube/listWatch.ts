@@ -1,8 +1,9 @@
+import { once } from 'node:events';
 import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { hasStatus, KubeApiError, type KubeStatus } from './errors';
 import type { KubeHttp } from './KubeHttp';
 import { buildResourcePath, type KindInfo } from './kinds';
-import type { ListWatch, WatchEvent } from './Reflector';
+import type { ListWatch, WatchEvent } from './WatchLoop';
 import { compactForCache } from './compactForCache';
 
 interface ListResponse<T> {
@@ -22,6 +23,14 @@ const PAGE_SIZE = 500;
 const WATCH_TIMEOUT_SECONDS = 100;
 /** After this time without a line, the connection is lost. */
 const IDLE_TIMEOUT_MS = 120_000;
+
+/** For a kind that the backend doesn't read in a namespace. */
+export const NO_OBJECTS: ListWatch<never> = {
+  list: async () => ({ items: [], resourceVersion: '' }),
+  async watch(_version, _onEvent, signal) {
+    await once(signal, 'abort');
+  },
+};
 
 /** Lists and watches a kind in one namespace, or in all. */
 export function listWatch<T extends { metadata: ObjectMeta }>(

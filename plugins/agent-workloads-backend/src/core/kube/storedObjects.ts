@@ -32,6 +32,9 @@ export interface ObjectCache<T extends { metadata: ObjectMeta }> {
 /** The fields of a Namespace that the backend reads. */
 export interface Namespace {
   metadata: ObjectMeta;
+  status?: {
+    conditions?: Array<{ type: string; status: string; message?: string }>;
+  };
 }
 
 export interface ConfigMap {

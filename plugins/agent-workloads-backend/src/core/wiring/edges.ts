@@ -67,6 +67,9 @@ export function openEdges(
       connections: config.connectedNamespaces.filter(
         entry => entry.cluster === cluster.name,
       ),
+      patterns: config.connectionPatterns.filter(
+        entry => entry.cluster === cluster.name,
+      ),
       clusterTemplates: config.clusterTemplates,
       lease: config.reconciler.lease,
       identity: {

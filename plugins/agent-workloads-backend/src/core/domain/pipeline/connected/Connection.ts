@@ -2,6 +2,8 @@
 export interface Connection {
   cluster: string;
   namespace: string;
+  /** Set if an entry with this pattern connects the namespace. */
+  pattern?: string;
   owner: string;
   approvers: string[];
   requiredApprovals: number;
@@ -24,6 +26,8 @@ export interface Connection {
   showAllRuns?: boolean;
   /** Patterns for the templates and CronWorkflows whose runs `showAllRuns` leaves out. */
   excludedRuns?: string[];
+  /** Whether its templates are in the catalog. By default, only those of an exact entry are. */
+  catalogEntities?: boolean;
   /** What the backend may read. The prefix is empty or ends with a slash. */
   artifacts?: { bucket: string; prefix: string; endpoint?: string };
   /** The `instanceID` of the Argo controller that runs what Backstage launches. */

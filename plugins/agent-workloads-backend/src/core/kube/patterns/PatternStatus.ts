@@ -1,0 +1,13 @@
+import type { Namespace } from '../storedObjects';
+
+/** What the backend knows about the names that match a cluster's patterns. It all comes from caches. */
+export interface PatternStatus {
+  /** The error of a cluster-wide watch. */
+  problem?: string;
+  /** With or without the label of consent. */
+  namespaces: readonly Namespace[];
+  /** The connected ones in which the backend has no RoleBinding. */
+  unbound: readonly string[];
+  /** Those that would be environments without the pattern. */
+  environments: readonly string[];
+}
