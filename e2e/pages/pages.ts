@@ -172,7 +172,7 @@ export const PAGES: Shown[] = [
     ...asRita,
     path: own('/pipelines?q=supplier'),
     answer: {
-      path: '/pipelines',
+      path: '/pipelines?connected=false',
       json: { items: MANY_PIPELINES, incomplete: [] },
     },
     says: /Page 1 of/,
@@ -419,8 +419,12 @@ export const PAGES: Shown[] = [
         },
       },
       {
-        path: '/pipelines',
+        path: '/pipelines?*',
         json: { items: MANY_PIPELINES.slice(0, 1), incomplete: [] },
+      },
+      {
+        path: '/pipelines?connected=true*',
+        json: { items: [], total: 0, incomplete: [] },
       },
     ],
     says: 'You don’t have permission to launch workloads.',

@@ -36,6 +36,7 @@ import {
   WAITING,
 } from './examples';
 import type { OutsideRun } from './outsideRun';
+import { queryPipelines } from './queryPipelines';
 
 /** What is different from the recorded answers. */
 export type Changes = {
@@ -171,11 +172,19 @@ class Answers {
     // The recorded answers are those of the only run of a name.
     query.delete('uid');
     if (path === '/clusters' && clusters) return { items: clusters };
-    const listed = { environments, pipelines }[subject];
-    if (path === `/${subject}` && (listed || gaps))
+    if (path === '/pipelines') {
+      const all =
+        pipelines ??
+        answerOf<{ items: PipelineView[] }>('GET /pipelines').items;
+      return {
+        ...queryPipelines(all, query, environments),
+        incomplete: gaps ?? [],
+      };
+    }
+    if (path === '/environments')
       return {
         ...answerOf<object>(`GET ${path}`),
-        ...(listed && { items: listed }),
+        ...(environments && { items: environments }),
         ...(gaps && { incomplete: gaps }),
       };
     if (path === '/pipelines/activity')

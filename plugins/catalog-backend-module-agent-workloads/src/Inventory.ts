@@ -29,7 +29,7 @@ export async function readInventory(
   const options = { token, signal: AbortSignal.timeout(TIMEOUT_MS) };
   const [environments, pipelines] = await Promise.all([
     api.listEnvironments(options),
-    api.listPipelines(options),
+    api.listPipelines({ ...options, query: { catalogEntities: true } }),
   ]);
   return {
     environments: environments.items,

@@ -32,6 +32,9 @@ export {
   findNamespaceGaps,
   listVisibleNamespaces,
 } from './api/inventory/cacheGaps';
+export type { PipelineCaller } from './api/inventory/findPipelines';
+export { summarizeGaps } from './api/inventory/patternGaps';
+export { hasAllWords, toSearchWords } from './domain/searchWords';
 export { assertNotConnected } from './api/inventory/assertNotConnected';
 export { computeConnectionTerms } from './api/inventory/toConnectedPipelineView';
 export {

@@ -50,6 +50,8 @@ paths:
       tags: [Setup]
       summary: List clusters
       description: Returns the configured clusters with the health of the backend's connection to each, and the health of the policy engine.
+      parameters:
+        - { name: summary, in: query, allowReserved: true, description: "If true, the response stays small however many namespaces are connected. `namespaces` is then empty. `problems` and `skippedRuns` name five namespaces of each pattern, and one more entry, with the pattern as its `namespace`, stands for the rest.", schema: { type: boolean, default: false } }
       responses:
         '200':
           description: "The configured clusters with their health, and the health of the policy engine."
@@ -97,10 +99,19 @@ paths:
       operationId: listPipelines
       tags: [Pipelines]
       summary: List pipelines
-      description: Returns the pipelines in the namespaces that the caller may view, with the parameters that can be set at launch.
+      description: Returns the pipelines in the namespaces that the caller may view, with the parameters that can be set at launch. With many namespaces, use the filters or `limit`.
       parameters:
         - { name: cluster, in: query, allowReserved: true, description: Returns only results from the cluster with this name., schema: { type: string, maxLength: 63 } }
         - { name: namespace, in: query, allowReserved: true, description: Returns only results from this Kubernetes namespace., schema: { type: string, maxLength: 63 } }
+        - { name: name, in: query, allowReserved: true, description: "Returns only pipelines with this Kubernetes resource name.", schema: { type: string, maxLength: 253 } }
+        - { name: text, in: query, allowReserved: true, description: "Returns only pipelines that have each of these words in their title, name, description, owner, namespace or cluster, or in their environment's title. Case and accents are ignored.", schema: { type: string, maxLength: 200 } }
+        - { name: kubernetesId, in: query, allowReserved: true, description: "Returns only pipelines with this `kubernetesId`.", schema: { type: string, maxLength: 253 } }
+        - { name: connected, in: query, allowReserved: true, description: "If true, returns only the pipelines of connected namespaces. If false, returns only the others.", schema: { type: boolean } }
+        - { name: mayLaunch, in: query, allowReserved: true, description: "If true, returns only pipelines that aren't `forPrograms`, and for which the caller has the permission to launch and is among the `launchers`. They can still have other `problems`.", schema: { type: boolean } }
+        - { name: hasTarget, in: query, allowReserved: true, description: "If true, returns only pipelines with a `targetParameter`.", schema: { type: boolean } }
+        - { name: catalogEntities, in: query, allowReserved: true, description: "If true, leaves out the connected namespaces whose `catalogEntities` is off.", schema: { type: boolean } }
+        - { name: limit, in: query, allowReserved: true, description: "The maximum number of pipelines. They are then sorted by namespace and title, except that a namespace or pipeline whose name is a word of `text` comes first. `incomplete` then names five namespaces of each pattern, and one more entry, with the pattern as its `namespace`, stands for the rest. Default: all pipelines.", schema: { type: integer, minimum: 1, maximum: 100 } }
+        - { name: offset, in: query, allowReserved: true, description: "How many pipelines to skip. Used only with `limit`. Default: 0.", schema: { type: integer, minimum: 0 } }
       responses:
         '200':
           description: The pipelines that the caller may view.
@@ -111,6 +122,7 @@ paths:
                 required: [items, incomplete]
                 properties:
                   items: { type: array, description: The pipelines that match the filters., items: { $ref: '#/components/schemas/Pipeline' } }
+                  total: { type: integer, description: How many pipelines match the filters. Present only with `limit`. }
                   incomplete: { type: array, description: "The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated.", items: { $ref: '#/components/schemas/Gap' } }
         default: { $ref: '#/components/responses/Error' }
   /pipelines/activity:
@@ -750,6 +762,8 @@ paths:
       description: Returns the clusters, namespaces, owners and pipelines of all workloads that the caller may read, for use as list filters.
       parameters:
         - { name: archived, in: query, allowReserved: true, description: 'If true, takes the values from the archive instead of the workloads in the clusters.', schema: { type: boolean, default: false } }
+        - { name: text, in: query, allowReserved: true, description: "Returns only values that contain each of these words. A pipeline's title counts too, and an exact match comes first. Case and accents are ignored.", schema: { type: string, maxLength: 200 } }
+        - { name: limit, in: query, allowReserved: true, description: "The maximum number of values in each list.", schema: { type: integer, minimum: 1, maximum: 500, default: 500 } }
       responses:
         '200':
           description: "The clusters, namespaces, owners and pipelines by which the list of workloads can be filtered."
@@ -2094,7 +2108,7 @@ components:
         archived: { type: boolean, description: 'True if this data comes from the archive in the database, and not from the cluster.' }
     WorkloadFilters:
       type: object
-      description: The values by which workloads can be filtered. Each list is sorted alphabetically, and has at most 500 entries.
+      description: The values by which workloads can be filtered. Each list is sorted alphabetically, and has at most `limit` entries. Use `text` to find the others.
       required: [clusters, namespaces, owners, pipelines]
       properties:
         clusters: { type: array, description: The names of the clusters that have workloads., items: { type: string } }

@@ -426,6 +426,10 @@ export type PipelineContainerList = Schemas['PipelineContainerList'];
 export type ListWorkloadsQuery = NonNullable<
   operations['listWorkloads']['parameters']['query']
 >;
+/** Filters and page of the list of pipelines. @public */
+export type ListPipelinesQuery = NonNullable<
+  operations['listPipelines']['parameters']['query']
+>;
 /** Filters and page of the list of schedules. @public */
 export type ListSchedulesQuery = NonNullable<
   operations['listSchedules']['parameters']['query']

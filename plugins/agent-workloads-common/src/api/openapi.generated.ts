@@ -70,7 +70,7 @@ export interface paths {
         };
         /**
          * List pipelines
-         * @description Returns the pipelines in the namespaces that the caller may view, with the parameters that can be set at launch.
+         * @description Returns the pipelines in the namespaces that the caller may view, with the parameters that can be set at launch. With many namespaces, use the filters or `limit`.
          */
         get: operations["listPipelines"];
         put?: never;
@@ -2553,7 +2553,7 @@ export interface components {
             /** @description True if this data comes from the archive in the database, and not from the cluster. */
             archived: boolean;
         };
-        /** @description The values by which workloads can be filtered. Each list is sorted alphabetically, and has at most 500 entries. */
+        /** @description The values by which workloads can be filtered. Each list is sorted alphabetically, and has at most `limit` entries. Use `text` to find the others. */
         WorkloadFilters: {
             /** @description The names of the clusters that have workloads. */
             clusters: string[];
@@ -5006,7 +5006,10 @@ export type $defs = Record<string, never>;
 export interface operations {
     listClusters: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description If true, the response stays small however many namespaces are connected. `namespaces` is then empty. `problems` and `skippedRuns` name five namespaces of each pattern, and one more entry, with the pattern as its `namespace`, stands for the rest. */
+                summary?: boolean;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -5093,6 +5096,24 @@ export interface operations {
                 cluster?: string;
                 /** @description Returns only results from this Kubernetes namespace. */
                 namespace?: string;
+                /** @description Returns only pipelines with this Kubernetes resource name. */
+                name?: string;
+                /** @description Returns only pipelines that have each of these words in their title, name, description, owner, namespace or cluster, or in their environment's title. Case and accents are ignored. */
+                text?: string;
+                /** @description Returns only pipelines with this `kubernetesId`. */
+                kubernetesId?: string;
+                /** @description If true, returns only the pipelines of connected namespaces. If false, returns only the others. */
+                connected?: boolean;
+                /** @description If true, returns only pipelines that aren't `forPrograms`, and for which the caller has the permission to launch and is among the `launchers`. They can still have other `problems`. */
+                mayLaunch?: boolean;
+                /** @description If true, returns only pipelines with a `targetParameter`. */
+                hasTarget?: boolean;
+                /** @description If true, leaves out the connected namespaces whose `catalogEntities` is off. */
+                catalogEntities?: boolean;
+                /** @description The maximum number of pipelines. They are then sorted by namespace and title, except that a namespace or pipeline whose name is a word of `text` comes first. `incomplete` then names five namespaces of each pattern, and one more entry, with the pattern as its `namespace`, stands for the rest. Default: all pipelines. */
+                limit?: number;
+                /** @description How many pipelines to skip. Used only with `limit`. Default: 0. */
+                offset?: number;
             };
             header?: never;
             path?: never;
@@ -5109,6 +5130,8 @@ export interface operations {
                     "application/json": {
                         /** @description The pipelines that match the filters. */
                         items: components["schemas"]["Pipeline"][];
+                        /** @description How many pipelines match the filters. Present only with `limit`. */
+                        total?: number;
                         /** @description The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated. */
                         incomplete: components["schemas"]["Gap"][];
                     };
@@ -6232,6 +6255,10 @@ export interface operations {
             query?: {
                 /** @description If true, takes the values from the archive instead of the workloads in the clusters. */
                 archived?: boolean;
+                /** @description Returns only values that contain each of these words. A pipeline's title counts too, and an exact match comes first. Case and accents are ignored. */
+                text?: string;
+                /** @description The maximum number of values in each list. */
+                limit?: number;
             };
             header?: never;
             path?: never;

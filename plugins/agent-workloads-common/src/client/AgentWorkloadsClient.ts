@@ -33,6 +33,7 @@ import type {
   LaunchPreview,
   LaunchRequest,
   LintProblem,
+  ListPipelinesQuery,
   ListSchedulesQuery,
   ListWorkloadsQuery,
   ManifestRequest,
@@ -182,9 +183,12 @@ export class AgentWorkloadsClient {
     this.#options = options;
   }
 
-  /** Lists the configured clusters. */
-  async listClusters(options?: RequestOptions): Promise<ClusterView[]> {
-    return (await this.#json('get', '/clusters', {}, options)).items;
+  /** Lists the configured clusters. A `summary` leaves out their namespaces. */
+  async listClusters(
+    options?: RequestOptions & { summary?: boolean },
+  ): Promise<ClusterView[]> {
+    const query = { summary: options?.summary };
+    return (await this.#json('get', '/clusters', { query }, options)).items;
   }
 
   /** Returns the results of the installation checks, with instructions to fix failures. */
@@ -192,9 +196,11 @@ export class AgentWorkloadsClient {
     return this.#json('get', '/setup', {}, options);
   }
 
-  /** Lists the pipelines that the caller can see. */
-  listPipelines(options?: RequestOptions): Promise<Listed<PipelineView>> {
-    return this.#json('get', '/pipelines', {}, options);
+  /** Lists the pipelines that the caller can see. With a `limit`, `total` counts all that match the query. */
+  listPipelines(
+    options?: RequestOptions & { query?: ListPipelinesQuery },
+  ): Promise<Listed<PipelineView> & { total?: number }> {
+    return this.#json('get', '/pipelines', { query: options?.query }, options);
   }
 
   /** Lists the unfinished runs and latest results of up to 30 pipelines. */
@@ -516,7 +522,7 @@ export class AgentWorkloadsClient {
 
   /** Returns the values by which the workload list can be filtered. */
   listWorkloadFilters(
-    query: Pick<ListWorkloadsQuery, 'archived'>,
+    query: { archived?: boolean; text?: string; limit?: number },
     options?: RequestOptions,
   ): Promise<WorkloadFilters> {
     return this.#json('get', '/workloads/filters', { query }, options);

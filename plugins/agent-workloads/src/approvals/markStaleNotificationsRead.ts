@@ -74,7 +74,9 @@ async function loadStaleGateCheck(
   for (const run of items)
     for (const { nodeId, waitingForMe } of run.gates)
       if (waitingForMe) waiting.add(`${links.workload(run)} ${nodeId}`);
-  const clusters = (await api.listClusters(options)).filter(
+  const clusters = (
+    await api.listClusters({ ...options, summary: true })
+  ).filter(
     ({ healthy, problems, writeProblem }) =>
       healthy && !problems && !writeProblem,
   );

@@ -6,7 +6,6 @@ import type {
 import { toPipelineKey, useLinks } from '../shared/hooks/useLinks';
 import { useServerQuery } from '../shared/hooks/useServerQuery';
 import { newIdempotencyKey } from '../shared/idempotencyKey';
-import { isSameEnvironment } from '../shared/isSameEnvironment';
 import { isComponent, toEntityRef } from './entityAnnotations';
 
 /** Limits the dry runs for one page view. */
@@ -33,17 +32,9 @@ async function findPipeline(
   api: AgentWorkloadsApi,
   ref: string,
 ): Promise<PipelineView | undefined> {
-  const [pipelines, environments] = await Promise.all([
-    api.listPipelines(),
-    api.listEnvironments(),
-  ]);
-  const refused = environments.items.filter(each => !each.mayLaunch);
-  const candidates = pipelines.items
-    .filter(each => each.targetParameter && !each.forPrograms)
-    .filter(
-      pipeline => !refused.some(each => isSameEnvironment(each, pipeline)),
-    )
-    .slice(0, MAX_CANDIDATES);
+  const { items: candidates } = await api.listPipelines({
+    query: { hasTarget: true, mayLaunch: true, limit: MAX_CANDIDATES },
+  });
   if (candidates.length < 2) return candidates[0];
   const problemCounts = await Promise.all(
     candidates.map(({ cluster, namespace, name, kind, targetParameter = '' }) =>

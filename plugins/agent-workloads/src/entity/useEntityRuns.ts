@@ -39,7 +39,10 @@ async function findRuns(
 ): Promise<EntityRuns> {
   const [pipelines, environments] = needsInventory(entity)
     ? await Promise.all([
-        api.listPipelines({ signal }).then(({ items }) => items),
+        // The pipelines of connected namespaces have no system or dependents.
+        api
+          .listPipelines({ signal, query: { connected: false } })
+          .then(({ items }) => items),
         api.listEnvironments({ signal }).then(({ items }) => items),
       ])
     : [[], []];

@@ -12,7 +12,6 @@ import { ParameterList } from '../launch/ParameterList';
 import { getParameterProblem } from '../form/getParameterProblem';
 import { getParameterValue } from '../form/getParameterValue';
 import { toSubmittedValue } from '../form/toSubmittedValue';
-import { usePipelines } from '../shared/hooks/usePipelines';
 import { Await } from '../shared/components/Await';
 import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { formatProblem } from '../form/formatProblem';
@@ -23,6 +22,7 @@ import {
   getLinkedValues,
 } from './fieldProps';
 import { findSelectedPipeline } from './filterPipelines';
+import { useLinkedPipelines } from './useLinkedPipelines';
 
 /** Values by parameter name. All are texts, as in Argo. */
 export type ParameterValues = Record<string, string>;
@@ -40,7 +40,7 @@ export const ParametersField = (props: FieldProps<ParameterValues>) => {
         <FormLabel component="legend">{label}</FormLabel>
         {helperText && <FormHelperText>{helperText}</FormHelperText>}
         <Await
-          query={usePipelines()}
+          query={useLinkedPipelines(getLinkedValues(props))}
           errorTitle={t('fields.pipeline.failed')}
           skeleton={120}
         >

@@ -1,10 +1,10 @@
 import { useMayLaunch } from '../shared/hooks/useMayLaunch';
-import { usePipelines } from '../shared/hooks/usePipelines';
 import { filterGaps } from '../shared/format/gaps';
 import { useText } from '../shared/hooks/useText';
 import { type FieldProps, getLinkedValues } from './fieldProps';
 import { Picker } from './Picker';
 import { filterPipelines } from './filterPipelines';
+import { useLinkedPipelines } from './useLinkedPipelines';
 
 /** Selects a pipeline of the chosen environment. The value is its name. */
 export const PipelinePicker = (props: FieldProps<string>) => {
@@ -15,7 +15,7 @@ export const PipelinePicker = (props: FieldProps<string>) => {
   return (
     <Picker
       {...props}
-      query={usePipelines()}
+      query={useLinkedPipelines(linked)}
       labels={{
         title: t('fields.pipeline.title'),
         failed: t('fields.pipeline.failed'),

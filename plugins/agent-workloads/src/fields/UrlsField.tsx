@@ -3,12 +3,12 @@ import { DroppedValues } from '../launch/DroppedValues';
 import { normalizeUrls } from '../launch/launchForm';
 import { getUrlProblems } from '../launch/getLaunchProblems';
 import { UrlListField } from '../launch/UrlListField';
-import { usePipelines } from '../shared/hooks/usePipelines';
 import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { formatProblem } from '../form/formatProblem';
 import { useText } from '../shared/hooks/useText';
 import { type FieldProps, getLinkedValues } from './fieldProps';
 import { acceptsTargetUrls } from './filterPipelines';
+import { useLinkedPipelines } from './useLinkedPipelines';
 
 /** URLs for the agent, one per row. Pasted lines become separate rows. The value has no empty rows. */
 export const UrlsField = (props: FieldProps<string[]>) => {
@@ -18,7 +18,7 @@ export const UrlsField = (props: FieldProps<string[]>) => {
   const given = formData.filter(url => url !== undefined);
   const [rows, setRows] = useState(given.length > 0 ? given : ['']);
   const problems = getUrlProblems(rows);
-  const { items = [] } = usePipelines().data ?? {};
+  const { items = [] } = useLinkedPipelines(getLinkedValues(props)).data ?? {};
   const needsUrls = acceptsTargetUrls(items, getLinkedValues(props));
   const urls = normalizeUrls(rows);
   // The backend would reject URLs for a pipeline that takes none. They return with one that does.

@@ -5,6 +5,7 @@ export const useDefaultApprovers = (enabled = false): string[] =>
   useServerQuery(
     ['default-approvers'],
     async (api, options) =>
-      (await api.listClusters(options))[0]?.defaultApprovers ?? [],
+      (await api.listClusters({ ...options, summary: true }))[0]
+        ?.defaultApprovers ?? [],
     { enabled },
   ).data ?? [];

@@ -32,6 +32,7 @@ import type { Answers } from './listChanges';
 import type { Named } from './NamedList';
 import type { ParameterValues } from './ParametersField';
 import { findSelectedPipeline, acceptsTargetUrls } from './filterPipelines';
+import { listLinkedPipelines } from './useLinkedPipelines';
 import { isAbsent } from './useExistingResource';
 
 type ValidatorContext = {
@@ -75,7 +76,7 @@ const createValidator =
 export const validatePipeline = createValidator<string>(
   async (name, { api, t, linked }) => {
     if (!name) return [];
-    const { items } = await api.listPipelines();
+    const { items } = await listLinkedPipelines(api, linked);
     const pipeline = findSelectedPipeline(items, { ...linked, pipeline: name });
     if (!pipeline) return [t('fields.pipeline.unknown', { name })];
     const problems = pipeline.problems.join(' ');
@@ -86,7 +87,7 @@ export const validatePipeline = createValidator<string>(
 /** Reports missing parameters and values of the wrong type. */
 export const validateParameters = createValidator<ParameterValues>(
   async (values = {}, { api, t, linked }) => {
-    const { items } = await api.listPipelines();
+    const { items } = await listLinkedPipelines(api, linked);
     const pipeline = findSelectedPipeline(items, linked);
     return (pipeline ? parameterFields(pipeline) : []).map(
       ({ parameter, field }) => {
@@ -102,7 +103,7 @@ export const validateParameters = createValidator<ParameterValues>(
 /** Reports invalid URLs and an empty list. */
 export const validateUrls = createValidator<string[]>(
   async (urls = [], { api, t, linked }) => {
-    const { items } = await api.listPipelines();
+    const { items } = await listLinkedPipelines(api, linked);
     if (!acceptsTargetUrls(items, linked)) return [];
     const problems = getUrlProblems(urls.filter(Boolean));
     return Object.values(problems).map(problem => formatProblem(t, problem));
@@ -192,7 +193,7 @@ export const validateRepository = createValidator<string>(
       (/[?&]owner=[^&]/.test(value) && /[?&]repo=[^&]/.test(value))
     )
       return [];
-    const cluster = (await api.listClusters()).find(
+    const cluster = (await api.listClusters({ summary: true })).find(
       ({ name }) => name === linked.cluster,
     );
     return cluster?.hasRepository && answers.delivery !== 'repository'

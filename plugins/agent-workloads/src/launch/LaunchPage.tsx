@@ -51,7 +51,7 @@ export const LaunchPage = () => {
         skeleton={<Skeleton variant="rect" height={360} />}
       >
         {({
-          pipelines: { items, incomplete },
+          pipelines: { items, incomplete, more },
           user,
           earlier,
           schedule,
@@ -75,6 +75,7 @@ export const LaunchPage = () => {
               <LaunchPanel
                 key={getFormParams(params).toString()}
                 pipelines={items}
+                more={more}
                 user={user}
                 earlier={earlier instanceof Error ? undefined : earlier}
                 schedule={schedule}

@@ -49,6 +49,7 @@ import {
   withHiddenFields,
 } from './initialForm';
 import { listDroppedValues } from './listDroppedValues';
+import type { LoadedPipelines } from './loadPipelineChoices';
 import { PipelineSelect } from './PipelineSelect';
 import { getTargets, MAX_TARGETS, toTargetForm, withTargets } from './targets';
 import { useLaunch } from './useLaunch';
@@ -71,6 +72,7 @@ const useStyles = makeStyles(theme => ({
 /** The launch form. The URL holds the pipeline, and can prefill the fields. */
 export const LaunchPanel = (props: {
   pipelines: PipelineView[];
+  more?: LoadedPipelines['more'];
   user: BackstageUserIdentity;
   /** The run whose values fill in the form. */
   earlier?: CopiedRun;
@@ -84,10 +86,8 @@ export const LaunchPanel = (props: {
   const classes = useStyles();
   const attempts = useSubmitAttempts<HTMLDivElement>();
   const [params, setParams] = useSearchParams();
-  const { pipelines, chosen, suggested, unclearName } = usePipelineChoices(
-    props.pipelines,
-    schedule,
-  );
+  const { pipelines, chosen, suggested, unclearName, remember } =
+    usePipelineChoices(props.pipelines, schedule);
   const [changed, setChanged] = useState<PipelineView>();
   const isChanged = changed !== undefined && toPipelineKey(changed) === chosen;
   const pipeline = isChanged
@@ -282,6 +282,7 @@ export const LaunchPanel = (props: {
       <PipelineSelect
         pipelines={pipelines}
         suggested={suggested}
+        more={props.more}
         value={pipeline}
         problem={
           attempts.wasSubmitted && !pipeline
@@ -306,6 +307,7 @@ export const LaunchPanel = (props: {
             pipeline && toPipelineKey(next) !== chosen ? switched : {},
           );
           attempts.reset();
+          remember(next);
           const query = getFormParams(params);
           query.set('pipeline', toPipelineKey(next));
           setParams(query, { replace: true });

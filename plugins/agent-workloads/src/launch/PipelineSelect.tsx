@@ -6,8 +6,13 @@ import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workl
 import { findPipelines } from '../list/findPipelines';
 import { Muted } from '../shared/components/Muted';
 import { useEnvironments } from '../shared/hooks/useEnvironments';
+import { searchPipelines } from '../shared/hooks/searchPipelines';
+import { toPipelineKey } from '../shared/hooks/useLinks';
+import { useOptionSearch } from '../shared/hooks/useOptionSearch';
+import { useSearchProps } from '../shared/hooks/useSearchProps';
 import { useText } from '../shared/hooks/useText';
 import { createLocationFormatter } from './createLocationFormatter';
+import type { LoadedPipelines } from './loadPipelineChoices';
 
 const useStyles = makeStyles({
   // A launch needs a pipeline, so it can only be replaced.
@@ -20,33 +25,46 @@ export const PipelineSelect = (props: {
   pipelines: PipelineView[];
   /** The first of `pipelines`, which get a heading of their own. */
   suggested: readonly PipelineView[];
+  more?: LoadedPipelines['more'];
   value?: PipelineView;
   problem?: string;
   onChange(pipeline: PipelineView): void;
 }) => {
-  const { pipelines, suggested, value, problem, onChange } = props;
+  const { pipelines, suggested, more, value, problem, onChange } = props;
   const t = useText();
   const classes = useStyles();
   const id = useId();
   const environments = useEnvironments().data?.items;
   const formatLocation = useMemo(
-    () => createLocationFormatter(t, pipelines, environments),
-    [t, pipelines, environments],
+    () =>
+      createLocationFormatter(
+        t,
+        more?.clusters ?? pipelines.map(({ cluster }) => cluster),
+        environments,
+      ),
+    [t, more, pipelines, environments],
   );
+  const search = useOptionSearch(
+    ['pipelines', more?.query],
+    { items: pipelines, hasMore: more !== undefined },
+    (api, text, options) =>
+      searchPipelines(api, { ...more?.query, text }, options),
+  );
+  const searchProps = useSearchProps(search, t('launch.pipeline.noMatch'));
+  const suggestedKeys = new Set(suggested.map(toPipelineKey));
+  const isSuggested = (pipeline: PipelineView) =>
+    suggestedKeys.has(toPipelineKey(pipeline));
   // All environments come from one template, so their pipelines often differ only in their place.
   const formatLabel = (pipeline: PipelineView) =>
     `${pipeline.title} · ${formatLocation(pipeline)}`;
   const getGroup = (pipeline: PipelineView) =>
-    t(
-      `launch.pipeline.${
-        suggested.includes(pipeline) ? 'suggested' : 'others'
-      }`,
-    );
+    t(`launch.pipeline.${isSuggested(pipeline) ? 'suggested' : 'others'}`);
   return (
     <Autocomplete
       // The input keeps its first label, although the environment's title can load later.
       key={value && !environments ? 'loading' : 'loaded'}
-      classes={{ clearIndicator: classes.clear }}
+      {...searchProps}
+      classes={{ ...searchProps.classes, clearIndicator: classes.clear }}
       id={id}
       aria-controls={`${id}-popup`}
       autoHighlight
@@ -54,10 +72,12 @@ export const PipelineSelect = (props: {
       options={pipelines}
       groupBy={suggested.length > 0 ? getGroup : undefined}
       getOptionLabel={formatLabel}
-      filterOptions={(all, { inputValue }) =>
-        findPipelines(all, inputValue, formatLocation)
+      getOptionSelected={(a, b) => toPipelineKey(a) === toPipelineKey(b)}
+      filterOptions={(_, { inputValue }) =>
+        findPipelines(search.items, inputValue, formatLocation).sort(
+          (a, b) => Number(isSuggested(b)) - Number(isSuggested(a)),
+        )
       }
-      noOptionsText={t('launch.pipeline.noMatch')}
       onChange={(_, pipeline) => pipeline && onChange(pipeline)}
       renderOption={pipeline => (
         <div className={classes.option}>

@@ -8,15 +8,14 @@ const toKey = ({ cluster, namespace }: NamespaceRef) =>
 /** Says where a pipeline runs: the title of its environment, and the cluster if there are several. */
 export function createLocationFormatter(
   t: Text,
-  pipelines: readonly NamespaceRef[],
+  clusters: readonly string[],
   environments: ReadonlyArray<NamespaceRef & { title: string }> = [],
 ): (pipeline: NamespaceRef) => string {
   const titles = new Map(environments.map(each => [toKey(each), each.title]));
   const counts = new Map<string, number>();
   for (const title of titles.values())
     counts.set(title, (counts.get(title) ?? 0) + 1);
-  const hasOneCluster =
-    new Set(pipelines.map(({ cluster }) => cluster)).size === 1;
+  const hasOneCluster = new Set(clusters).size === 1;
   return pipeline => {
     const title = titles.get(toKey(pipeline));
     const namespace =

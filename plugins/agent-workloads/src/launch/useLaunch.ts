@@ -15,6 +15,7 @@ import {
   useServerQuery,
 } from '../shared/hooks/useServerQuery';
 import { useDebouncedValue } from '../shared/hooks/useDebouncedValue';
+import { toPipelineQuery } from '../shared/hooks/usePipelines';
 import { useText } from '../shared/hooks/useText';
 import { isEqual } from '../shared/isEqual';
 import { formatOverruled } from './formatOverruled';
@@ -125,7 +126,12 @@ export function useLaunch(options: {
   const launch = useServerMutation(async (api, input: Launch) => {
     const seen = dryRun?.warnings ?? [];
     const [{ items }, { problems, warnings }] = await Promise.all([
-      api.listPipelines(),
+      api.listPipelines({
+        query: toPipelineQuery({
+          ...input.request,
+          name: input.request.pipeline.name,
+        }),
+      }),
       runPreview(api, input.request),
     ]);
     // If the pipeline is gone, the dry run says so.

@@ -1,4 +1,9 @@
 import { identityApiRef, useApi } from '@backstage/core-plugin-api';
+import {
+  NavigationType,
+  useNavigationType,
+  useSearchParams,
+} from 'react-router-dom';
 import type {
   AgentWorkloadsApi,
   RequestOptions,
@@ -7,7 +12,9 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { asError } from '../shared/format/errors';
 import { useServerQuery } from '../shared/hooks/useServerQuery';
+import { useStableValue } from '../shared/hooks/useStableValue';
 import type { CopiedRun } from './copyDefaults';
+import { loadPipelineChoices, type PipelineHints } from './loadPipelineChoices';
 
 async function loadRun(
   api: AgentWorkloadsApi,
@@ -39,11 +46,12 @@ export function useLaunchData(
   batchId: string | undefined,
 ) {
   const identity = useApi(identityApiRef);
+  const hints = usePipelineHints();
   return useServerQuery(
-    ['launch', source, scheduleRef, batchId],
+    ['launch', hints, source, scheduleRef, batchId],
     async (api, options) => {
       const [pipelines, user, earlier, schedule, batch] = await Promise.all([
-        api.listPipelines(options),
+        loadPipelineChoices(api, hints, scheduleRef, options),
         identity.getBackstageIdentity(),
         source && loadRun(api, source, options).catch(asError),
         scheduleRef && api.getSchedule(scheduleRef, options),
@@ -52,4 +60,18 @@ export function useLaunchData(
       return { pipelines, user, earlier, schedule, batch };
     },
   );
+}
+
+function usePipelineHints(): PipelineHints {
+  const [params] = useSearchParams();
+  // The form replaces the URL when the user chooses a pipeline, and needn't load again for that.
+  const isChoice = useNavigationType() === NavigationType.Replace;
+  return {
+    pipeline: useStableValue(
+      params.get('pipeline') ?? undefined,
+      () => isChoice,
+    ),
+    kubernetesId: params.get('kubernetesId') ?? undefined,
+    namespace: params.get('namespace') ?? undefined,
+  };
 }

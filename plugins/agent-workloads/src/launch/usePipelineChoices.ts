@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import type {
   PipelineView,
   EnvironmentRef,
@@ -16,13 +17,22 @@ type PipelineChoices = {
   suggested: PipelineView[];
   /** The name in the URL, unless exactly one pipeline has it. */
   unclearName?: string;
+  /** Adds one that a search has found. */
+  remember(pipeline: PipelineView): void;
 };
 
 /** The URL has a pipeline's key or only its name. A schedule stays in its environment. */
 export function usePipelineChoices(
-  all: readonly PipelineView[],
+  loaded: readonly PipelineView[],
   schedule?: EnvironmentRef,
 ): PipelineChoices {
+  const [found, setFound] = useState<PipelineView[]>([]);
+  const all = [...loaded, ...found];
+  const remember = (pipeline: PipelineView) => {
+    const key = toPipelineKey(pipeline);
+    if (!all.some(each => toPipelineKey(each) === key))
+      setFound([...found, pipeline]);
+  };
   const [inUrl] = useSearchParam('pipeline');
   const [kubernetesId] = useSearchParam('kubernetesId');
   const [namespace] = useSearchParam('namespace');
@@ -46,11 +56,11 @@ export function usePipelineChoices(
   const isUnclear = inUrl && !inUrl.includes('/') && named.length !== 1;
   const suggested = isUnclear ? named : offered.filter(hasLabel);
   const pipelines = [...new Set([...suggested, ...offered])];
-  if (isUnclear) return { pipelines, suggested, unclearName: inUrl };
+  if (isUnclear) return { pipelines, suggested, remember, unclearName: inUrl };
   const chosen = inUrl
     ? getOnlyKey(named) ?? inUrl
     : getOnlyKey(suggested) ?? getOnlyKey(pipelines);
-  return { pipelines, suggested, chosen };
+  return { pipelines, suggested, remember, chosen };
 }
 
 function getOnlyKey([first, second]: PipelineView[]): string | undefined {

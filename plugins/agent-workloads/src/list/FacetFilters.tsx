@@ -1,45 +1,41 @@
 import { useFilterValues } from './useFilterValues';
-import { getEntityName } from '../shared/format/format';
 import type { ListFilters, Facet } from './listFilters';
 import { useText } from '../shared/hooks/useText';
 import { ValuePicker } from '../shared/components/ValuePicker';
 
-/** Filters with values from the server. */
-export const FacetFilters = (props: {
-  names: readonly Facet[];
+type FilterProps = {
   className?: string;
   filters: ListFilters;
   onChange(changes: Partial<ListFilters>): void;
-}) => {
-  const { names, className, filters, onChange } = props;
-  const t = useText();
-  const [values, refetch] = useFilterValues(filters.archived);
-  const options = {
-    owner: values.owners.map(value => ({ value, label: getEntityName(value) })),
-    pipeline: values.pipelines.map(({ name, title = name }) => ({
-      value: name,
-      label: title,
-    })),
-    namespace: values.namespaces.map(value => ({ value, label: value })),
-    cluster: values.clusters.map(value => ({ value, label: value })),
-  };
-  // With a single cluster there is nothing to choose.
-  const shown = names.filter(
-    name => name !== 'cluster' || filters.cluster || options.cluster.length > 1,
-  );
-  return (
-    <>
-      {shown.map(name => (
-        <ValuePicker
-          key={name}
-          className={className}
-          label={t(`list.filter.${name}`)}
-          value={filters[name]}
-          options={options[name]}
-          onOpen={refetch}
-          onChange={value => onChange({ [name]: value })}
-        />
-      ))}
-    </>
-  );
 };
+
+/** Filters with values from the server. */
+export const FacetFilters = ({
+  names,
+  ...props
+}: FilterProps & { names: readonly Facet[] }) => (
+  <>
+    {names.map(name => (
+      <FacetFilter key={name} name={name} {...props} />
+    ))}
+  </>
+);
+
+function FacetFilter(props: FilterProps & { name: Facet }) {
+  const { name, className, filters, onChange } = props;
+  const t = useText();
+  const { options, search, refetch } = useFilterValues(name, filters.archived);
+  // With a single cluster there is nothing to choose.
+  if (name === 'cluster' && !filters.cluster && options.length < 2) return null;
+  return (
+    <ValuePicker
+      className={className}
+      label={t(`list.filter.${name}`)}
+      value={filters[name]}
+      options={options}
+      search={search}
+      onOpen={refetch}
+      onChange={value => onChange({ [name]: value })}
+    />
+  );
+}

@@ -15,7 +15,7 @@ const aPipeline = (more: object) => ({
 });
 const REFUSED = aPipeline({
   targetParameter: 'component',
-  problems: ['You may not launch here'],
+  problems: ['You need the permission agentworkload.create'],
 });
 
 it.each([

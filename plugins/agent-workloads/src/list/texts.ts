@@ -29,6 +29,9 @@ export const listMessages = {
     namespace: 'Namespace',
     cluster: 'Cluster',
     noValues: 'No options',
+    more: 'There are more. Type to narrow the list.',
+    searching: 'Searching…',
+    searchFailed: 'The search failed. {{message}}',
     launched: 'Launched',
     launchedOptions: {
       any: 'Any time',

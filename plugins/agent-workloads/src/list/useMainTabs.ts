@@ -1,5 +1,7 @@
-import type { AgentWorkloadsApi } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { canLaunch } from '../shared/canLaunch';
+import type {
+  AgentWorkloadsApi,
+  ListPipelinesQuery,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLiveQuery } from '../shared/hooks/useServerQuery';
 
 export const MAIN_TABS = [
@@ -37,17 +39,23 @@ async function listUsableTabs(
   api: AgentWorkloadsApi,
   options: { signal: AbortSignal },
 ): Promise<MainTab[]> {
-  const pipelines = await api.listPipelines(options);
-  const launchable = pipelines.items.filter(canLaunch);
+  const listFirst = (query: ListPipelinesQuery) =>
+    api.listPipelines({ ...options, query: { ...query, limit: 1 } });
+  const [launchable, targeted] = await Promise.all([
+    listFirst({ mayLaunch: true }),
+    listFirst({ mayLaunch: true, hasTarget: true }),
+  ]);
   const [schedules, batches, hasInventory] = await Promise.all([
-    launchable.length > 0 ||
+    launchable.items.length > 0 ||
       api.listSchedules({ limit: 1 }, options).then(mayHaveItems),
-    launchable.some(({ targetParameter }) => targetParameter) ||
+    targeted.items.length > 0 ||
       api.listBatches({ all: true, limit: 1 }, options).then(mayHaveItems),
-    mayHaveItems(pipelines) ||
-      api
-        .listEnvironments(options)
-        .then(list => list.mayCreate === true || mayHaveItems(list)),
+    mayHaveItems(launchable) ||
+      Promise.all([listFirst({}), api.listEnvironments(options)]).then(
+        ([pipelines, environments]) =>
+          environments.mayCreate === true ||
+          [pipelines, environments].some(mayHaveItems),
+      ),
   ]);
   const isUsable: Record<MainTab, boolean> = {
     workloads: true,

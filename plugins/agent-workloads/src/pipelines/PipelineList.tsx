@@ -1,10 +1,12 @@
 import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useRef } from 'react';
 import { EnvironmentSection } from './EnvironmentSection';
-import type { PipelineGroup } from './groupPipelines';
-import { paginateGroups } from './paginateGroups';
+import { groupSortedPipelines, type PipelineGroup } from './groupPipelines';
+import { planPage } from './paginateGroups';
 import { PipelineTable } from './PipelineTable';
 import { type ActivityQuery, usePipelineActivity } from './usePipelineActivity';
+import { useConnectedPipelines } from './useConnectedPipelines';
+import { Await } from '../shared/components/Await';
 import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { GapNotice } from '../shared/components/GapNotice';
 import { Muted } from '../shared/components/Muted';
@@ -15,24 +17,29 @@ import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useText } from '../shared/hooks/useText';
 import { isEqual } from '../shared/isEqual';
 
-/** One page of environments with their pipelines. The URL has the page's number. */
+/** One page of environments and connected namespaces with their pipelines. The URL has the page's number. */
 export function PipelineList(props: {
+  /** All but the connected namespaces. */
   groups: readonly PipelineGroup[];
+  search: string;
+  /** How many pipelines of connected namespaces match the search. */
+  connectedTotal: number;
   gaps: readonly Gap[];
 }) {
   const t = useText();
   const top = useRef<HTMLDivElement>(null);
   const [requested, setPage] = useSearchParam('page');
-  const pages = paginateGroups(props.groups);
-  const page = pages[Number(requested) - 1] ? Number(requested) : 1;
-  const shown = pages[page - 1] ?? [];
-  const activity = usePipelineActivity(shown.flatMap(group => group.pipelines));
-  const gaps = [...props.gaps, ...(activity.data?.incomplete ?? [])].filter(
-    (gap, index, all) => all.findIndex(other => isEqual(gap, other)) === index,
+  const { page, pageCount, groups, connected } = planPage(
+    props.groups,
+    props.connectedTotal,
+    Number(requested),
   );
-  const count = props.groups.flatMap(group => group.pipelines).length;
+  const query = useConnectedPipelines(props.search, connected.offset);
+  const count =
+    props.groups.flatMap(group => group.pipelines).length +
+    props.connectedTotal;
   const goTo = (target: number) =>
-    target !== page && pages[target - 1]
+    target !== page && target >= 1 && target <= pageCount
       ? () => {
           setPage(String(target));
           top.current?.scrollIntoView?.();
@@ -40,31 +47,28 @@ export function PipelineList(props: {
       : undefined;
   return (
     <div ref={top}>
-      <GapNotice title={t('fields.gaps')} gaps={gaps} />
-      {activity.error && (
-        <ErrorAlert
-          title={t('pipelines.activity.failed')}
-          error={activity.error}
-          severity="warning"
-          gutterBottom
-          onRetry={activity.refetch}
-        />
-      )}
-      {shown.map(group => (
-        <Group
-          key={`${group.cluster}/${group.namespace}`}
-          group={group}
-          activity={activity}
-          isComplete={filterGaps(props.gaps, group).length === 0}
-        />
-      ))}
-      {pages.length > 1 && (
+      <Await
+        query={query}
+        errorTitle={t('launch.pipeline.failed')}
+        skeleton={240}
+      >
+        {({ items }) => (
+          <Groups
+            groups={[
+              ...groups,
+              ...groupSortedPipelines(items.slice(0, connected.count)),
+            ]}
+            gaps={props.gaps}
+          />
+        )}
+      </Await>
+      {pageCount > 1 && (
         <Pager
           total={[
             t('pipelines.total', { count }),
             t('pipelines.page', {
               page: String(page),
-              pages: String(pages.length),
+              pages: String(pageCount),
             }),
           ].join(' · ')}
           pagination={{
@@ -75,6 +79,41 @@ export function PipelineList(props: {
         />
       )}
     </div>
+  );
+}
+
+function Groups(props: {
+  groups: readonly PipelineGroup[];
+  gaps: readonly Gap[];
+}) {
+  const t = useText();
+  const activity = usePipelineActivity(
+    props.groups.flatMap(group => group.pipelines),
+  );
+  const gaps = [...props.gaps, ...(activity.data?.incomplete ?? [])].filter(
+    (gap, index, all) => all.findIndex(other => isEqual(gap, other)) === index,
+  );
+  return (
+    <>
+      <GapNotice title={t('fields.gaps')} gaps={gaps} />
+      {activity.error && (
+        <ErrorAlert
+          title={t('pipelines.activity.failed')}
+          error={activity.error}
+          severity="warning"
+          gutterBottom
+          onRetry={activity.refetch}
+        />
+      )}
+      {props.groups.map(group => (
+        <Group
+          key={`${group.cluster}/${group.namespace}`}
+          group={group}
+          activity={activity}
+          isComplete={filterGaps(props.gaps, group).length === 0}
+        />
+      ))}
+    </>
   );
 }
 

@@ -18,7 +18,11 @@ import { Notice } from '../shared/components/Notice';
 import { PageHeader } from '../shared/components/PageHeader';
 import { filterGaps } from '../shared/format/gaps';
 import { toPipelineKey, useLinks } from '../shared/hooks/useLinks';
-import { usePipeline, usePipelines } from '../shared/hooks/usePipelines';
+import {
+  toPipelineQuery,
+  usePipeline,
+  usePipelines,
+} from '../shared/hooks/usePipelines';
 import { useText } from '../shared/hooks/useText';
 
 const TABS = ['runs', 'schedules', 'policy'] as const;
@@ -100,7 +104,10 @@ export const PipelinePage = () => {
 
 function MissingNotice(ref: PipelineRef) {
   const t = useText();
-  const gaps = filterGaps(usePipelines().data?.incomplete ?? [], ref);
+  const gaps = filterGaps(
+    usePipelines(toPipelineQuery(ref)).data?.incomplete ?? [],
+    ref,
+  );
   const { cluster, namespace, name } = ref;
   // Only its runs may tell that an unlisted template exists.
   const runs = usePagedRuns({ cluster, namespace, pipeline: name }, undefined);

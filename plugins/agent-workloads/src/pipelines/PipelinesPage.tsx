@@ -13,8 +13,9 @@ import { useTemplateLink } from '../shared/hooks/useTemplateLink';
 import { useText } from '../shared/hooks/useText';
 import { PipelineList } from './PipelineList';
 import { filterOutdated, groupPipelines } from './groupPipelines';
+import { useConnectedPipelines } from './useConnectedPipelines';
 
-/** Each environment with its pipelines. */
+/** Each environment and connected namespace with its pipelines. */
 export const PipelinesPage = () => {
   const t = useText();
   const links = useLinks();
@@ -22,7 +23,8 @@ export const PipelinesPage = () => {
   const search = params.get('q') ?? '';
   const newEnvironmentLink = useTemplateLink('pipeline-environment');
   const environments = useEnvironments();
-  const pipelines = usePipelines();
+  const pipelines = usePipelines({ connected: false });
+  const connected = useConnectedPipelines(search);
   const found = groupPipelines(
     environments.data?.items ?? [],
     pipelines.data?.items ?? [],
@@ -106,16 +108,29 @@ export const PipelinesPage = () => {
         {({ incomplete }) => (
           <Await query={pipelines} {...loading}>
             {loaded => (
-              <>
-                <PipelineList
-                  groups={groups}
-                  gaps={[...incomplete, ...loaded.incomplete]}
-                />
-                {groups.length +
-                  incomplete.length +
-                  loaded.incomplete.length ===
-                  0 && <EmptyState {...getEmptyState()} />}
-              </>
+              <Await query={connected} {...loading}>
+                {first => {
+                  const total = onlyOutdated ? 0 : first.total ?? 0;
+                  const gaps = [
+                    ...incomplete,
+                    ...loaded.incomplete,
+                    ...first.incomplete,
+                  ];
+                  return (
+                    <>
+                      <PipelineList
+                        groups={groups}
+                        search={search}
+                        connectedTotal={total}
+                        gaps={gaps}
+                      />
+                      {groups.length + total + gaps.length === 0 && (
+                        <EmptyState {...getEmptyState()} />
+                      )}
+                    </>
+                  );
+                }}
+              </Await>
             )}
           </Await>
         )}

@@ -6,6 +6,7 @@ import {
   toSearchText,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findPipelines } from '../list/findPipelines';
+import { isSameEnvironment } from '../shared/isSameEnvironment';
 
 export type PipelineGroup = EnvironmentRef & {
   /** Undefined for a namespace that has pipelines, but is no environment. */
@@ -52,6 +53,27 @@ export function groupPipelines(
         ),
     )
     .sort(byTitle);
+}
+
+/** Groups pipelines that the backend has sorted by namespace, in that order. */
+export function groupSortedPipelines(
+  pipelines: readonly PipelineView[],
+): PipelineGroup[] {
+  const groups: PipelineGroup[] = [];
+  for (const pipeline of pipelines) {
+    const { cluster, namespace } = pipeline;
+    const last = groups.at(-1);
+    if (last && isSameEnvironment(last, pipeline))
+      last.pipelines.push(pipeline);
+    else
+      groups.push({
+        cluster,
+        namespace,
+        title: namespace,
+        pipelines: [pipeline],
+      });
+  }
+  return groups;
 }
 
 export function findOutdatedReasons(

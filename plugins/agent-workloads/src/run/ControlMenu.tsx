@@ -34,7 +34,7 @@ export const ControlMenu = (props: {
   const [anchor, setAnchor] = useState<HTMLElement>();
   const canStop = useStops().data?.canStop;
   const [isStopping, setStopping] = useState(false);
-  const isGateless = useIsGateless()(workload);
+  const isGateless = useIsGateless([workload])(workload);
   const close = () => setAnchor(undefined);
   const renderItem = (action: ControlAction | 'retry') => {
     const refusal = getDisabledReason(workload, action);

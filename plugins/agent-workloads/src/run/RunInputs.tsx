@@ -63,9 +63,11 @@ export const RunInputs = (props: {
   const [form, setForm] = useState(start.form);
   const { cluster, namespace } = workload;
   const key = toPipelineKey({ cluster, namespace, ...workload.pipeline });
-  const listed = useFreshPipelines().data?.items.find(
-    each => toPipelineKey(each) === key,
-  );
+  const listed = useFreshPipelines({
+    cluster,
+    namespace,
+    name: workload.pipeline.name,
+  }).data?.items.find(each => toPipelineKey(each) === key);
   const pipeline = useMemo(
     () => listed && askForNewParameters(listed, start),
     [listed, start],

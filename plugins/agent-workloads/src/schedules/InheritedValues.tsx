@@ -9,19 +9,15 @@ import { toHeadline } from '../shared/format/headline';
 import { spellOutHidden } from '../shared/format/hiddenCharacters';
 import { useFreshPipelines } from '../shared/hooks/usePipelines';
 import { useText } from '../shared/hooks/useText';
-import { isSameEnvironment } from '../shared/isSameEnvironment';
 
 /** The parameters that a schedule leaves to its pipeline, with the values that its next run gets. */
 export function InheritedValues({ schedule }: { schedule: ScheduleView }) {
   const t = useText();
   const { orchestration }: Partial<AgentWorkloadSpec> = schedule.spec ?? {};
-  const { name, kind = 'WorkflowTemplate' } =
+  const { name = '', kind = 'WorkflowTemplate' } =
     orchestration?.workflowTemplateRef ?? {};
-  const pipeline = useFreshPipelines().data?.items.find(
-    each =>
-      isSameEnvironment(each, schedule) &&
-      each.name === name &&
-      each.kind === kind,
+  const pipeline = useFreshPipelines({ ...schedule, name }).data?.items.find(
+    each => each.kind === kind,
   );
   const items = (pipeline ? ownParameters(pipeline) : [])
     .filter(

@@ -28,7 +28,7 @@ const isChoice = (value: string): value is keyof typeof LAUNCH_CHOICES =>
 /** The approval settings and time limits in which a schedule differs from its pipeline. */
 export const ScheduleDifferences = (props: { schedule: ScheduleView }) => {
   const { differences: all = [], followsPipeline } = props.schedule;
-  const isGateless = useIsGateless()(props.schedule);
+  const isGateless = useIsGateless([props.schedule])(props.schedule);
   const differences = all.filter(
     ({ field }) => !isGateless || field === 'runSeconds',
   );

@@ -150,7 +150,7 @@ function Settings({ schedule }: Props) {
       }),
     ],
   ];
-  const pipeline = useFindPipeline()(schedule);
+  const pipeline = useFindPipeline([schedule])(schedule);
   const approval = pipeline && formatStartApproval(t, pipeline).join(' ');
   const workloadItems: Array<[string, ReactNode]> = [
     [t('workload.meta.name'), schedule.name],

@@ -5,11 +5,8 @@ import RadioGroup from '@material-ui/core/RadioGroup';
 import TextField from '@material-ui/core/TextField';
 import type { EmergencyStop } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
-import { ErrorAlert } from '../shared/components/ErrorAlert';
-import { ValuePicker } from '../shared/components/ValuePicker';
-import { useEnvironments } from '../shared/hooks/useEnvironments';
-import { usePipelines } from '../shared/hooks/usePipelines';
 import { useText } from '../shared/hooks/useText';
+import { ScopePicker } from './ScopePicker';
 import { type StopTarget, useStopControl } from './useStops';
 
 const KINDS = ['everything', 'environment', 'pipeline'] as const;
@@ -86,45 +83,3 @@ export const StopDialog = ({
     </ConfirmDialog>
   );
 };
-
-function ScopePicker({
-  kind,
-  ...picker
-}: {
-  kind: 'environment' | 'pipeline';
-  value?: string;
-  onChange(value: string | undefined): void;
-}) {
-  const t = useText();
-  const queries = { environment: useEnvironments(), pipeline: usePipelines() };
-  const { error, refetch } = queries[kind];
-  const connected = queries.pipeline.data?.items.filter(item => item.connected);
-  const namespaces = new Map(
-    [...(queries.environment.data?.items ?? []), ...(connected ?? [])].map(
-      ({ cluster, namespace }) => [
-        toPath(cluster, namespace),
-        `${namespace} (${cluster})`,
-      ],
-    ),
-  );
-  const options =
-    kind === 'environment'
-      ? [...namespaces].map(([value, label]) => ({ value, label }))
-      : queries.pipeline.data?.items.map(
-          ({ cluster, namespace, name, title }) => ({
-            value: toPath(cluster, namespace, name),
-            label: `${title ?? name} · ${namespace} (${cluster})`,
-          }),
-        );
-  return (
-    <>
-      <ValuePicker
-        {...picker}
-        required
-        label={t(`stop.pick.${kind}`)}
-        options={options ?? []}
-      />
-      {error && <ErrorAlert error={error} onRetry={refetch} />}
-    </>
-  );
-}

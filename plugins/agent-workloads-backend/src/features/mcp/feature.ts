@@ -1,6 +1,5 @@
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  findLauncherDenial,
   FALLBACK_GATE_SECONDS,
   findPipelineTemplate,
   getWorkload,
@@ -9,6 +8,10 @@ import {
   listEnvironments,
   type CoreServices,
 } from '../../core';
+import {
+  listConnectedNamespaces,
+  MAX_PATTERN_NAMESPACES,
+} from './listConnectedNamespaces';
 
 /**
  * Registers actions for clients that act on behalf of people, e.g. a model over MCP. No action decides at a gate: only
@@ -30,7 +33,7 @@ function registerListEnvironments({
     name: 'list-environments',
     title: 'List pipeline environments',
     description:
-      'Lists the namespaces in which agent workloads run, with the pipelines of each, and whether you may launch there.',
+      'Lists the namespaces in which agent workloads run, with the pipelines of each, and whether you may launch there. If omittedNamespaces is set, use search to find the others.',
     attributes: { readOnly: true, idempotent: true },
     schema: {
       input: z =>
@@ -40,6 +43,13 @@ function registerListEnvironments({
             .optional()
             .describe(
               'Lists only the environments in this cluster. Default: all clusters',
+            ),
+          search: z
+            .string()
+            .max(200)
+            .optional()
+            .describe(
+              "Lists only the connected namespaces that have each of these words in their name, their owner or a pipeline's name. Environments are always listed",
             ),
         }),
       output: z =>
@@ -81,6 +91,12 @@ function registerListEnvironments({
             .describe(
               "Namespaces that are not environments, but in which a team's existing Argo WorkflowTemplates can be launched as pipelines with launch-workload",
             ),
+          omittedNamespaces: z
+            .number()
+            .optional()
+            .describe(
+              `How many more connected namespaces match. Of those that are connected by a name pattern, at most ${MAX_PATTERN_NAMESPACES} are listed`,
+            ),
         }),
     },
     async action({ input, credentials }) {
@@ -97,25 +113,15 @@ function registerListEnvironments({
         }),
       );
       const launcher = await callers.resolveLauncher(credentials);
-      const connectedNamespaces = [...clusters.values()]
-        .filter(({ name }) => name === (input.cluster ?? name))
-        .flatMap(({ connections }) => [...connections.values()])
-        .filter(connection => view.visible.includes(connection))
-        .map(connection => ({
-          cluster: connection.cluster,
-          namespace: connection.namespace,
-          pipelines: connection.templates
-            .filter(({ name, clusterScope }) => {
-              const kind = clusterScope ? 'ClusterWorkflowTemplate' : undefined;
-              return !findLauncherDenial(connection, { name, kind }, launcher);
-            })
-            .map(({ name }) => name),
-          mayLaunch: view.launchable.includes(connection),
-        }));
+      const { items, omitted } = listConnectedNamespaces(clusters, input, {
+        ...view,
+        launcher,
+      });
       return {
         output: {
           environments,
-          ...(connectedNamespaces.length > 0 && { connectedNamespaces }),
+          ...(items.length > 0 && { connectedNamespaces: items }),
+          ...(omitted > 0 && { omittedNamespaces: omitted }),
         },
       };
     },

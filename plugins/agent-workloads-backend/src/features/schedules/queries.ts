@@ -14,6 +14,7 @@ import {
   CONTENT_PERMISSIONS,
   findClusterProblem,
   findNamespaceGaps,
+  summarizeGaps,
   getClusterOrThrow,
   getScheduledTime,
   paginateRows,
@@ -203,7 +204,7 @@ function findScheduleGaps(
       const [only] = messages;
       return gaps.length > 1 && messages.size === 1 && only !== undefined
         ? [{ cluster, message: only }]
-        : gaps;
+        : summarizeGaps(clusters, gaps);
     });
 }
 

@@ -4,7 +4,7 @@ import { useLiveQuery } from './useServerQuery';
 export function useClusters() {
   return useLiveQuery(
     ['clusters'],
-    (api, options) => api.listClusters(options),
+    (api, options) => api.listClusters({ ...options, summary: true }),
     {
       // Signals are about workloads, not about clusters.
       isAffectedBy: () => false,

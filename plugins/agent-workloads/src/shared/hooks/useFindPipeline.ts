@@ -3,18 +3,35 @@ import type {
   WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isSameEnvironment } from '../isSameEnvironment';
-import { usePipelines } from './usePipelines';
+import { toPipelineQuery } from './usePipelines';
+import { useServerQuery } from './useServerQuery';
 
 export type PipelineUser = Pick<
   WorkloadSummary,
   'cluster' | 'namespace' | 'pipeline'
 >;
 
-/** Finds the pipeline of a workload or schedule. Undefined while the list loads. */
-export function useFindPipeline(): (
-  subject: PipelineUser,
-) => PipelineView | undefined {
-  const pipelines = usePipelines().data?.items ?? [];
+/** Finds the pipeline of each of these workloads or schedules. Undefined while they load. */
+export function useFindPipeline(
+  subjects: readonly PipelineUser[],
+): (subject: PipelineUser) => PipelineView | undefined {
+  const queries = new Map(
+    subjects.map(({ cluster, namespace, pipeline: { name } }) => [
+      `${cluster}/${namespace}/${name}`,
+      toPipelineQuery({ cluster, namespace, name }),
+    ]),
+  );
+  const { data } = useServerQuery(
+    ['pipelines', [...queries.keys()]],
+    (api, options) =>
+      Promise.all(
+        [...queries.values()]
+          // An invalid workload may name no pipeline.
+          .filter(({ name }) => name)
+          .map(query => api.listPipelines({ ...options, query })),
+      ),
+  );
+  const pipelines = data?.flatMap(({ items }) => items) ?? [];
   return subject =>
     pipelines.find(
       each =>

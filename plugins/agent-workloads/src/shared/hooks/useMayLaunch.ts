@@ -16,11 +16,9 @@ export function useMayLaunch(ref?: EnvironmentRef): boolean {
     environments.some(({ mayLaunch }) => mayLaunch);
   // Connected namespaces aren't among the environments.
   const enabled = !isAllowed && !ref;
-  const pipelines = usePipelines({ enabled }).data?.items;
-  return enabled
-    ? !pipelines ||
-        pipelines.some(
-          ({ connected, problems }) => connected && problems.length === 0,
-        )
-    : isAllowed;
+  const pipelines = usePipelines(
+    { connected: true, mayLaunch: true, limit: 1 },
+    { enabled },
+  ).data?.items;
+  return enabled ? pipelines?.length !== 0 : isAllowed;
 }

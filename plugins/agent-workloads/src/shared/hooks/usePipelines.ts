@@ -1,31 +1,44 @@
 import { useId } from 'react';
 import type {
+  ListPipelinesQuery,
   PipelineRef,
   PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isSameEnvironment } from '../isSameEnvironment';
 import { useServerQuery, type ServerQuery } from './useServerQuery';
 
-export const usePipelines = ({ enabled = true, poll = false } = {}) =>
-  useServerQuery(['pipelines'], (api, options) => api.listPipelines(options), {
-    enabled,
-    poll,
-  });
+type Options = { enabled?: boolean; poll?: boolean };
 
-/** Loads the list anew for this component. The shared one can be as old as the page. */
-export const useFreshPipelines = () =>
-  useServerQuery(['pipelines', useId()], (api, options) =>
-    api.listPipelines(options),
+/** There can be thousands of pipelines, so the query needs a limit, a namespace, or `connected: false`. */
+export const usePipelines = (query: ListPipelinesQuery, options?: Options) =>
+  useServerQuery(
+    ['pipelines', query],
+    (api, request) => api.listPipelines({ ...request, query }),
+    options,
+  );
+
+/** Loads the pipelines with this name anew for this component. The shared ones can be as old as the page. */
+export const useFreshPipelines = (ref: PipelineRef) =>
+  useServerQuery(
+    ['pipelines', toPipelineQuery(ref), useId()],
+    (api, options) =>
+      api.listPipelines({ ...options, query: toPipelineQuery(ref) }),
+    { enabled: ref.name !== '' },
   );
 
 /** The pipeline with this name, or null if there is none. A namespace's own comes before a cluster-wide one. */
 export function usePipeline(
   ref: PipelineRef,
-  options: { enabled?: boolean; poll?: boolean } = {},
+  options?: Options,
 ): ServerQuery<PipelineView | null> {
-  const query = usePipelines(options);
-  const found = query.data?.items.find(
-    each => isSameEnvironment(each, ref) && each.name === ref.name,
-  );
-  return { ...query, data: query.data && (found ?? null) };
+  const query = usePipelines(toPipelineQuery(ref), options);
+  return { ...query, data: query.data && (query.data.items[0] ?? null) };
+}
+
+/** Asks for one name. A namespace can have it twice: as its own pipeline, and as a cluster-wide one. */
+export function toPipelineQuery({
+  cluster,
+  namespace,
+  name,
+}: PipelineRef): PipelineRef {
+  return { cluster, namespace, name };
 }

@@ -55,6 +55,9 @@ export class InventoryEvents {
 
   /** Throttled: one event per namespace and interval. */
   #scheduleEvent(cluster: string, namespace: string): void {
+    // Each event makes the catalog read the inventory, in which these namespaces change nothing.
+    const pattern = this.#options.clusters.get(cluster)?.findPattern(namespace);
+    if (pattern?.catalogEntities === false) return;
     const key = `${cluster}/${namespace}`;
     if (this.#pending.has(key)) return;
     const publish = () => {

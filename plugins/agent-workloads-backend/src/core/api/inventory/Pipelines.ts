@@ -2,6 +2,7 @@ import {
   agentWorkloadCreatePermission,
   ANNOTATIONS,
   LABELS,
+  type ListPipelinesQuery,
   type PipelineParameter,
   type PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -35,22 +36,23 @@ import {
 } from '../../domain/workload/gates/terms';
 import { getTargetParameter } from '../../domain/pipeline/target';
 import type { ClusterStore } from '../../kube/ClusterStore';
-import type { NamespaceAccess } from '../permissions';
+import {
+  findPipelines,
+  type FoundPipeline,
+  paginatePipelines,
+  type PipelineCaller,
+} from './findPipelines';
 import { readCatalogMetadata } from './readCatalogMetadata';
 import type { Clusters } from '../../kube/Clusters';
 import { readPreselected } from '../../domain/pipeline/preselected';
 import { readParameterTypes } from './readParameterTypes';
-import {
-  createTemplateLookup,
-  getClusterTemplates,
-} from '../../kube/templates';
+import { createTemplateLookup } from '../../kube/templates';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
 import {
   findLauncherDenial,
   listLaunchers,
   type Launcher,
 } from '../../domain/pipeline/connected/launchers';
-import { isConnectedPipeline } from '../../domain/pipeline/connected/listedTemplates';
 import { readTemplateKubernetesId } from '../../domain/run/kubernetesId';
 import { toConnectedPipelineView } from './toConnectedPipelineView';
 
@@ -66,63 +68,29 @@ const SPEC_FIELD_BY_PARAMETER = new Map<
 
 type LaunchSettings = TermsSettings & GateTimeSettings;
 
-/** The pipelines that the caller may see. A cluster-wide one appears in each namespace that may launch it. */
+/** The pipelines that the caller may see. Only those on the page are inspected, which is the expensive part. */
 export function listPipelines(
   clusters: Clusters,
-  where: { cluster?: string; namespace?: string },
-  {
-    visible,
-    launchable,
-    settings,
-    launcher,
-  }: NamespaceAccess & { settings: LaunchSettings; launcher: Launcher },
-): PipelineView[] {
-  return [...clusters.values()]
-    .filter(({ name }) => where.cluster === undefined || name === where.cluster)
-    .flatMap(store =>
-      [
-        ...store.templates.list().map(template => ({
-          template,
-          namespace: template.metadata.namespace,
-        })),
-        ...listLaunchNamespaces(store).flatMap(namespace =>
-          (getClusterTemplates(store, namespace)?.list() ?? []).map(
-            template => ({
-              template,
-              namespace,
-            }),
-          ),
-        ),
-      ].map(entry => ({ ...entry, store })),
-    )
-    .filter(
-      ({ store, template, namespace }) =>
-        isPipeline(template, store.connections.get(namespace)) &&
-        (where.namespace === undefined || namespace === where.namespace) &&
-        visible.includes({ cluster: store.name, namespace }),
-    )
-    .map(({ store, template, namespace }) => {
-      const view = withLaunchers(
-        toPipelineViewSafely(store, template, namespace, settings),
-        store.connections.get(namespace),
-        launcher,
-      );
-      return launchable.includes(view)
-        ? view
-        : {
-            ...view,
-            problems: [formatLaunchDenial(namespace), ...view.problems],
-          };
-    });
-}
-
-export function isPipeline(
-  template: WorkflowTemplate,
-  connection: Connection | undefined,
-): boolean {
-  return connection
-    ? isConnectedPipeline(connection, template)
-    : template.metadata.labels?.[LABELS.pipeline] === 'true';
+  query: ListPipelinesQuery,
+  { settings, ...caller }: PipelineCaller & { settings: LaunchSettings },
+): { items: PipelineView[]; total?: number } {
+  const toView = ({ store, template, namespace }: FoundPipeline) => {
+    const view = withLaunchers(
+      toPipelineViewSafely(store, template, namespace, settings),
+      store.connections.get(namespace),
+      caller.launcher,
+    );
+    return caller.launchable.includes(view)
+      ? view
+      : {
+          ...view,
+          problems: [formatLaunchDenial(namespace), ...view.problems],
+        };
+  };
+  const found = findPipelines(clusters, query, caller);
+  if (query.limit === undefined) return { items: found.map(toView) };
+  const items = paginatePipelines(found, query).map(toView);
+  return { items, total: found.length };
 }
 
 function withLaunchers(
@@ -178,15 +146,6 @@ function toPipelineViewSafely(
       problems: [`Can't read this pipeline: ${stringifyError(error)}`],
     };
   }
-}
-
-/** The namespaces that may launch. If the backend watches all namespaces, only environments and connected ones may. */
-function listLaunchNamespaces(store: ClusterStore): readonly string[] {
-  if (!store.watchesAll) return store.namespaces;
-  const environments = store.environments
-    .list()
-    .map(({ metadata }) => metadata.namespace);
-  return [...new Set([...environments, ...store.connections.keys()])];
 }
 
 function toPipelineView(

@@ -35,9 +35,9 @@ export function findClusterProblem(
   watched: WatchedCaches,
   visible: AllowedNamespaces,
 ): string | undefined {
-  const seesAllNamespaces =
+  const seesAllNamespaces = () =>
     listVisibleNamespaces(store, visible).length === store.namespaces.length;
-  if (store.problem && seesAllNamespaces) return store.problem;
+  if (store.problem && seesAllNamespaces()) return store.problem;
   const problems = Object.entries(watched).flatMap(
     ([kind, { synced, problem }]) => {
       if (problem) {
@@ -49,7 +49,7 @@ export function findClusterProblem(
   if (problems.length === 0) {
     return undefined;
   }
-  return seesAllNamespaces
+  return seesAllNamespaces()
     ? problems.join('; ')
     : "Can't read this cluster right now. An administrator can find the reason in the backend's log";
 }
@@ -60,13 +60,14 @@ export function findNamespaceGaps(
   watched: WatchedCaches,
   visible: AllowedNamespaces,
 ): Gap[] {
-  return listVisibleNamespaces(store, visible).flatMap(namespace => {
-    const problems = Object.entries(watched).flatMap(([kind, cache]) => {
+  const caches = Object.entries(watched);
+  return store.namespaces.flatMap(namespace => {
+    const problems = caches.flatMap(([kind, cache]) => {
       const problem = cache.getNamespaceProblem(namespace);
       return problem ? [`${kind}: ${problem}`] : [];
     });
     const gap = { cluster: store.name, namespace };
-    return problems.length > 0
+    return problems.length > 0 && visible.includes(gap)
       ? [{ ...gap, message: problems.join('; ') }]
       : [];
   });

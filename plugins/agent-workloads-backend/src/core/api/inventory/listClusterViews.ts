@@ -7,20 +7,23 @@ import {
   findNamespaceGaps,
   listVisibleNamespaces,
 } from './cacheGaps';
+import { summarizeGaps } from './patternGaps';
 
 /** The clusters with their health, limited to the namespaces that the caller may see. */
 export function listClusterViews(
   clusters: Clusters,
   visible: AllowedNamespaces,
+  { summary = false } = {},
 ): ClusterView[] {
   return [...clusters.values()].map(store => {
     const watched = getWatchedCaches(store);
     const message = findClusterProblem(store, watched, visible);
-    const problems = message ? [] : findNamespaceGaps(store, watched, visible);
+    const gaps = message ? [] : findNamespaceGaps(store, watched, visible);
+    const problems = summary ? summarizeGaps(clusters, gaps) : gaps;
     const { writeProblem } = store;
     return {
       name: store.name,
-      namespaces: listVisibleNamespaces(store, visible),
+      namespaces: summary ? [] : listVisibleNamespaces(store, visible),
       healthy: message === undefined,
       ...(message && { message }),
       ...(problems.length > 0 && { problems }),

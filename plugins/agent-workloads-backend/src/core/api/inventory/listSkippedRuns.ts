@@ -2,6 +2,7 @@ import type { ClusterView } from '@agent-workloads/backstage-plugin-agent-worklo
 import { WatermarkStore } from '../../storage/WatermarkStore';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import type { AllowedNamespaces } from '../permissions';
+import { summarizeByPattern } from './patternGaps';
 
 const SHOWN_MS = 24 * 60 * 60_000;
 
@@ -10,22 +11,24 @@ export async function listSkippedRuns(
   { clusters, db, clock }: Pick<CoreServices, 'clusters' | 'db' | 'clock'>,
   cluster: string,
   visible: AllowedNamespaces,
+  { summary = false } = {},
 ): Promise<NonNullable<ClusterView['skippedRuns']>> {
   const store = clusters.get(cluster);
-  const namespaces = [...(store?.connections.values() ?? [])]
-    .filter(
-      ({ showAllRuns, namespace }) =>
-        showAllRuns && visible.includes({ cluster, namespace }),
-    )
-    .map(({ namespace }) => namespace);
-  if (!store || store.problem || namespaces.length === 0) return [];
+  const connections = [...(store?.connections.values() ?? [])];
+  if (!store || store.problem || !connections.some(each => each.showAllRuns))
+    return [];
   const skips = await new WatermarkStore(db).listSkips(
     new Date(clock.now().getTime() - SHOWN_MS),
   );
-  return skips
+  const shown = skips
     .filter(
       ({ clusterUid, namespace }) =>
-        clusterUid === store.clusterUid && namespaces.includes(namespace),
+        clusterUid === store.clusterUid &&
+        store.connections.get(namespace)?.showAllRuns &&
+        visible.includes({ cluster, namespace }),
     )
-    .map(({ namespace, skippedAt }) => ({ namespace, skippedAt }));
+    .map(skip => ({ ...skip, cluster }));
+  return (
+    summary ? summarizeByPattern(clusters, shown, first => first) : shown
+  ).map(({ namespace, skippedAt }) => ({ namespace, skippedAt }));
 }

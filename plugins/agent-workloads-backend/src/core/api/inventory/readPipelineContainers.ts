@@ -14,7 +14,7 @@ import {
   findEnvironment,
 } from '../../kube/templates';
 import type { CallContext } from '../../wiring/createCoreServices';
-import { isPipeline } from './Pipelines';
+import { isPipeline } from './findPipelines';
 import { createTextMask } from '../masking/maskValues';
 
 /** The longest command that the pipeline's form accepts. */

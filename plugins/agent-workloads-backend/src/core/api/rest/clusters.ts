@@ -7,6 +7,7 @@ import {
   agentWorkloadPipelineApplyPermission,
   agentWorkloadPipelineGovernPermission,
   type EnvironmentView,
+  type ListPipelinesQuery,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { describeSharedServices } from '../inventory/describeSharedServices';
 import { listClusterViews } from '../inventory/listClusterViews';
@@ -16,6 +17,8 @@ import {
   restrictsPipelines,
 } from '../inventory/Environments';
 import { findInventoryGaps } from '../inventory/cacheGaps';
+import { isQueriedNamespace } from '../inventory/findPipelines';
+import { filterPatternGaps, summarizeGaps } from '../inventory/patternGaps';
 import { listPipelines } from '../inventory/Pipelines';
 import { readPipelineContainers } from '../inventory/readPipelineContainers';
 import type { CoreServices } from '../../wiring/createCoreServices';
@@ -37,7 +40,8 @@ export function addClusterRoutes(
   const { namespacePermissions, policyHealth, settings } = services;
   router.get(
     '/clusters',
-    read(async (_req, { credentials }) => {
+    read(async (req, { credentials }) => {
+      const query = getValidatedQuery<{ summary: boolean }>(req);
       const { visible, changeable } = await namespacePermissions.authorize(
         credentials,
         {
@@ -46,11 +50,12 @@ export function addClusterRoutes(
         },
       );
       const views = await Promise.all(
-        listClusterViews(clusters, visible).map(async view => {
+        listClusterViews(clusters, visible, query).map(async view => {
           const skippedRuns = await listSkippedRuns(
             services,
             view.name,
             visible,
+            query,
           );
           return skippedRuns.length > 0 ? { ...view, skippedRuns } : view;
         }),
@@ -112,7 +117,12 @@ export function addClusterRoutes(
             ),
           ),
         mayCreate: !view.changeable.isDenied,
-        incomplete: findInventoryGaps(clusters, where, view.visible),
+        // A pattern's namespaces are never environments.
+        incomplete: filterPatternGaps(
+          clusters,
+          findInventoryGaps(clusters, where, view.visible),
+          () => false,
+        ),
       };
     }),
   );
@@ -129,23 +139,29 @@ export function addClusterRoutes(
   router.get(
     '/pipelines',
     read(async (req, { credentials }) => {
-      const where = getValidatedQuery<{ cluster?: string; namespace?: string }>(
-        req,
-      );
+      const query = getValidatedQuery<ListPipelinesQuery>(req);
       const view = await namespacePermissions.getView(credentials);
       const access = await authorizePipelineEditor(services, credentials);
       const launcher =
         access.person ?? services.callers.toServiceLauncher(credentials);
+      const { items, total } = listPipelines(clusters, query, {
+        ...view,
+        settings,
+        launcher,
+      });
+      const gaps = filterPatternGaps(
+        clusters,
+        findInventoryGaps(clusters, query, view.visible),
+        connection =>
+          isQueriedNamespace(query, connection.namespace, connection),
+      );
       return {
-        items: listPipelines(clusters, where, {
-          ...view,
-          settings,
-          launcher,
-        }).map(pipeline => ({
+        items: items.map(pipeline => ({
           ...pipeline,
           ...describePipelineAccess(services, access, pipeline),
         })),
-        incomplete: findInventoryGaps(clusters, where, view.visible),
+        total,
+        incomplete: query.limit ? summarizeGaps(clusters, gaps) : gaps,
       };
     }),
   );

@@ -70,6 +70,7 @@ type WorkloadLookup =
 
 /** The most combinations of cluster, namespace, owner and pipeline that are read for filters. */
 const MAX_FILTER_SCOPES = 5_000;
+const MAX_FILTER_VALUES = 50_000;
 
 const VALUE_PERMISSIONS = { ...VIEW_PERMISSIONS, ...CONTENT_PERMISSIONS };
 
@@ -120,7 +121,10 @@ export async function listWorkloads(
 /** The values by which the caller can filter lists. */
 export async function getWorkloadFilters(
   context: CallContext,
-  { archived }: Pick<ListWorkloadsQuery, 'archived'>,
+  {
+    archived,
+    ...search
+  }: { archived?: boolean; text?: string; limit?: number },
 ): Promise<WorkloadFilters> {
   const { callers, history, liveWorkloads } = context;
   const view = buildViewContext(
@@ -129,9 +133,9 @@ export async function getWorkloadFilters(
   );
   const { filter } = buildArchiveQuery({}, view.caller);
   const scopes = archived
-    ? await history.listRunScopes({ filter, limit: MAX_FILTER_SCOPES })
+    ? await listArchivedScopes(history, filter)
     : listLiveScopes(liveWorkloads.list.read(view.now), view.caller);
-  return collectFilterValues(scopes, view.getTitle);
+  return collectFilterValues(scopes, view.getTitle, search);
 }
 
 /** Returns the current attempt unless `attempt` is set. */
@@ -387,6 +391,19 @@ function buildViewContext(
     getTitle: scope => liveWorkloads.getPipelineTitle(scope),
     getConnection: ref => findConnection(services, ref),
   };
+}
+
+/** Many namespaces have more combinations than values. Then one scope for each value is enough, but reads the archive three more times. */
+async function listArchivedScopes(
+  history: CallContext['history'],
+  filter: ReturnType<typeof buildArchiveQuery>['filter'],
+): Promise<ArchivedRunScope[]> {
+  const scopes = await history.listRunScopes({
+    filter,
+    limit: MAX_FILTER_SCOPES,
+  });
+  if (scopes.length < MAX_FILTER_SCOPES) return scopes;
+  return history.listScopePerValue({ filter, limit: MAX_FILTER_VALUES });
 }
 
 /** The scopes of the live workloads that the caller may read. */

@@ -303,6 +303,31 @@ export class DatabaseHistory {
     }));
   }
 
+  /** One scope for each owner, namespace and pipeline. Those of pipelines come last, and name a namespace that has them. */
+  async listScopePerValue({
+    filter,
+    limit,
+  }: Pick<HistoryQuery, 'filter' | 'limit'>): Promise<ArchivedRunScope[]> {
+    const columns = ['owner', 'namespace', 'pipeline'];
+    const scopes: ArchivedRunScope[][] = [];
+    for (const column of columns) {
+      const matches = this.#db<AttemptRow>(TABLE).where({ newest: true });
+      if (filter) applyFilter(matches, filter);
+      matches.select('cluster', column).groupBy('cluster', column).limit(limit);
+      for (const other of columns)
+        if (other !== column) matches.min(`${other} as ${other}`);
+      scopes.push(
+        (await matches).map(({ cluster, namespace, pipeline, owner }) => ({
+          cluster,
+          namespace,
+          pipeline,
+          ...(owner && { owner }),
+        })),
+      );
+    }
+    return scopes.flat();
+  }
+
   /** The unfinished attempts of the workloads with this name. */
   async listUnfinished(query: {
     cluster: string;

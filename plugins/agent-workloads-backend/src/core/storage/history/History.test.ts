@@ -409,6 +409,8 @@ function describeHistory(open: () => Promise<History>) {
       ]),
     );
     expect(await history.listRunScopes({ limit: 1 })).toHaveLength(1);
+    const perValue = await history.listScopePerValue({ limit: 10 });
+    expect(perValue).toEqual(expect.arrayContaining(places));
   });
 
   it('keeps an objective with a NUL, and finds the rest of its text', async () => {

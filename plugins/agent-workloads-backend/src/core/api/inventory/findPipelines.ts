@@ -1,0 +1,227 @@
+import {
+  ANNOTATIONS,
+  LABELS,
+  type ListPipelinesQuery,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { readArgoTitle } from '../../domain/argo/argoTitle';
+import type { WorkflowTemplate } from '../../domain/argo/types';
+import { groupBy } from '../../domain/groupBy';
+import type { Connection } from '../../domain/pipeline/connected/Connection';
+import {
+  findLauncherDenial,
+  type Launcher,
+} from '../../domain/pipeline/connected/launchers';
+import { isConnectedPipeline } from '../../domain/pipeline/connected/listedTemplates';
+import { getTargetParameter } from '../../domain/pipeline/target';
+import { readTemplateKubernetesId } from '../../domain/run/kubernetesId';
+import { hasAllWords, toSearchWords } from '../../domain/searchWords';
+import type { Clusters } from '../../kube/Clusters';
+import type { ClusterStore } from '../../kube/ClusterStore';
+import { findEnvironment, getClusterTemplates } from '../../kube/templates';
+import type { NamespaceAccess } from '../permissions';
+
+/** A template in a namespace that may launch it. */
+export interface FoundPipeline {
+  store: ClusterStore;
+  namespace: string;
+  template: WorkflowTemplate;
+}
+
+export type PipelineCaller = NamespaceAccess & { launcher: Launcher };
+
+const { compare } = new Intl.Collator('en', { numeric: true });
+
+/**
+ * The pipelines that the caller may see, and that match the query. A cluster-wide one appears in each namespace that
+ * may launch it. This can go through thousands of templates, so it reads only their metadata, and lints none.
+ */
+export function findPipelines(
+  clusters: Clusters,
+  query: ListPipelinesQuery,
+  caller: PipelineCaller,
+): FoundPipeline[] {
+  const words = toSearchWords(query.text);
+  return [...clusters.values()]
+    .filter(({ name }) => name === (query.cluster ?? name))
+    .flatMap(store => {
+      const included = new Map<string, boolean>();
+      const isIncluded = (namespace: string): boolean => {
+        const result =
+          included.get(namespace) ??
+          matchesNamespace(store, namespace, query, caller);
+        included.set(namespace, result);
+        return result;
+      };
+      return listTemplates(store, query.namespace).filter(
+        found =>
+          isIncluded(found.namespace) &&
+          matchesTemplate(found, query, caller.launcher) &&
+          (words.length === 0 || hasAllWords(words, listSearchTexts(found))),
+      );
+    });
+}
+
+/** One page, by namespace and title. Exact names come first, because a picker shows only the first page. */
+export function paginatePipelines(
+  pipelines: readonly FoundPipeline[],
+  { text, offset = 0, limit = Infinity }: ListPipelinesQuery,
+): FoundPipeline[] {
+  const words = new Set(toSearchWords(text));
+  const isNamed = ({ template }: FoundPipeline) =>
+    words.has(template.metadata.name);
+  const groups = [
+    ...groupBy(pipelines, each => `${each.namespace} ${each.store.name}`),
+  ]
+    .map(([key, items]) => ({
+      key,
+      items,
+      rank:
+        2 * Number(items.some(({ namespace }) => words.has(namespace))) +
+        Number(items.some(isNamed)),
+    }))
+    .sort((a, b) => b.rank - a.rank || compare(a.key, b.key));
+  const page: FoundPipeline[] = [];
+  let skip = offset;
+  for (const { items } of groups) {
+    if (page.length === limit) break;
+    if (skip < items.length) {
+      const sorted = items
+        .map(item => ({ item, title: readTitle(item) }))
+        .sort(
+          (a, b) =>
+            Number(isNamed(b.item)) - Number(isNamed(a.item)) ||
+            compare(a.title, b.title) ||
+            compare(
+              a.item.template.metadata.name,
+              b.item.template.metadata.name,
+            ),
+        )
+        .map(({ item }) => item);
+      page.push(...sorted.slice(skip, skip + limit - page.length));
+    }
+    skip = Math.max(0, skip - items.length);
+  }
+  return page;
+}
+
+export function isPipeline(
+  template: WorkflowTemplate,
+  connection: Connection | undefined,
+): boolean {
+  return connection
+    ? isConnectedPipeline(connection, template)
+    : template.metadata.labels?.[LABELS.pipeline] === 'true';
+}
+
+/** Whether a query can return pipelines of this namespace. */
+export function isQueriedNamespace(
+  query: ListPipelinesQuery,
+  namespace: string,
+  connection: Connection | undefined,
+): boolean {
+  const isConnected = connection !== undefined;
+  return (
+    namespace === (query.namespace ?? namespace) &&
+    isConnected === (query.connected ?? isConnected) &&
+    !(query.hasTarget && isConnected) &&
+    !(query.catalogEntities && connection?.catalogEntities === false)
+  );
+}
+
+function listTemplates(
+  store: ClusterStore,
+  only: string | undefined,
+): FoundPipeline[] {
+  const own = store.templates.list(only).map(template => ({
+    store,
+    namespace: template.metadata.namespace,
+    template,
+  }));
+  const shared = listLaunchNamespaces(store)
+    .filter(namespace => namespace === (only ?? namespace))
+    .flatMap(namespace =>
+      (getClusterTemplates(store, namespace)?.list() ?? []).map(template => ({
+        store,
+        namespace,
+        template,
+      })),
+    );
+  return [...own, ...shared];
+}
+
+/** The namespaces that may launch. If the backend watches all namespaces, only environments and connected ones may. */
+function listLaunchNamespaces(store: ClusterStore): readonly string[] {
+  if (!store.watchesAll) return store.namespaces;
+  const environments = store.environments
+    .list()
+    .map(({ metadata }) => metadata.namespace);
+  return [...new Set([...environments, ...store.connections.keys()])];
+}
+
+function matchesNamespace(
+  store: ClusterStore,
+  namespace: string,
+  query: ListPipelinesQuery,
+  { visible, launchable }: NamespaceAccess,
+): boolean {
+  const ref = { cluster: store.name, namespace };
+  return (
+    isQueriedNamespace(query, namespace, store.connections.get(namespace)) &&
+    visible.includes(ref) &&
+    (!query.mayLaunch || launchable.includes(ref))
+  );
+}
+
+function matchesTemplate(
+  { store, namespace, template }: FoundPipeline,
+  query: ListPipelinesQuery,
+  launcher: Launcher,
+): boolean {
+  const connection = store.connections.get(namespace);
+  const { name, annotations } = template.metadata;
+  if (name !== (query.name ?? name) || !isPipeline(template, connection))
+    return false;
+  const isOffered = () =>
+    connection
+      ? !findLauncherDenial(connection, { name, kind: template.kind }, launcher)
+      : annotations?.[ANNOTATIONS.launchedBy] !== 'programs';
+  try {
+    return (
+      (!query.mayLaunch || isOffered()) &&
+      (!query.hasTarget || Boolean(getTargetParameter(template))) &&
+      (query.kubernetesId === undefined ||
+        query.kubernetesId === readTemplateKubernetesId(template))
+    );
+  } catch {
+    // The view of an invalid template has neither a target nor a label.
+    return false;
+  }
+}
+
+function readTitle({ store, namespace, template }: FoundPipeline): string {
+  const { name, annotations } = template.metadata;
+  const title = store.connections.has(namespace)
+    ? readArgoTitle({ annotations })
+    : annotations?.[ANNOTATIONS.title];
+  return title ?? name;
+}
+
+function listSearchTexts(found: FoundPipeline): Array<string | undefined> {
+  const { store, namespace, template } = found;
+  const { name, annotations = {} } = template.metadata;
+  const connection = store.connections.get(namespace);
+  const texts = [readTitle(found), name, namespace, store.name];
+  if (connection)
+    return [
+      ...texts,
+      annotations['workflows.argoproj.io/description'],
+      connection.owner,
+    ];
+  const environment = findEnvironment(store, namespace);
+  return [
+    ...texts,
+    annotations[ANNOTATIONS.description],
+    annotations[ANNOTATIONS.owner],
+    environment?.metadata.annotations?.[ANNOTATIONS.title],
+  ];
+}
