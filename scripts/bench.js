@@ -19,6 +19,7 @@ const ALL = [
   'memory',
   'connected',
   'allRuns',
+  'namespaces',
   'steps',
   'launch',
   'refund',

@@ -1,18 +1,14 @@
 /** The API server of `connected.ts` and `allRuns.ts`. It has its own process, so that its objects aren't on the measured heap. */
-import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { applyObject } from '@agent-workloads/dev-cluster/src/applyObject';
 import {
   KINDS,
   openObjectStore,
   type ObjectStore,
 } from '@agent-workloads/dev-cluster/src/store';
-import { parse } from 'yaml';
 import { aJobRun } from './aJobRun';
 import { aTeamWorkflow, NAMESPACE } from './aTeamWorkflow';
-import { listen } from './startCluster';
+import { serveStore } from './serveStore';
 
-const CRDS = join(__dirname, '../../plugins/agent-workloads-common/crds');
 const STATES = ['running', 'delayed', 'finished'] as const;
 const CHANGES_PER_SECOND = 20;
 
@@ -50,15 +46,7 @@ async function main(folder: string, count: number): Promise<void> {
         STATES[index % STATES.length] ?? 'running',
       ),
     );
-  const server = await listen(store);
-  for (const plural of ['agentworkloads', 'agentworkloadschedules'])
-    await applyObject(
-      server.url,
-      parse(
-        readFileSync(join(CRDS, `${plural}.agent-workloads.io.yaml`), 'utf8'),
-      ),
-    );
-  writeFileSync(join(folder, 'kubeconfig'), server.kubeconfig());
+  await serveStore(store, folder);
 
   let changes = 0;
   const change = () =>

@@ -19,11 +19,13 @@ export async function startOperator(
     approves(gate: string): boolean | undefined;
     clock?: Clock;
     config?: TestBackendOptions['config'];
+    backstage?: TestBackendOptions['backstage'];
   },
 ) {
   const backend = await serveTestBackend({
     clock: options.clock ?? systemClock,
     config: options.config,
+    backstage: options.backstage,
     // The other Leases stay in memory. Next to each test's new database, an old restore marker would mean a loss.
     connection: { store, resolver, lease, apiFetch },
     policy: {

@@ -508,6 +508,7 @@ export { takeLastLines } from './kube/TailStream';
 export { KubeApiError, formatKubeApiError } from './kube/errors';
 export type { ApiServerEndpoints, WorkflowPod } from './kube/KubeNetworkReader';
 export { getNamespaceState } from './kube/getNamespaceState';
+export { isAwaitingAccess } from './kube/isAwaitingAccess';
 export { KINDS, type KindInfo, namespacedKind } from './kube/kinds';
 export { listByLabel } from './kube/listByLabel';
 export { OBJECT_STORE_SECRET } from './kube/parseObjectStoreSecret';

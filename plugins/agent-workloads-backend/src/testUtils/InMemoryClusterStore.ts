@@ -409,7 +409,9 @@ export class InMemoryClusterStore implements ClusterStore {
     return 1;
   }
 
-  async *listFinishedWorkflows(namespace: string): AsyncIterable<Workflow[]> {
+  async *listFinishedWorkflows(
+    namespace: string | undefined,
+  ): AsyncIterable<Workflow[]> {
     yield this.externalWorkflows
       .list(namespace)
       .filter(({ status }) => status?.finishedAt);

@@ -235,9 +235,9 @@ export class KubeClusterStore {
     return this.#externalWatch.countLists(namespace);
   }
 
-  /** A live read of the finished Workflows that `externalWorkflows` doesn't list, a page at a time. */
+  /** A live read of the finished Workflows that `externalWorkflows` doesn't list, a page at a time. Without a namespace, it needs a pattern's role. */
   listFinishedWorkflows(
-    namespace: string,
+    namespace: string | undefined,
     signal: AbortSignal,
   ): AsyncIterable<Workflow[]> {
     return listFinishedWorkflows(this.#http, namespace, signal);

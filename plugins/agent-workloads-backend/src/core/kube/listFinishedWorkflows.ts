@@ -13,7 +13,7 @@ interface Page {
 /** Yields the finished Workflows that started elsewhere, so that a caller never holds all of them. */
 export async function* listFinishedWorkflows(
   http: Pick<KubeHttp, 'request'>,
-  namespace: string,
+  namespace: string | undefined,
   signal: AbortSignal,
 ): AsyncIterable<Workflow[]> {
   const kind = KINDS.externalWorkflows;
@@ -28,7 +28,10 @@ export async function* listFinishedWorkflows(
         signal,
       })
       .catch(error => {
-        throw translateError(error, `listing the Workflows in ${namespace}`);
+        throw translateError(
+          error,
+          `listing the Workflows in ${namespace ?? 'all namespaces'}`,
+        );
       });
     yield page.items.filter(({ status }) => status?.finishedAt);
     next = page.metadata.continue || undefined;

@@ -22,6 +22,8 @@ interface Place {
 }
 
 const TABLE = 'run_watermarks';
+/** SQLite inserts at most 500 rows at once. */
+const INSERT_SIZE = 400;
 
 /** Keeps an ended run from being recorded again after its record was removed and pruned. */
 export class WatermarkStore {
@@ -31,34 +33,59 @@ export class WatermarkStore {
     this.#db = db;
   }
 
-  /** The first call for a namespace connects it. */
-  async get(place: Place, now: Date): Promise<Watermark> {
-    await this.#db<Row>(TABLE)
-      .insert({
-        cluster_uid: place.clusterUid,
-        namespace: place.namespace,
+  /** By namespace. The first call for a namespace connects it. */
+  async load(
+    clusterUid: string,
+    namespaces: readonly string[],
+    now: Date,
+  ): Promise<Map<string, Watermark>> {
+    const found = await this.#read(clusterUid, namespaces);
+    const rows = namespaces
+      .filter(namespace => !found.has(namespace))
+      .map(namespace => ({
+        cluster_uid: clusterUid,
+        namespace,
         connected_at: now.toISOString(),
-      })
-      .onConflict(['cluster_uid', 'namespace'])
-      .ignore();
-    const row = await this.#select(place).first();
-    return {
-      connectedAt: row ? new Date(row.connected_at) : now,
-      ...(row?.recorded_until && {
-        recordedUntil: new Date(row.recorded_until),
-      }),
-    };
+      }));
+    for (let start = 0; start < rows.length; start += INSERT_SIZE)
+      await this.#db<Row>(TABLE)
+        .insert(rows.slice(start, start + INSERT_SIZE))
+        .onConflict(['cluster_uid', 'namespace'])
+        .ignore();
+    return rows.length > 0 ? this.#read(clusterUid, namespaces) : found;
   }
 
-  /** It never moves back. */
-  async advance(place: Place, until: Date): Promise<void> {
-    await this.#select(place)
+  /** None moves back. */
+  async advance(
+    clusterUid: string,
+    namespaces: readonly string[],
+    until: Date,
+  ): Promise<void> {
+    await this.#select(clusterUid, namespaces)
       .whereRaw("coalesce(recorded_until, '') < ?", [until.toISOString()])
       .update({ recorded_until: until.toISOString() });
   }
 
-  async recordSkip(place: Place, at: Date): Promise<void> {
-    await this.#select(place).update({ skipped_at: at.toISOString() });
+  /** Deletes the watermarks that haven't moved since this time, if their namespace is gone or disconnected. */
+  async prune(
+    clusterUid: string,
+    before: Date,
+    isGone: (namespace: string) => boolean,
+  ): Promise<void> {
+    const old = await this.#db<Row>(TABLE)
+      .where({ cluster_uid: clusterUid })
+      .whereRaw('coalesce(recorded_until, connected_at) < ?', [
+        before.toISOString(),
+      ])
+      .pluck('namespace');
+    const gone = old.filter(isGone);
+    if (gone.length > 0) await this.#select(clusterUid, gone).delete();
+  }
+
+  async recordSkip({ clusterUid, namespace }: Place, at: Date): Promise<void> {
+    await this.#select(clusterUid, [namespace]).update({
+      skipped_at: at.toISOString(),
+    });
   }
 
   /** The namespaces that have skipped a run since this time. */
@@ -72,7 +99,30 @@ export class WatermarkStore {
       });
   }
 
-  #select({ clusterUid, namespace }: Place): Knex.QueryBuilder<Row, Row[]> {
-    return this.#db<Row>(TABLE).where({ cluster_uid: clusterUid, namespace });
+  async #read(
+    clusterUid: string,
+    namespaces: readonly string[],
+  ): Promise<Map<string, Watermark>> {
+    const rows = await this.#select(clusterUid, namespaces);
+    return new Map(
+      rows.map(row => [
+        row.namespace,
+        {
+          connectedAt: new Date(row.connected_at),
+          ...(row.recorded_until && {
+            recordedUntil: new Date(row.recorded_until),
+          }),
+        },
+      ]),
+    );
+  }
+
+  #select(
+    clusterUid: string,
+    namespaces: readonly string[],
+  ): Knex.QueryBuilder<Row, Row[]> {
+    return this.#db<Row>(TABLE)
+      .where({ cluster_uid: clusterUid })
+      .whereIn('namespace', namespaces);
   }
 }

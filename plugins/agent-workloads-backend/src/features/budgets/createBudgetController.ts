@@ -42,6 +42,8 @@ export function createBudgetController(
       ...(store.clusterTemplates?.list() ?? []),
     ]
       .filter(hasMonthlyBudget)
+      // A connected namespace has no budgets.
+      .filter(({ metadata }) => !store.connections.has(metadata.namespace))
       .flatMap(({ metadata: { namespace, name } }) =>
         (namespace ? [namespace] : namespaces).map(each =>
           getBudgetKey(services, store, each, name),

@@ -4,6 +4,7 @@ import {
   type ClusterStore,
   type CoreServices,
   createControllerService,
+  isAwaitingAccess,
   parseQueueKey,
   type Service,
   toQueueKey,
@@ -31,6 +32,7 @@ export function createCleanupController(
       timeoutMs: 120_000,
       async reconcile(key, signal) {
         const ref = parseQueueKey(key);
+        if (isAwaitingAccess(store, ref.namespace)) return {};
         const cached = store.workloads.get(ref);
         const due = cached && getDueTime(cached, config.cleanupAfterMs);
         if (!due || clock.now() < due) return { requeueAt: due };
@@ -55,7 +57,12 @@ export function createCleanupController(
           enqueue(toQueueKey(workload.metadata));
       };
       store.workloads.list().forEach(enqueueFinished);
-      return [store.workloads.onChange(enqueueFinished)];
+      return [
+        store.workloads.onChange(enqueueFinished),
+        store.onNamespaceChange(namespace =>
+          store.workloads.list(namespace).forEach(enqueueFinished),
+        ),
+      ];
     },
   );
   return {

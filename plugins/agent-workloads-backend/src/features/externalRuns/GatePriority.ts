@@ -1,5 +1,6 @@
 import {
   getExternalWorkloadName,
+  isAwaitingAccess,
   needsWorkload,
   type ClusterStore,
   type CoreServices,
@@ -48,7 +49,9 @@ export class GatePriority {
   }
 
   #isAtGate(workflow: Workflow): boolean {
-    const connection = this.#store.connections.get(workflow.metadata.namespace);
+    const { namespace } = workflow.metadata;
+    const connection = this.#store.connections.get(namespace);
+    if (isAwaitingAccess(this.#store, namespace)) return false;
     try {
       return connection !== undefined && needsWorkload(workflow, connection);
     } catch {

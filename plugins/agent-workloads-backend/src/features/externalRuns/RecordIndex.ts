@@ -26,6 +26,10 @@ export class RecordIndex {
     return this.#names.size;
   }
 
+  get endedCount(): number {
+    return this.#ended.size;
+  }
+
   onChange(workload: AgentWorkload, isDeleted: boolean): void {
     const { namespace, name, uid } = workload.metadata;
     if (!isDeleted && this.#removed.get(name) === uid) return;

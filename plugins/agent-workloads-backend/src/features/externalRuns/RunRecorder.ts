@@ -4,133 +4,150 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   getExternalWorkloadName,
-  MAX_END_DELAY_MS,
   type ClusterStore,
   type Connection,
   type CoreServices,
+  type ObjectRef,
   type Watermark,
-  WatermarkStore,
   type Workflow,
   withoutMalformedFields,
 } from '../../core';
-import { cleanUpWorkload } from '../cleanup';
 import { createExternalWorkload } from './createExternalWorkload';
 import { GATELESS_RETENTION_MS, type RunLimits } from './limits';
 import {
   isShown,
-  listMissedRuns,
+  MissedRuns,
   toFinishedRun,
   type FinishedRun,
-} from './listMissedRuns';
-import { RecordIndex } from './RecordIndex';
-
-const MAX_REMOVAL_TRIES = 3;
+} from './MissedRuns';
+import type { RecordLimiter } from './RecordLimiter';
 
 /**
- * Records the runs of one namespace with `showAllRuns`, for one leader's term. The watch reports them as they start and
- * end. A list makes up for what it may have missed, back to the watermark.
+ * How a run was found: the watch has just reported it, it was in the cache when the recorder opened, or a list shows that
+ * it ended after or before its namespace was connected.
+ */
+export type RunSource = 'watched' | 'cached' | 'missed' | 'imported';
+
+export interface RecordResult {
+  /** The run must wait for room. */
+  mustWait?: boolean;
+  /** The new workload. */
+  created?: ObjectRef;
+}
+
+/** One namespace's part in a list of finished Workflows. */
+export interface CatchUp {
+  add(workflows: readonly Workflow[]): void;
+  finish(): void;
+}
+
+export interface RunRecorderOptions {
+  connection: Connection;
+  watermark: Watermark;
+  limits: RunLimits;
+  limiter: RecordLimiter;
+  enqueue(name: string, source: RunSource): void;
+}
+
+/**
+ * Records the runs of one namespace with `showAllRuns`, while it is connected and this replica leads. The watch reports
+ * them as they start and end. A list makes up for what it may have missed, back to the watermark.
  */
 export class RunRecorder {
+  watermark: Watermark;
+  /** True if a run got no record, until that is stored. */
+  hasSkipped = false;
   readonly #services: CoreServices;
   readonly #store: ClusterStore;
-  readonly #connection: Connection;
-  readonly #limits: RunLimits;
-  readonly #watermarks: WatermarkStore;
-  readonly #enqueue: (name: string) => void;
+  readonly #options: RunRecorderOptions;
+  readonly #namespace: string;
   /** The finished runs that wait for a record, by name. The watermark stays before them. */
   readonly #waiting = new Map<string, FinishedRun>();
-  /** Undefined until the namespace's workloads are listed. */
-  #records: RecordIndex | undefined;
-  #watermark: Watermark | undefined;
-  #lists = 0;
-  #hasSkipped = false;
+  /** The count of the watch's lists that the last catch-up covers. */
+  #lists: number | undefined;
 
   constructor(
     services: CoreServices,
     store: ClusterStore,
-    {
-      connection,
-      limits,
-      enqueue,
-    }: {
-      connection: Connection;
-      limits: RunLimits;
-      enqueue(name: string): void;
-    },
+    options: RunRecorderOptions,
   ) {
-    this.#limits = limits;
     this.#services = services;
     this.#store = store;
-    this.#connection = connection;
-    this.#watermarks = new WatermarkStore(services.db);
-    this.#enqueue = enqueue;
+    this.#options = options;
+    this.#namespace = options.connection.namespace;
+    this.watermark = options.watermark;
   }
 
-  onWorkflowChange(workflow: Workflow): void {
+  /** True if the watch may have missed the end of a run since the last catch-up. */
+  get isBehind(): boolean {
+    return this.#lists !== this.#store.countExternalLists(this.#namespace);
+  }
+
+  /** True if every run that finished by this time was recorded or skipped. */
+  hasRecordedUntil(time: number): boolean {
+    return (
+      !this.isBehind &&
+      [...this.#waiting.values()].every(
+        ({ finishedAt }) => !(finishedAt <= time),
+      )
+    );
+  }
+
+  onWorkflowChange(workflow: Workflow, source: RunSource = 'watched'): void {
     const { metadata, status } = workflow;
-    if (this.#hasWorkload(metadata) || !isShown(workflow, this.#connection))
+    if (
+      this.#hasWorkload(metadata) ||
+      !isShown(workflow, this.#options.connection)
+    )
       return;
-    if (!status?.finishedAt) this.#enqueue(metadata.name);
-    // Until the first list, that finds it in the right order, and within the limit of an import.
-    else if (!this.#watermark) return;
+    const run = toFinishedRun(workflow);
+    if (!status?.finishedAt) this.#options.enqueue(metadata.name, source);
+    // The first list finds an old run in the right order, and within the limit of an import.
+    else if (this.#lists === undefined && this.#isOld(run)) return;
     else if (
-      this.#waiting.size < this.#limits.waiting ||
+      this.#waiting.size < this.#options.limits.waiting ||
       this.#waiting.has(metadata.name)
     )
-      this.#add(toFinishedRun(workflow));
+      this.#add(run, source);
     else {
-      this.#hasSkipped = true;
+      this.hasSkipped = true;
       this.#store.evictExternalWorkflow(metadata);
     }
   }
 
-  onWorkloadChange(workload: AgentWorkload, isDeleted: boolean): void {
-    this.#records?.onChange(workload, isDeleted);
-    const { namespace } = workload.metadata;
-    const name = workload.spec.orchestration.workflowRef?.name ?? '';
-    const workflow =
-      isDeleted && this.#store.externalWorkflows.get({ namespace, name });
+  onWorkloadDeleted(workload: AgentWorkload): void {
+    const workflow = this.#store.externalWorkflows.get({
+      namespace: this.#namespace,
+      name: workload.spec.orchestration.workflowRef?.name ?? '',
+    });
     if (!workflow) return;
     // A running one is recorded again.
     if (!isFinalPhase(workload.status?.phase) || !workflow.status?.finishedAt)
       this.onWorkflowChange(workflow);
   }
 
-  /** Catches up if the watch was interrupted, and moves the watermark. Returns false while the namespace can't be read. */
-  async sync(signal: AbortSignal): Promise<boolean> {
-    const { workloads, externalWorkflows, clusterUid } = this.#store;
-    const { namespace } = this.#connection;
-    if (
-      [workloads, externalWorkflows].some(
-        cache =>
-          !cache.hasSynced(namespace) || cache.getNamespaceProblem(namespace),
-      )
-    )
-      return false;
-    this.#records ??= new RecordIndex(workloads.list(namespace));
-    const place = { clusterUid, namespace };
-    const now = this.#services.clock.now();
-    const watermark = await this.#watermarks.get(place, now);
-    const lists = this.#store.countExternalLists(namespace);
-    if (lists !== this.#lists) await this.#catchUp(watermark, signal);
-    this.#watermark = watermark;
-    this.#lists = lists;
-    if (this.#hasSkipped) await this.#watermarks.recordSkip(place, now);
-    this.#hasSkipped = false;
-    const waiting = [...this.#waiting.values()].map(
-      ({ finishedAt }) => finishedAt - 1,
-    );
-    await this.#watermarks.advance(
-      place,
-      new Date(Math.min(now.getTime() - MAX_END_DELAY_MS, ...waiting)),
-    );
-    return true;
+  /** Call it before the list begins. */
+  startCatchUp(): CatchUp {
+    const lists = this.#store.countExternalLists(this.#namespace);
+    const missed = new MissedRuns(this.#options.connection, {
+      since: this.#getEarliestEnd(),
+      connectedAt: this.watermark.connectedAt.getTime(),
+      limits: this.#options.limits,
+    });
+    return {
+      add: workflows => missed.add(workflows),
+      finish: () => {
+        this.hasSkipped ||= missed.isCut;
+        for (const run of missed.runs)
+          if (!this.#hasWorkload(run)) this.#add(run, 'missed');
+        this.#lists = lists;
+      },
+    };
   }
 
-  /** Gives a Workflow its workload. Returns false if it must wait for that. */
-  async record(name: string, signal: AbortSignal): Promise<boolean> {
-    if (!this.#watermark) return false;
-    const ref = { namespace: this.#connection.namespace, name };
+  /** Gives a Workflow its workload. */
+  async record(name: string, signal: AbortSignal): Promise<RecordResult> {
+    const ref = { namespace: this.#namespace, name };
     const run = this.#waiting.get(name);
     const cached = this.#store.externalWorkflows.get(ref);
     if (!run) {
@@ -138,87 +155,78 @@ export class RunRecorder {
         cached &&
         !cached.status?.finishedAt &&
         !cached.metadata.deletionTimestamp;
-      return (
-        !isRunning ||
-        this.#hasWorkload(cached.metadata) ||
-        this.#create(cached, signal)
-      );
+      return isRunning && !this.#hasWorkload(cached.metadata)
+        ? this.#create(cached, signal)
+        : {};
     }
+    const result = await this.#recordFinished(run, cached, signal);
+    if (!result.mustWait && this.#waiting.get(name) === run)
+      this.#waiting.delete(name);
+    return result;
+  }
+
+  async #recordFinished(
+    run: FinishedRun,
+    cached: Workflow | undefined,
+    signal: AbortSignal,
+  ): Promise<RecordResult> {
+    const ref = { namespace: this.#namespace, name: run.name };
     if (await this.#isRecorded(run)) {
       if (cached?.status?.finishedAt && !this.#hasWorkload(cached.metadata))
         this.#store.evictExternalWorkflow(ref);
-    } else {
-      const workflow =
-        cached?.metadata.uid === run.uid
-          ? cached
-          : await this.#store.readWorkflow(ref);
-      if (workflow?.metadata.uid !== run.uid)
-        this.#hasSkipped ||=
-          run.finishedAt > this.#watermark.connectedAt.getTime();
-      else if (!(await this.#create(workflow, signal))) return false;
+      return {};
     }
-    if (this.#waiting.get(name) === run) this.#waiting.delete(name);
-    return true;
-  }
-
-  async #catchUp(watermark: Watermark, signal: AbortSignal): Promise<void> {
-    const connectedAt = watermark.connectedAt.getTime();
-    const since = this.#getEarliestEnd(watermark);
-    const { runs, isCut } = await listMissedRuns(
-      this.#store,
-      this.#connection,
-      { since, connectedAt, limits: this.#limits, signal },
-    );
-    this.#hasSkipped ||= isCut;
-    runs.forEach(run => this.#add(run));
-    this.#watermark = watermark;
-    // Some ended during the list, and Argo may have deleted them since.
-    for (const workflow of this.#store.externalWorkflows.list(
-      this.#connection.namespace,
-    ))
-      if (!(toFinishedRun(workflow).finishedAt <= connectedAt))
-        this.onWorkflowChange(workflow);
+    const workflow =
+      cached?.metadata.uid === run.uid
+        ? cached
+        : await this.#store.readWorkflow(ref);
+    if (workflow?.metadata.uid === run.uid)
+      return this.#create(workflow, signal);
+    this.hasSkipped ||= !this.#isOld(run);
+    return {};
   }
 
   /** The archive may already have pruned a run that is older, so it can't tell whether that one was recorded. */
-  #getEarliestEnd({ recordedUntil }: Watermark): number {
+  #getEarliestEnd(): number {
     const { clock, config } = this.#services;
     const keptMs = Math.min(
       GATELESS_RETENTION_MS,
       config.history.retentionMs ?? Infinity,
     );
     return Math.max(
-      recordedUntil?.getTime() ?? 0,
+      this.watermark.recordedUntil?.getTime() ?? 0,
       clock.now().getTime() - keptMs,
     );
   }
 
-  #add(run: FinishedRun): void {
+  #isOld({ finishedAt }: FinishedRun): boolean {
+    return finishedAt <= this.watermark.connectedAt.getTime();
+  }
+
+  #add(run: FinishedRun, source: RunSource): void {
     this.#waiting.set(run.name, run);
-    this.#enqueue(run.name);
+    this.#options.enqueue(run.name, this.#isOld(run) ? 'imported' : source);
+  }
+
+  #toWorkloadRef(workflow: { name: string; uid: string }): ObjectRef {
+    return {
+      namespace: this.#namespace,
+      name: getExternalWorkloadName(workflow),
+    };
   }
 
   #hasWorkload(workflow: { name: string; uid: string }): boolean {
-    const { namespace } = this.#connection;
     return (
-      this.#store.workloads.get({
-        namespace,
-        name: getExternalWorkloadName(workflow),
-      }) !== undefined
+      this.#store.workloads.get(this.#toWorkloadRef(workflow)) !== undefined
     );
   }
 
   async #isRecorded(run: FinishedRun): Promise<boolean> {
-    if (
-      this.#hasWorkload(run) ||
-      (this.#watermark &&
-        run.finishedAt <= this.#getEarliestEnd(this.#watermark))
-    )
+    if (this.#hasWorkload(run) || run.finishedAt <= this.#getEarliestEnd())
       return true;
     const record = await this.#services.history.findByName({
       cluster: this.#store.name,
-      namespace: this.#connection.namespace,
-      name: getExternalWorkloadName(run),
+      ...this.#toWorkloadRef(run),
     });
     // A retry in Argo starts the same Workflow anew.
     return (
@@ -227,39 +235,20 @@ export class RunRecorder {
     );
   }
 
-  async #create(workflow: Workflow, signal: AbortSignal): Promise<boolean> {
-    if (!(await this.#makeRoom(signal))) return false;
-    const isImported =
-      toFinishedRun(workflow).finishedAt <=
-      (this.#watermark?.connectedAt.getTime() ?? 0);
+  async #create(
+    workflow: Workflow,
+    signal: AbortSignal,
+  ): Promise<RecordResult> {
+    if (!(await this.#options.limiter.makeRoom(this.#namespace, signal)))
+      return { mustWait: true };
+    // The namespace may have a new owner, or have been disconnected meanwhile.
+    const connection = this.#store.connections.get(this.#namespace);
+    if (!connection) return { mustWait: true };
     await createExternalWorkload(this.#services, this.#store, {
       workflow: withoutMalformedFields(workflow),
-      connection: this.#connection,
-      isImported,
+      connection,
+      isImported: this.#isOld(toFinishedRun(workflow)),
     });
-    return true;
-  }
-
-  /** At the limit, it moves an old, ended record to the archive. Returns false if none has ended. */
-  async #makeRoom(signal: AbortSignal): Promise<boolean> {
-    const records = this.#records;
-    if (!records) return false;
-    // Runs with a gate don't wait for room, so there can be more than the limit.
-    const isFull = () => records.size >= this.#limits.records;
-    let hasRemoved = false;
-    // The cleanup keeps a few, such as those that somebody has applied a manifest to.
-    for (let tries = 0; tries < MAX_REMOVAL_TRIES && isFull(); tries += 1) {
-      const next = records.takeNext();
-      if (!next) break;
-      const { isRemoved } = await cleanUpWorkload(
-        { ...this.#services, store: this.#store, signal },
-        next,
-        { isEarly: true },
-      );
-      if (!isRemoved) continue;
-      records.markRemoved(next);
-      hasRemoved = true;
-    }
-    return hasRemoved || !isFull();
+    return { created: this.#toWorkloadRef(workflow.metadata) };
   }
 }

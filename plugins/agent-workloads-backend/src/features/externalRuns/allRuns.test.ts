@@ -10,7 +10,8 @@ import { NotificationStore } from '../notifications/NotificationStore';
 import { notifyForWorkload } from '../notifications/notifyForWorkload';
 import { notifyOwners } from '../notifications/notifyOwners';
 import { RunSeriesStore } from '../notifications/RunSeriesStore';
-import { RunRecorder } from './RunRecorder';
+import { RUN_LIMITS } from './limits';
+import { RunRecorders } from './RunRecorders';
 
 jest.setTimeout(60_000);
 
@@ -51,7 +52,7 @@ async function setUp(settings: Partial<Connection> = {}) {
     onSeriesChange() {},
   };
   const queue = new Set<string>();
-  let recorder: RunRecorder | undefined;
+  let recorder: RunRecorders | undefined;
   store.externalWorkflows.onChange(
     (workflow, isDeleted) => isDeleted || recorder?.onWorkflowChange(workflow),
   );
@@ -60,9 +61,13 @@ async function setUp(settings: Partial<Connection> = {}) {
   );
 
   async function settle() {
-    await recorder?.sync(signal);
+    await recorder?.open();
+    await recorder?.catchUp(['demo'], signal);
+    await recorder?.sync();
     for (const name of [...queue, '']) {
-      if (name && (await recorder?.record(name, signal))) queue.delete(name);
+      const result =
+        name && (await recorder?.record({ namespace: 'demo', name }, signal));
+      if (result && !result.mustWait) queue.delete(name);
       // As an open list does, before the record has a status.
       services.liveWorkloads.list.read(clock.now());
       for (const { metadata } of store.workloads.list()) {
@@ -83,10 +88,9 @@ async function setUp(settings: Partial<Connection> = {}) {
       ),
     stop: () => (recorder = undefined),
     async start() {
-      recorder = new RunRecorder(services, store, {
-        connection,
-        limits: { imported: 2, records: 4, waiting: 3 },
-        enqueue: name => queue.add(name),
+      recorder = new RunRecorders(services, store, {
+        limits: { ...RUN_LIMITS, imported: 2, records: 4, waiting: 3 },
+        enqueue: ({ name }) => queue.add(name),
       });
       await settle();
     },

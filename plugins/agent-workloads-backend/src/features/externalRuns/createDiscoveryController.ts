@@ -4,6 +4,7 @@ import {
   type CoreServices,
   createControllerService,
   getExternalWorkloadName,
+  isAwaitingAccess,
   needsWorkload,
   type ObjectRef,
   parseQueueKey,
@@ -40,6 +41,10 @@ export function createDiscoveryController(
       for (const { metadata } of store.externalWorkflows.list())
         enqueue(toQueueKey(metadata));
       return [
+        store.onNamespaceChange(namespace => {
+          for (const { metadata } of store.externalWorkflows.list(namespace))
+            enqueue(toQueueKey(metadata));
+        }),
         store.externalWorkflows.onChange(({ metadata }, isDeleted) => {
           if (!isDeleted) enqueue(toQueueKey(metadata));
         }),
@@ -62,7 +67,7 @@ async function recordExternalRun(
   const { namespace } = ref;
   const connection = store.connections.get(namespace);
   const workflow = store.externalWorkflows.get(ref);
-  if (!connection || !workflow) return {};
+  if (!connection || !workflow || isAwaitingAccess(store, namespace)) return {};
   if (!store.workloads.hasSynced(namespace))
     return { requeueAt: new Date(services.clock.now().getTime() + 1000) };
   const key = { namespace, name: getExternalWorkloadName(workflow.metadata) };
@@ -75,7 +80,7 @@ async function recordExternalRun(
         { ...key, cluster: store.name },
         workflow,
       )));
-  if (!isNeeded) return {};
+  if (!isNeeded || !store.connections.has(namespace)) return {};
   await createExternalWorkload(services, store, { workflow, connection });
   return {};
 }

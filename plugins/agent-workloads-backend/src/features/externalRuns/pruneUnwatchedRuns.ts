@@ -6,7 +6,8 @@ import {
 
 /**
  * Deletes old outside runs that were unfinished when their namespace was disconnected, because nothing would ever end
- * them. Other runs stay: if their namespace is watched again, their records keep actions from running twice.
+ * them. Other runs stay: if their namespace is watched again, their records keep actions from running twice. So do those
+ * of a pattern's namespace, whose label may return at any time. If that namespace is deleted, the controller ends them.
  */
 export async function pruneUnwatchedRuns(
   { clusterClients, history }: CoreServices,
@@ -15,7 +16,11 @@ export async function pruneUnwatchedRuns(
   for (const { store } of clusterClients) {
     const { name: cluster } = store;
     for (const workload of await history.listUnfinishedNames(cluster)) {
-      if (getNamespaceState(store, workload.namespace) !== 'unwatched')
+      const { namespace } = workload;
+      if (
+        store.findPattern(namespace) ||
+        getNamespaceState(store, namespace) !== 'unwatched'
+      )
         continue;
       for (const record of await history.listUnfinished({ cluster, workload }))
         if (isExternalRun(record) && new Date(record.createdAt) < before)

@@ -62,7 +62,8 @@ export class Notifier {
     this.#controller = controller;
     this.#unsubscribe = this.#followWorkloads(controller);
     controller.enqueue(PRUNE_KEY, 'low');
-    if ([...this.#store.connections.values()].some(each => each.showAllRuns))
+    const { connections, patterns } = this.#store;
+    if ([...patterns, ...connections.values()].some(each => each.showAllRuns))
       controller.enqueue(OWNERS_KEY, 'low');
     controller.start();
     void this.#resync(controller);
@@ -162,9 +163,9 @@ export class Notifier {
       onSeriesChange: () => this.#controller?.enqueue(OWNERS_KEY, 'low'),
     };
     if (key === OWNERS_KEY) {
-      await notifyOwners(context, signal);
+      const hasMore = await notifyOwners(context, signal);
       const now = this.#options.clock.now().getTime();
-      return { requeueAt: new Date(now + OWNERS_INTERVAL_MS) };
+      return { requeueAt: new Date(hasMore ? now : now + OWNERS_INTERVAL_MS) };
     }
     const ref = parseQueueKey(key);
     const times = ref.name.startsWith(BATCH_NAME_PREFIX)

@@ -22,7 +22,7 @@ interface Row {
 }
 
 const TABLE = 'run_series';
-const PAGE_SIZE = 20;
+export const SERIES_PAGE_SIZE = 20;
 
 /** Says which series fail, and what their owner has last heard. */
 export class RunSeriesStore {
@@ -56,13 +56,15 @@ export class RunSeriesStore {
   /** Some of the series that have changed since their last notification, if that was before this time. */
   async listChanged(
     clusterUid: string,
+    namespaces: readonly string[],
     notifiedBefore: Date,
   ): Promise<RunSeries[]> {
     const rows = await this.#db<Row>(TABLE)
       .where({ cluster_uid: clusterUid })
+      .whereIn('namespace', namespaces)
       .whereRaw('is_failing <> notified_failing')
       .where('notified_at', '<=', notifiedBefore.toISOString())
-      .limit(PAGE_SIZE);
+      .limit(SERIES_PAGE_SIZE);
     return rows.map(row => ({
       clusterUid,
       namespace: row.namespace,

@@ -1,5 +1,6 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  getNamespaceState,
   getProposalError,
   type AttemptRecord,
   type ObjectRef,
@@ -96,9 +97,11 @@ async function notifyForAttempt(
       ({ scope }) => scope === getGateNotificationScope(gate, run),
     );
     // The archive only learns a little later that a workload was force-deleted.
-    if (gate.state === 'Waiting' && !workloadExists(context, run))
-      times.push(context.options.clock.now().getTime() + RETRY_INTERVAL_MS);
-    else if (gate.state === 'Waiting')
+    if (gate.state === 'Waiting' && !workloadExists(context, run)) {
+      // In a disconnected namespace, it never does. Connecting it again reports its workloads as changed.
+      if (getNamespaceState(context.store, run.namespace) !== 'unwatched')
+        times.push(context.options.clock.now().getTime() + RETRY_INTERVAL_MS);
+    } else if (gate.state === 'Waiting')
       times.push(
         ...(await notifyApprovers(context, run, gate, { batch, last }, signal)),
       );

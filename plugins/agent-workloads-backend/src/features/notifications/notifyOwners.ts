@@ -1,4 +1,9 @@
-import { computeStanding, type AttemptRecord } from '../../core';
+import {
+  computeDigest,
+  computeStanding,
+  type AttemptRecord,
+  type Connection,
+} from '../../core';
 import {
   buildNotificationScope,
   buildWorkloadLink,
@@ -6,33 +11,22 @@ import {
   type NotificationDraft,
 } from './gateNotifications';
 import type { NotifierContext } from './NotifierContext';
-import type { RunSeries } from './RunSeriesStore';
+import { SERIES_PAGE_SIZE, type RunSeries } from './RunSeriesStore';
 import { sendNotification } from './sendNotification';
 import { subtractMs } from './timing';
 import { toPublicText } from './toPublicText';
 
 const MIN_INTERVAL_MS = 60 * 60_000;
+const DIGEST_LENGTH = 12;
 
 /** Notes how a run has ended. Returns true if its namespace's owner may have to hear of it. */
 export async function trackRunSeries(
   { store, options }: NotifierContext,
   run: AttemptRecord,
 ): Promise<boolean> {
-  const {
-    clusterUid,
-    workloadUid,
-    attempt,
-    namespace,
-    finishedAt,
-    trigger,
-    pipeline,
-  } = run;
-  if (
-    !run.ended ||
-    !finishedAt ||
-    !store.connections.get(namespace)?.showAllRuns
-  )
-    return false;
+  const { clusterUid, workloadUid, attempt, namespace, finishedAt } = run;
+  const connection = store.connections.get(namespace);
+  if (!run.ended || !finishedAt || !connection?.showAllRuns) return false;
   const { state, standing } = computeStanding({
     ...run.status,
     phase: run.phase,
@@ -44,45 +38,67 @@ export async function trackRunSeries(
   if (!isFailing && state !== 'Completed') return false;
   // A requester hears of their own failure, but their success is a recovery too.
   if (isFailing && run.requester) return false;
-  const series = trigger?.cronWorkflow
-    ? `CronWorkflow/${trigger.cronWorkflow}`
-    : `${pipeline.kind}/${pipeline.name}`;
   await options.series.put({
     clusterUid,
     workloadUid,
     attempt,
     namespace,
-    series,
+    series: getSeries(run, connection),
     finishedAt,
     isFailing,
   });
   return true;
 }
 
-/** Tells owners which series have started to fail or have recovered, at most once an hour for each. */
+function getSeries(
+  { trigger, pipeline, spec }: AttemptRecord,
+  { pattern, namespaceUid }: Connection,
+): string {
+  const series = trigger?.cronWorkflow
+    ? `CronWorkflow/${trigger.cronWorkflow}`
+    : `${pipeline.kind}/${pipeline.name}`;
+  if (!pattern) return series;
+  // A new owner, or the team that reuses a deleted namespace's name, hasn't heard that this series fails.
+  const digest = computeDigest([
+    namespaceUid ?? '',
+    spec.owner?.toLowerCase() ?? '',
+  ]);
+  return `${series}/${digest.slice(-DIGEST_LENGTH)}`;
+}
+
+/** Tells owners which series have started to fail or have recovered, at most once an hour for each. Returns true if more may be due. */
 export async function notifyOwners(
   context: NotifierContext,
   signal: AbortSignal,
-): Promise<void> {
+): Promise<boolean> {
   const { store, options } = context;
   const { series, history, clock } = options;
-  for (const last of await series.listChanged(
+  // The news of other namespaces is kept: after a restart, those of a pattern are connected only a moment later.
+  const namespaces = [...store.connections.values()]
+    .filter(({ showAllRuns }) => showAllRuns)
+    .map(({ namespace }) => namespace);
+  const changed = await series.listChanged(
     store.clusterUid,
+    namespaces,
     subtractMs(clock.now(), MIN_INTERVAL_MS),
-  )) {
-    const { owner, showAllRuns } = store.connections.get(last.namespace) ?? {};
+  );
+  for (const last of changed) {
     const run = await history.get(last);
-    if (run && owner && showAllRuns)
+    const connection = store.connections.get(last.namespace);
+    if (!connection) continue;
+    // Otherwise, the run is from a deleted namespace with the same name.
+    if (run && getSeries(run, connection) === last.series)
       await sendNotification(
         context,
         run,
         draftChange(last, run),
-        [owner.toLowerCase()],
+        [connection.owner.toLowerCase()],
         [],
         signal,
       );
     await series.markNotified(last, clock.now());
   }
+  return changed.length === SERIES_PAGE_SIZE;
 }
 
 function draftChange(

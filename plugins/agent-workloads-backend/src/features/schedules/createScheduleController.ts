@@ -8,6 +8,7 @@ import {
   getNamespaceState,
   getScheduledTime,
   hasErrorName,
+  isAwaitingAccess,
   parseQueueKey,
   toQueueKey,
   type ControllerOptions,
@@ -38,7 +39,8 @@ export function createScheduleController(ports: ScheduleDependencies): Service {
     reconcile: async key => {
       const ref = parseQueueKey(key);
       const state = getNamespaceState(store, ref.namespace);
-      if (state === 'unwatched') return {};
+      if (state === 'unwatched' || isAwaitingAccess(store, ref.namespace))
+        return {};
       if (state === 'syncing')
         return { requeueAt: new Date(clock.now().getTime() + 1000) };
       return reconcileSchedule({ ...ports, logger: loggerFor(key) }, ref);
@@ -49,6 +51,10 @@ export function createScheduleController(ports: ScheduleDependencies): Service {
     for (const { metadata } of schedules.cache.list())
       enqueue(toQueueKey(metadata));
     return [
+      store.onNamespaceChange(namespace => {
+        for (const { metadata } of schedules.cache.list(namespace))
+          enqueue(toQueueKey(metadata));
+      }),
       schedules.cache.onChange(({ metadata }, deleted) => {
         if (!deleted) enqueue(toQueueKey(metadata));
       }),

@@ -1,5 +1,6 @@
 import { stringifyError } from '@backstage/errors';
 import {
+  isAwaitingAccess,
   repeat,
   resealSchedule,
   toQueueKey,
@@ -28,6 +29,7 @@ export function createScheduleResealer(ports: ScheduleDependencies): Service {
 async function resealAll(ports: ScheduleDependencies): Promise<void> {
   const { store, sealer, logger } = ports;
   for (const cached of store.schedules.cache.list()) {
+    if (isAwaitingAccess(store, cached.metadata.namespace)) continue;
     const meta = { cluster: store.name, schedule: toQueueKey(cached.metadata) };
     try {
       if (

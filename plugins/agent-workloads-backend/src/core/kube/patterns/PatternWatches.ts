@@ -166,7 +166,7 @@ export class PatternWatches {
       this.#disconnect(name);
     if (!connection || connections.get(name)?.owner === connection.owner)
       return;
-    connections.set(name, connection);
+    connections.set(name, { ...connection, namespaceUid: uid });
     if (!this.#uids.has(name)) {
       this.#uids.set(name, uid);
       this.#watches.forEach(watch => watch.add(name));

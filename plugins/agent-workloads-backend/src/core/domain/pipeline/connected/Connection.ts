@@ -4,6 +4,8 @@ export interface Connection {
   namespace: string;
   /** Set if an entry with this pattern connects the namespace. */
   pattern?: string;
+  /** Set with `pattern`. It tells a namespace from a deleted one with the same name. */
+  namespaceUid?: string;
   owner: string;
   approvers: string[];
   requiredApprovals: number;

@@ -1,6 +1,5 @@
 import {
   isShownRun,
-  type ClusterStore,
   type Connection,
   type Workflow,
   withoutMalformedFields,
@@ -15,6 +14,12 @@ export interface FinishedRun {
   finishedAt: number;
 }
 
+interface MissedRunsOptions {
+  since: number;
+  connectedAt: number;
+  limits: RunLimits;
+}
+
 export function toFinishedRun({
   metadata: { name, uid },
   status,
@@ -27,45 +32,51 @@ export function toFinishedRun({
   };
 }
 
-/** The newest runs that finished after `since`, oldest first. `isCut` says that some of those after `connectedAt` didn't fit. */
-export async function listMissedRuns(
-  store: ClusterStore,
-  connection: Connection,
-  {
-    since,
-    connectedAt,
-    limits,
-    signal,
-  }: {
-    limits: RunLimits;
-    since: number;
-    connectedAt: number;
-    signal: AbortSignal;
-  },
-): Promise<{ runs: FinishedRun[]; isCut: boolean }> {
-  let runs: FinishedRun[] = [];
-  let isCut = false;
-  for await (const page of store.listFinishedWorkflows(
-    connection.namespace,
-    signal,
-  )) {
-    const found = page
+/** Collects the newest runs of one namespace that finished after `since`, from the pages of a list. */
+export class MissedRuns {
+  readonly #connection: Connection;
+  readonly #options: MissedRunsOptions;
+  #runs: FinishedRun[] = [];
+  #isCut = false;
+
+  constructor(connection: Connection, options: MissedRunsOptions) {
+    this.#connection = connection;
+    this.#options = options;
+  }
+
+  /** Oldest first. */
+  get runs(): readonly FinishedRun[] {
+    return this.#runs;
+  }
+
+  /** True if some of the runs after `connectedAt` didn't fit. */
+  get isCut(): boolean {
+    return this.#isCut;
+  }
+
+  add(workflows: readonly Workflow[]): void {
+    const { since, connectedAt, limits } = this.#options;
+    const found = workflows
       .filter(
         workflow =>
           toFinishedRun(workflow).finishedAt > since &&
-          isShown(workflow, connection),
+          isShown(workflow, this.#connection),
       )
       .map(toFinishedRun);
-    const all = [...runs, ...found].sort((a, b) => a.finishedAt - b.finishedAt);
+    const all = [...this.#runs, ...found].sort(
+      (a, b) => a.finishedAt - b.finishedAt,
+    );
     const imported = all.filter(({ finishedAt }) => finishedAt <= connectedAt);
     const missed = all.slice(imported.length);
-    isCut ||= missed.length > limits.waiting;
-    runs = [
-      ...imported.slice(-limits.imported),
+    const maxImported = this.#connection.pattern
+      ? limits.importedByPattern
+      : limits.imported;
+    this.#isCut ||= missed.length > limits.waiting;
+    this.#runs = [
+      ...imported.slice(-maxImported),
       ...missed.slice(-limits.waiting),
     ];
   }
-  return { runs, isCut };
 }
 
 /** One unreadable Workflow must not hide the others. It counts as shown, so it gets a record, or the log says why not. */
