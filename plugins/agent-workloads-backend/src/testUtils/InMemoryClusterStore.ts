@@ -494,7 +494,8 @@ export class InMemoryClusterStore implements ClusterStore {
     { metadata }: StoredObject,
   ): InMemoryCache<StoredObject> | undefined {
     const isExternal =
-      this.connections.has(metadata.namespace) &&
+      (this.connections.has(metadata.namespace) ||
+        this.findPattern(metadata.namespace) !== undefined) &&
       !metadata.labels?.[LABELS.workloadUid];
     const caches: Record<string, unknown> = {
       AgentWorkload: this.workloads,

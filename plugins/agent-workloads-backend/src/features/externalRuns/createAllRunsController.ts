@@ -28,7 +28,12 @@ const MAX_SEPARATE_LISTS = 20;
 /** The other keys have a slash. One without a name stands for the list of its namespace. */
 const KEYS = { open: 'open', sync: 'sync', prune: 'prune', sharedList: 'list' };
 
-type Result = { requeueAt?: Date; keepsLane?: boolean };
+interface Result {
+  requeueAt?: Date;
+  keepsLane?: boolean;
+  /** The workload that a run has got. */
+  created?: ObjectRef;
+}
 
 /** Records the runs that reach no gate, in queues of its own, so that it never delays a gate. */
 export function createAllRunsController(
@@ -160,10 +165,7 @@ class AllRunsController {
     return result;
   }
 
-  async #record(
-    run: ObjectRef,
-    signal: AbortSignal,
-  ): Promise<Result & { created?: ObjectRef }> {
+  async #record(run: ObjectRef, signal: AbortSignal): Promise<Result> {
     if (this.#gates.isPaused) return this.#requeueAfter(PAUSE_MS);
     return this.#unlessRefused(run, async () => {
       const { mustWait, created } = await this.#recorders.record(run, signal);
