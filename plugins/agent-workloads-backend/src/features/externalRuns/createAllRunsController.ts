@@ -146,6 +146,7 @@ class AllRunsController {
       await this.#recorders.sync();
       return this.#requeueAfter(SYNC_INTERVAL_MS);
     }
+    if (this.#gates.isPaused) return this.#requeueAfter(PAUSE_MS);
     return this.#record(parseQueueKey(key), signal);
   }
 
@@ -166,7 +167,6 @@ class AllRunsController {
   }
 
   async #record(run: ObjectRef, signal: AbortSignal): Promise<Result> {
-    if (this.#gates.isPaused) return this.#requeueAfter(PAUSE_MS);
     return this.#unlessRefused(run, async () => {
       const { mustWait, created } = await this.#recorders.record(run, signal);
       if (created) this.#refusals.forget(run.namespace);

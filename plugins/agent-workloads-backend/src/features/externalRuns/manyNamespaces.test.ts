@@ -247,17 +247,74 @@ it.each([
     { namespaceUid: 'new' },
     'group:default/platform',
   ],
-])('tells %s that a series fails', async (_, changes, owner) => {
-  const { store, connect, run, waitFor, listSent } = await setUp();
-  await connect(['jobs-a']);
-  await run('jobs-a', 'first', 'Failed');
-  await waitFor(() => listSent().length === 1);
-  await connect(['jobs-a'], changes);
-  await run('jobs-a', 'second', 'Failed');
-  await waitFor(() => listSent().length === 2);
-  expect(listSent()[1]).toBe(`${owner}: Failing: backup in jobs-a`);
-  expect(store.workloads.list().map(({ spec }) => spec.owner)).toEqual([
-    'group:default/platform',
-    owner,
-  ]);
+])(
+  'tells %s that a series fails, and not of an earlier recovery',
+  async (_, changes, owner) => {
+    const { clock, db, store, connect, run, waitFor, listSent } = await setUp();
+    const countUntold = async () =>
+      (await db('run_series').whereRaw('is_failing <> notified_failing'))
+        .length;
+    await connect(['jobs-a']);
+    await run('jobs-a', 'first', 'Failed');
+    await waitFor(() => listSent().length === 1);
+    await run('jobs-a', 'fixed');
+    await waitFor(async () => (await countUntold()) === 1);
+    await connect(['jobs-a'], changes);
+    await run('jobs-a', 'second', 'Failed');
+    await waitFor(() => listSent().length === 2);
+    await clock.jump(60 * MINUTE);
+    await waitFor(async () => (await countUntold()) === 0);
+    expect(listSent().slice(1)).toEqual([
+      `${owner}: Failing: backup in jobs-a`,
+    ]);
+    expect(store.workloads.list().map(({ spec }) => spec.owner)).toEqual([
+      PATTERN.owner,
+      PATTERN.owner,
+      owner,
+    ]);
+  },
+);
+
+it('opens a gate when its namespace gets its RoleBinding', async () => {
+  const { clock, store, connect, waitFor } = await setUp();
+  await connect(['jobs-b']);
+  store.workloads.unlisted.set('jobs-a', 'no RoleBinding');
+  store.connect({
+    ...PATTERN,
+    pattern: 'jobs-*',
+    namespace: 'jobs-a',
+    showAllRuns: false,
+  });
+  const startedAt = clock.now().toISOString();
+  const node = {
+    id: 'deploy',
+    name: 'deploy',
+    type: 'Suspend',
+    templateName: 'main',
+    phase: 'Running',
+    startedAt,
+  };
+  store.put({
+    apiVersion: 'argoproj.io/v1alpha1',
+    kind: 'Workflow',
+    metadata: {
+      namespace: 'jobs-a',
+      name: 'deploy',
+      uid: 'deploy',
+      resourceVersion: '1',
+      creationTimestamp: startedAt,
+    },
+    spec: { entrypoint: 'main', templates: [{ name: 'main', suspend: {} }] },
+    status: {
+      phase: 'Running',
+      startedAt,
+      nodes: { deploy: { ...node, displayName: 'deploy' } },
+    },
+  } as Workflow);
+  await clock.advance(MINUTE);
+  expect(store.workloads.list()).toEqual([]);
+
+  store.workloads.unlisted.clear();
+  store.namespaceChanged('jobs-a');
+  await waitFor(() => store.workloads.list()[0]?.status?.phase === 'Suspended');
 });

@@ -1,6 +1,7 @@
 import {
   computeDigest,
   computeStanding,
+  isExternalRun,
   type AttemptRecord,
   type Connection,
 } from '../../core';
@@ -50,20 +51,38 @@ export async function trackRunSeries(
   return true;
 }
 
-function getSeries(
-  { trigger, pipeline, spec }: AttemptRecord,
-  { pattern, namespaceUid }: Connection,
-): string {
+function getSeries(run: AttemptRecord, connection: Connection): string {
+  const { trigger, pipeline } = run;
   const series = trigger?.cronWorkflow
     ? `CronWorkflow/${trigger.cronWorkflow}`
     : `${pipeline.kind}/${pipeline.name}`;
-  if (!pattern) return series;
+  if (!connection.pattern) return series;
   // A new owner, or the team that reuses a deleted namespace's name, hasn't heard that this series fails.
   const digest = computeDigest([
-    namespaceUid ?? '',
-    spec.owner?.toLowerCase() ?? '',
+    connection.namespaceUid ?? '',
+    getOwnerAtStart(run, connection),
   ]);
   return `${series}/${digest.slice(-DIGEST_LENGTH)}`;
+}
+
+/** A workload from kubectl or GitOps can name any owner, so it counts as today's. */
+function getOwnerAtStart(run: AttemptRecord, { owner }: Connection): string {
+  const isFromBackend = isExternalRun(run) || run.requester !== undefined;
+  return ((isFromBackend && run.spec.owner) || owner).toLowerCase();
+}
+
+/** False for a run of a deleted namespace with the same name, and for the end of a failure that only the previous owner has heard of. */
+function concernsOwner(
+  last: RunSeries,
+  run: AttemptRecord,
+  connection: Connection,
+): boolean {
+  if (!connection.pattern) return true;
+  return (
+    getSeries(run, connection) === last.series &&
+    (last.isFailing ||
+      getOwnerAtStart(run, connection) === connection.owner.toLowerCase())
+  );
 }
 
 /** Tells owners which series have started to fail or have recovered, at most once an hour for each. Returns true if more may be due. */
@@ -86,8 +105,7 @@ export async function notifyOwners(
     const run = await history.get(last);
     const connection = store.connections.get(last.namespace);
     if (!connection) continue;
-    // Otherwise, the run is from a deleted namespace with the same name.
-    if (run && getSeries(run, connection) === last.series)
+    if (run && concernsOwner(last, run, connection))
       await sendNotification(
         context,
         run,

@@ -37,6 +37,8 @@ export class PatternWatches {
   readonly #loop: WatchLoop<Namespace>;
   readonly #bindings: BindingChecker;
   readonly #watches: AnyWatch[] = [];
+  /** Without the kinds that a cluster may lack. Controllers wait to hear that these have listed a namespace. */
+  readonly #required: AnyWatch[] = [];
   readonly #namespaces = new CachedObjects<Namespace>((namespace, isDeleted) =>
     this.#handleChange(namespace, isDeleted),
   );
@@ -129,13 +131,14 @@ export class PatternWatches {
       onChange,
       onError: createWatchErrorLogger(logger, kind),
       onListed: namespace => {
-        const isListed = this.#watches.every(
-          each => each.getListNumber(namespace) > 0 || each.problem,
+        const isListed = this.#required.every(
+          each => each.getListNumber(namespace) > 0,
         );
-        if (isListed) this.#options.onNamespaceChange(namespace);
+        if (isListed && !kind.isNew) this.#options.onNamespaceChange(namespace);
       },
     });
     this.#watches.push(watch);
+    if (!kind.isNew) this.#required.push(watch);
     return watch;
   }
 
