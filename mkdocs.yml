@@ -17,6 +17,7 @@ nav:
       - how-to/red-hat-developer-hub.md
   - Launch:
       - how-to/connect-a-namespace.md
+      - how-to/connect-many-namespaces.md
       - how-to/self-service-job.md
       - how-to/control-runs.md
       - how-to/schedules.md

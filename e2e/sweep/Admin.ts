@@ -98,6 +98,12 @@ export class Admin {
     await this.#people.wait(2);
   }
 
+  /** Edits the Namespace without a restart, and gives the leader time to act on that. */
+  async setNamespaceOwner(owner: string | undefined): Promise<void> {
+    this.#world.setNamespaceOwner(owner);
+    await this.#people.wait(2);
+  }
+
   async #delete<T>(path: string, refusals?: number[]): Promise<T> {
     const request = { method: 'DELETE', path, by: 'linus' } as const;
     return (await this.#people.send<T>(request, refusals)).body;

@@ -37,7 +37,7 @@ const READS =
   /^(read|list|find|get|namespaceExists|apiFetch|discover|check|may|open)/;
 const SHUTDOWN_GRACE_MS = 3_000;
 /** These methods of the cluster store make no call. Nothing waits for a Kubernetes event or reads one. */
-const LOCAL = ['watches', 'onNamespaceChange', 'recordEvent'];
+const LOCAL = ['watches', 'findPattern', 'getPatternStatus', 'recordEvent'];
 
 /** One process of the real backend. It reaches the world only through the network. */
 export class Replica implements Host {
@@ -176,6 +176,12 @@ export class Replica implements Host {
       get: (_, name: string) => {
         const value = Reflect.get(name in own ? own : target, name);
         if (typeof value !== 'function') return value;
+        // Such a change reaches a replica through a watch, so not while it is paused or after a crash.
+        if (name === 'onNamespaceChange')
+          return (listener: (namespace: string) => void) =>
+            value.call(target, (namespace: string) =>
+              network.send(this, () => listener(namespace)),
+            );
         if (LOCAL.includes(name)) return value.bind(target);
         return (...args: Array<Argument | undefined>) => {
           const [first] = args;

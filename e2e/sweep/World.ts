@@ -1,16 +1,28 @@
-import { type AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  type AgentWorkload,
+  ANNOTATIONS,
+  LABELS,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { NotificationService } from '@backstage/plugin-notifications-node';
 import {
   aConnectedNamespace,
   aConnection,
   advanceWorkflow,
+  connectByPattern,
+  type ConnectionPattern,
   FakeClock,
   InMemoryArtifactStore,
   InMemoryClusterStore,
   type TestBackendOptions,
   type Workflow,
 } from './backend';
-import { ACTIONS, CONNECTED, SETTINGS, START_RULE } from './backstage';
+import {
+  ACTIONS,
+  APPROVERS,
+  CONNECTED,
+  SETTINGS,
+  START_RULE,
+} from './backstage';
 import { Database } from './Database';
 import type { Event, Happening, Vote } from './events';
 import { getAttempt, Jobs } from './Jobs';
@@ -230,9 +242,43 @@ export class World {
     else cluster.connections.delete(NAMESPACE);
   }
 
+  /** Edits the Namespace that the story's pattern matches. Without an owner, it loses its label. */
+  setNamespaceOwner(owner: string | undefined): void {
+    const { cluster } = this;
+    const [pattern] = cluster.patterns;
+    const connection =
+      pattern &&
+      connectByPattern(pattern, {
+        name: NAMESPACE,
+        ...(owner && {
+          labels: { [LABELS.connected]: 'true' },
+          annotations: { [ANNOTATIONS.owner]: owner },
+        }),
+      });
+    if (connection) cluster.connect(connection);
+    else cluster.disconnect(NAMESPACE);
+  }
+
+  #addPattern(): void {
+    const { cluster, story } = this;
+    const pattern: ConnectionPattern = {
+      ...aConnectedNamespace(CONNECTED),
+      namespace: `${NAMESPACE}*`,
+      label: { key: LABELS.connected },
+      excludedNamespaces: [],
+      approvers: ['{owner}'],
+      requiredApprovals: story.approvals ?? 1,
+      templates: [{ name: '*', parameters: [] }],
+    };
+    cluster.patterns.push(pattern);
+    this.settings = { ...SETTINGS, config: {} };
+    this.setNamespaceOwner(APPROVERS);
+  }
+
   #connect(): void {
     const { objects, story } = this;
-    this.setConnection({});
+    if (story.hasPattern) this.#addPattern();
+    else this.setConnection({});
     if (story.pipeline)
       objects.put(
         aPipeline(story, { namespace: NAMESPACE, name: story.pipeline }),

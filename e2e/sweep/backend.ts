@@ -37,3 +37,7 @@ export { aConnectedNamespace } from '@agent-workloads/backstage-plugin-agent-wor
 export { InMemoryObjects } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/__testUtils__/InMemoryObjects';
 export type { KubeObject } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/ClusterObjects';
 export type { KindInfo } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/kinds';
+export {
+  connectByPattern,
+  type ConnectionPattern,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/pipeline/connected/patterns';

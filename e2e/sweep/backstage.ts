@@ -34,6 +34,8 @@ export const START_RULE = {
   requiredApprovals: 1,
 };
 
+/** Another group of the same people. */
+export const NEW_OWNER = 'group:default/treasury';
 export const MEMBERS = ['user:default/grace', 'user:default/linus'];
 const STUBS = createBackstageStubs();
 
@@ -61,7 +63,9 @@ function getEntity(ref: string) {
   const link = (type: string) => (targetRef: string) => ({ type, targetRef });
   const relations = {
     group: MEMBERS.map(link('hasMember')),
-    user: MEMBERS.includes(ref) ? [link('memberOf')(APPROVERS)] : [],
+    user: MEMBERS.includes(ref)
+      ? [APPROVERS, NEW_OWNER].map(link('memberOf'))
+      : [],
     component: [link('ownedBy')(APPROVERS)],
   }[kind];
   const location = `url:${REPOSITORIES}/${name}/tree/main/`;

@@ -180,6 +180,13 @@ const SITUATIONS: Record<
     expected: { run: 'Completed' },
   }),
 
+  pattern: change => ({
+    ...SITUATIONS.connected(change),
+    script:
+      "A pattern connects a namespace whose owner approves. A run there has one of two approvals when the Namespace's label and owner change",
+    hasPattern: true,
+  }),
+
   timed: change => ({
     script:
       'A launched run waits in a connected namespace, at a gate that Argo would continue',

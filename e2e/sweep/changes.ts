@@ -1,7 +1,7 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Admin } from './Admin';
 import { TEST_KEY } from './backend';
-import { aPlatformPolicy } from './backstage';
+import { aPlatformPolicy, APPROVERS, NEW_OWNER } from './backstage';
 import type { Effect } from './events';
 import type { People } from './People';
 
@@ -13,7 +13,8 @@ export type Situation =
   | 'finished'
   | 'paused'
   | 'timed'
-  | 'connected';
+  | 'connected'
+  | 'pattern';
 
 /** Something that an administrator does while runs wait, or approvals are held. */
 export interface Change {
@@ -136,6 +137,16 @@ export const CHANGES: Change[] = [
     async make(admin) {
       await admin.setConnection(undefined);
       await admin.setConnection({});
+    },
+  },
+  {
+    name: 'relabel',
+    situations: ['pattern'],
+    effects: ['asksAgain'],
+    async make(admin) {
+      await admin.setNamespaceOwner(undefined);
+      await admin.setNamespaceOwner(APPROVERS);
+      await admin.setNamespaceOwner(NEW_OWNER);
     },
   },
   {

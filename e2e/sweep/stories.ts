@@ -14,6 +14,8 @@ export interface Story {
   pipeline?: string;
   /** The namespace is a connected one, in which a team starts its own Workflows. */
   isConnected?: boolean;
+  /** A pattern connects it, instead of an entry of its own. */
+  hasPattern?: boolean;
   /** The team retries its run in Argo. Notifications are calls too, and the checker sees them. */
   hasRetry?: boolean;
   /** Backstage launches the runs in that namespace, and Argo keeps their pods. */

@@ -6,7 +6,11 @@ import { KubeConfig } from '@kubernetes/client-node';
 import { EmbeddedCluster } from '../EmbeddedCluster';
 import { KubeHttp } from '../engine/backend';
 import { TestCluster } from '../kubernetes/TestCluster';
-import { describeFoundNamespaces } from './describeFoundNamespaces';
+import {
+  describeFoundNamespaces,
+  type NamespaceTarget,
+} from './describeFoundNamespaces';
+import { describePatterns } from './describePatterns';
 
 const cluster = new EmbeddedCluster();
 let folder: string | undefined;
@@ -16,7 +20,7 @@ afterAll(async () => {
   if (folder) await rm(folder, { recursive: true, force: true });
 });
 
-describeFoundNamespaces('the embedded cluster', async () => {
+async function start(): Promise<NamespaceTarget> {
   folder = await mkdtemp(join(tmpdir(), 'contract-namespaces-'));
   const path = join(folder, 'kubeconfig');
   const text = await cluster.start({ argo: { images: {} } });
@@ -28,4 +32,10 @@ describeFoundNamespaces('the embedded cluster', async () => {
     admin: new KubeHttp(() => config),
     access: { kind: 'kubeconfig', path },
   };
-});
+}
+
+let target: Promise<NamespaceTarget> | undefined;
+const open = () => (target ??= start());
+
+describeFoundNamespaces('the embedded cluster', open);
+describePatterns('the embedded cluster', open);

@@ -663,4 +663,10 @@ export { TRIGGER_LABELS } from './domain/run/triggerLabels';
 export { WatermarkStore, type Watermark } from './storage/WatermarkStore';
 export { listSkippedRuns } from './api/inventory/listSkippedRuns';
 export { getSharedValues } from './config/provisioningConfig';
-export { type ConnectionPattern } from './domain/pipeline/connected/patterns';
+export {
+  type ConnectionPattern,
+  formatLabel,
+  NAMESPACE_PLACEHOLDER,
+  readNamespaceOwner,
+} from './domain/pipeline/connected/patterns';
+export type { PatternStatus } from './kube/patterns/PatternStatus';

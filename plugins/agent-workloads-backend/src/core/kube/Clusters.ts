@@ -26,6 +26,10 @@ export function assertCacheSynced(
   const { workloads, templates, environments } = store;
   const caches = [workloads, templates, environments];
   const watched = store.watches(namespace);
+  if (!store.patternsSynced && store.findPattern(namespace))
+    throw new ServiceUnavailableError(
+      `The backend doesn't know yet whether the namespace "${namespace}" of the cluster "${store.name}" is connected. Try again in a moment. If this continues, ask an administrator to check the Setup page`,
+    );
   const isSynced = caches.every(cache =>
     watched ? cache.hasSynced(namespace) : cache.synced,
   );

@@ -45,6 +45,8 @@ export class ClusterController {
   readonly #pendingPods = new PendingPodInspector();
   readonly #evidence: EvidenceCache;
   readonly #featureControllers: readonly Service[];
+  readonly #changedNamespaces = new Set<string>();
+  #changesHandled: Promise<void> = Promise.resolve();
   #queue: WorkloadQueue | undefined;
   #unsubscribe: Array<() => void> = [];
   #stopping: Promise<void> = Promise.resolve();
@@ -108,9 +110,9 @@ export class ClusterController {
       ...(clusterTemplates
         ? [clusterTemplates.onChange(() => this.#enqueueNotStarted(undefined))]
         : []),
-      this.#store.onNamespaceChange(namespace => {
-        if (this.#queue) void this.#enqueueUnfinished(this.#queue, namespace);
-      }),
+      this.#store.onNamespaceChange(namespace =>
+        this.#onNamespaceChange(namespace),
+      ),
     ];
     // A restore changes no object in the cluster, but it may have lost what a waiting gate needs.
     const unsubscribe = this.#options.execution.restores.onRestore(cluster => {
@@ -158,16 +160,33 @@ export class ClusterController {
     });
   }
 
+  /** A new owner changes no workload, but may change who approves it. */
+  #onNamespaceChange(namespace: string): void {
+    const queue = this.#queue;
+    if (!queue) return;
+    this.#store.workloads
+      .list(namespace)
+      .forEach(workload => queue.resync(workload));
+    const changed = this.#changedNamespaces;
+    if (changed.has(namespace) || changed.add(namespace).size > 1) return;
+    // A pattern can connect a thousand namespaces at once, so they share a query.
+    this.#changesHandled = this.#changesHandled.then(async () => {
+      const namespaces = new Set(changed);
+      changed.clear();
+      if (this.#queue) await this.#enqueueUnfinished(this.#queue, namespaces);
+    });
+  }
+
   /** A workload may have been deleted while there was no leader. Then only the archive has a record of it. */
   async #enqueueUnfinished(
     queue: WorkloadQueue,
-    namespace?: string,
+    namespaces?: ReadonlySet<string>,
   ): Promise<void> {
     const { history, logger } = this.#options;
     const { name: cluster } = this.#store;
     try {
       for (const record of await history.listUnfinishedNames(cluster))
-        if (namespace === undefined || namespace === record.namespace)
+        if (namespaces?.has(record.namespace) ?? true)
           queue.enqueue(record, 'low');
     } catch (error) {
       logger.warn('Failed to list unfinished attempts in the archive', {

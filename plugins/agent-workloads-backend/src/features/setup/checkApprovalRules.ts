@@ -54,7 +54,8 @@ export async function checkApprovalRules(context: {
       rule,
       rule.beforeStart ? starts : gates,
     );
-    if (unmatched)
+    // A pattern's rule may be meant for its other namespaces.
+    if (unmatched && !connection.pattern)
       lines.push({
         what: `The approval rule "${rule.name}" matches nothing`,
         healthy: true,

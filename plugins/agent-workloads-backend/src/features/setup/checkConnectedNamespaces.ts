@@ -49,12 +49,14 @@ const warning = (what: string, reason: string): SetupLine => ({
   reason,
 });
 
-/** One line for each connected namespace, and what needs attention there. */
+/** One line for each namespace that has an entry of its own, and what needs attention there. */
 export async function checkConnectedNamespaces(
   services: CoreServices,
   cluster: CheckedCluster,
 ): Promise<SetupLine[]> {
-  const pending = [...cluster.store.connections.values()];
+  const pending = [...cluster.store.connections.values()].filter(
+    ({ pattern }) => !pattern,
+  );
   const lines: SetupLine[] = [];
   while (pending.length > 0) {
     const checks = pending
@@ -127,10 +129,10 @@ async function checkPermissions({
   return problems.map(({ what, cure }) => failure('Permissions', what, cure));
 }
 
-async function checkApprovers({
+export async function checkApprovers({
   services: { settings, approverValidator },
   connection,
-}: Context): Promise<SetupLine[]> {
+}: Pick<Context, 'services' | 'connection'>): Promise<SetupLine[]> {
   const terms = computeConnectionTerms(connection, settings, '');
   const [launched, outside] = await approverValidator.check([
     terms,
@@ -177,11 +179,11 @@ async function checkApprovers({
 }
 
 /** Nobody can approve a gate whose files are in a store that the backend can't read. */
-async function checkArtifacts({
+export async function checkArtifacts({
   services,
   store,
   connection: { namespace, artifacts },
-}: Context): Promise<SetupLine[]> {
+}: Pick<Context, 'services' | 'store' | 'connection'>): Promise<SetupLine[]> {
   if (!artifacts) return [];
   const files = services.artifactStores.forNamespace(store, namespace);
   if (!files)

@@ -65,8 +65,9 @@ export async function checkListedTemplates(
   return [
     ...lines,
     ...[...byEntry].flatMap(([entry, templates]) =>
-      // A pattern's launchers also apply to the templates that other entries list.
-      templates.length === 0 && restricting.has(entry)
+      // A pattern's launchers also apply to the templates that other entries list. An entry for many namespaces may
+      // be meant for the others.
+      templates.length === 0 && (restricting.has(entry) || connection.pattern)
         ? []
         : checkEntry(context, entry, templates),
     ),

@@ -7,6 +7,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   getErrorMessage,
+  getNamespaceState,
   KINDS,
   listVisibleNamespaces,
   type AllowedNamespaces,
@@ -48,6 +49,7 @@ import {
   checkSignInClaim,
 } from './checkConfig';
 import { checkConnectedNamespaces } from './checkConnectedNamespaces';
+import { checkPatterns } from './checkPatterns';
 import { checkSkippedRuns } from './checkSkippedRuns';
 
 /** Many permission policies deny what they don't know. */
@@ -92,6 +94,13 @@ export function createSetupCheck(
           [...store.connections.values()].every(connection =>
             visible.includes(connection),
           ) &&
+          // Its lines also name namespaces that match a pattern, but aren't connected.
+          store.getPatternStatus().namespaces.every(({ metadata }) =>
+            visible.includes({
+              cluster: store.name,
+              namespace: metadata.name,
+            }),
+          ) &&
           store.environments.list().every(({ metadata }) =>
             visible.includes({
               cluster: store.name,
@@ -131,6 +140,10 @@ export function createSetupCheck(
   };
 }
 
+function hasConnections({ connections, patterns }: ClusterStore): boolean {
+  return connections.size > 0 || patterns.length > 0;
+}
+
 async function checkBackend(services: CoreServices): Promise<SetupLine[]> {
   const { policyHealth, approverValidator, settings } = services;
   const policy = await policyHealth.read();
@@ -143,7 +156,7 @@ async function checkBackend(services: CoreServices): Promise<SetupLine[]> {
   const problems = check?.problems ?? [];
   const stores = [...services.clusters.values()];
   const onlyConnected =
-    stores.some(({ connections }) => connections.size > 0) &&
+    stores.some(hasConnections) &&
     stores.every(({ environments }) => environments.list().length === 0);
   const noApprovers: SetupLine = onlyConnected
     ? { what: 'Each connected namespace has its own approvers', healthy: true }
@@ -206,9 +219,13 @@ async function checkConnection(
       apiFetch,
       kubectl: 'kubectl',
       namespaces: watchesAll ? [] : namespaces.slice(0, MAX_ENVIRONMENTS),
-      connected: [...connections.keys()],
+      connected: [...connections.keys()].filter(
+        name =>
+          getNamespaceState(store, name) === 'synced' ||
+          !store.findPattern(name),
+      ),
       onlyConnected:
-        !watchesAll && namespaces.length === 0 && connections.size > 0,
+        !watchesAll && namespaces.length === 0 && hasConnections(store),
     });
     return [
       { what, healthy: true },
@@ -225,6 +242,7 @@ async function checkConnection(
       ...checkCleanup(services, store),
       ...checkSharedValues(services, store.name),
       ...(await checkConnectedNamespaces(services, { store, apiFetch, user })),
+      ...(await checkPatterns({ services, store, user })),
       ...checkOutdated(services, store),
       ...(await checkEnvironments(services, cluster)),
       ...(await checkPipelinePolicies(
@@ -257,7 +275,7 @@ async function checkEnvironments(
   const targetNamespaces = watched.toSorted(
     (a, b) => Number(suspects.has(b)) - Number(suspects.has(a)),
   );
-  if (targetNamespaces.length === 0 && store.connections.size > 0) return [];
+  if (targetNamespaces.length === 0 && hasConnections(store)) return [];
   const name = ENVIRONMENT_CONFIGMAP;
   const lines = targetNamespaces
     .slice(0, MAX_ENVIRONMENTS)

@@ -2,24 +2,19 @@ import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   ConflictError,
   InputError,
-  NotAllowedError,
   ServiceUnavailableError,
 } from '@backstage/errors';
 import {
   ANNOTATIONS,
   agentWorkloadCreatePermission,
-  isSecretValue,
   validateObjectName,
   type AgentWorkloadSpec,
   type LaunchRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { TermsSettings } from '../../domain/workload/gates/terms';
 import type { Problem } from '../../domain/pipeline/problem';
-import {
-  applyLaunchDefaults,
-  type GateTimeSettings,
-} from '../../domain/workload/launch/launchDefaults';
-import { listFallbackTimeWarnings } from '../../domain/workload/launch/gateTimeWarnings';
+import type { GateTimeSettings } from '../../domain/workload/launch/launchDefaults';
+import { formatLabel } from '../../domain/pipeline/connected/patterns';
 import {
   assertCacheSynced,
   getClusterOrThrow,
@@ -29,12 +24,12 @@ import { findEnvironment, findWorkloadTemplate } from '../../kube/templates';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
 import type { TargetResolver } from '../../reconciler/resolveTarget';
 import type { NamespacePermissions } from '../permissions';
-import { includesRef } from '../permissions/refs';
 import type { ApproverValidator } from './ApproverValidator';
 import type { LauncherServices } from './assertLauncher';
-import { assertMembershipKnown, type Person } from './CallerResolver';
+import type { Person } from './CallerResolver';
 import type { AuthorSource } from './findAuthors';
 import { validateRunStart, type RunStartValidation } from './validateRunStart';
+import { launchInConnection, launchInEnvironment } from './launchKinds';
 import { buildLaunchSpec } from './buildLaunchSpec';
 import type { Admit } from '../../admission/admission';
 
@@ -75,9 +70,9 @@ export async function prepareLaunch(
   );
   const by = person?.userEntityRef;
   const connection = store.connections.get(request.namespace);
-  const owner = connection
-    ? connection.owner.toLowerCase()
-    : person && resolveOwner(request.owner, person);
+  const kind = connection
+    ? launchInConnection(request, connection)
+    : launchInEnvironment(request, person, options.settings);
   const { namespace, name } = request;
   assertCacheSynced(store, namespace);
   assertWatched(store, namespace);
@@ -86,16 +81,10 @@ export async function prepareLaunch(
   if (store.writeProblem) throw new ServiceUnavailableError(store.writeProblem);
   const requested: NewWorkload = {
     metadata: { namespace, name },
-    spec: buildLaunchSpec(request, owner),
+    spec: buildLaunchSpec(request, kind.owner),
   };
   const template = findWorkloadTemplate(store, requested);
-  const spec = connection
-    ? requested.spec
-    : applyLaunchDefaults(requested.spec, {
-        template,
-        settings: options.settings,
-        fallbackGateSeconds: request.fallbackGateSeconds,
-      });
+  const spec = kind.applyDefaults(requested.spec, template);
   const parts = { store, by, workload: { ...requested, spec }, template };
   const check = await validateRunStart({ ...parts, credentials }, options);
   return {
@@ -103,80 +92,13 @@ export async function prepareLaunch(
     ...check,
     requestedSpec: requested.spec,
     problems: [...validateLaunchName(name), ...check.problems],
-    warnings: [
-      ...(connection
-        ? describeIgnoredFields(request, owner)
-        : describeReadableSecrets(request)),
-      ...check.warnings,
-      ...(!connection && check.hasGate
-        ? listFallbackTimeWarnings(spec, check.terms)
-        : []),
-    ],
+    warnings: kind.listWarnings(spec, check),
   };
-}
-
-/** The other fields say who approves, and can make a connected namespace's rules stricter. */
-const IGNORED_APPROVAL_FIELDS = [
-  'mode',
-  'onTimeout',
-  'escalateTo',
-  'threshold',
-  'opaPolicy',
-] as const;
-
-/** Clients that launch in environments too send these fields, so a connected namespace doesn't refuse them. */
-function describeIgnoredFields(
-  request: LaunchRequest,
-  owner: string | undefined,
-): string[] {
-  const ignored = [
-    ...(request.owner && request.owner.toLowerCase() !== owner
-      ? ['owner']
-      : []),
-    ...IGNORED_APPROVAL_FIELDS.filter(
-      field => request.approval?.[field] !== undefined,
-    ).map(field => `approval.${field}`),
-    ...(Object.keys(request.timeouts ?? {}).length > 0 ? ['timeouts'] : []),
-  ];
-  if (ignored.length === 0) return [];
-  return [
-    `These fields have no effect: ${ignored.join(
-      ', ',
-    )}. In a connected namespace, app-config sets the owner, people decide every gate, and the template sets the time limits`,
-  ];
-}
-
-/** The form shows such a value as dots, but only a connected namespace masks it afterwards. */
-function describeReadableSecrets({ parameters = {} }: LaunchRequest): string[] {
-  return Object.entries(parameters)
-    .filter(([name, value]) => isSecretValue(name, String(value)))
-    .map(
-      ([name]) =>
-        `${name} is named like a secret, but everybody who can see this run can read its value. If it is one, let the pipeline read it from a Kubernetes Secret instead`,
-    );
 }
 
 function validateLaunchName(name: string): Problem[] {
   const message = validateObjectName(name);
   return message ? [{ code: 'InvalidName', field: 'name', message }] : [];
-}
-
-function resolveOwner(
-  requestedOwner: string | undefined,
-  person: Person,
-): string {
-  const { userEntityRef, ownershipEntityRefs } = person;
-  const owner = requestedOwner || userEntityRef;
-  assertMembershipKnown(person, [owner]);
-  const ownRefs = [userEntityRef, ...ownershipEntityRefs];
-  if (!includesRef(ownRefs, owner)) {
-    throw new NotAllowedError(
-      `You can't launch workloads for ${owner}. Choose yourself or one of your groups as owner: ${ownRefs.join(
-        ', ',
-      )}`,
-    );
-  }
-  return owner.toLowerCase();
 }
 
 /** Refuses new runs in an environment that is being removed. */
@@ -194,9 +116,17 @@ export function assertNotBeingRemoved(
 }
 
 function assertWatched(store: ClusterStore, namespace: string): void {
-  if (!store.watches(namespace)) {
-    throw new InputError(
-      `The controller doesn't watch the namespace "${namespace}" of the cluster "${store.name}"`,
-    );
-  }
+  if (store.watches(namespace)) return;
+  const pattern = store.findPattern(namespace);
+  throw new InputError(
+    pattern
+      ? `The namespace "${namespace}" of the cluster "${
+          store.name
+        }" isn't connected. It matches the pattern ${
+          pattern.namespace
+        }, so it must have the label ${formatLabel(
+          pattern,
+        )}, and can't be an environment`
+      : `The controller doesn't watch the namespace "${namespace}" of the cluster "${store.name}"`,
+  );
 }

@@ -1,22 +1,15 @@
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
-import type {
-  GateTerms,
-  LintProblem,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { GateTerms } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError, ServiceUnavailableError } from '@backstage/errors';
 import { readPipelineApproval } from '../../domain/pipeline/floor';
 import {
-  computeEffectiveTerms,
   findApproverWarning,
   type TermsSettings,
 } from '../../domain/workload/gates/terms';
 import { withRules } from '../../domain/workload/gates/gateTerms';
-import { lintTemplate, readSafeSecrets } from '../../domain/pipeline/lint';
 import { preflight } from '../../domain/workload/launch/preflight';
 import type { Problem } from '../../domain/pipeline/problem';
-import { listPipelineGates } from '../../domain/pipeline/preflightPipeline';
 import { applySpecDefaults } from '../../domain/workload/spec';
-import type { TemplateLookup } from '../../domain/argo/templates/resolveTemplate';
 import type { WorkflowTemplate } from '../../domain/argo/types';
 import {
   createTemplateLookup,
@@ -24,12 +17,7 @@ import {
   findEnvironment,
 } from '../../kube/templates';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
-import {
-  CATALOG_UNAVAILABLE,
-  resolveTarget,
-  type TargetResolver,
-} from '../../reconciler/resolveTarget';
-import { checkSubmittedMasks } from '../masking/maskParameters';
+import type { TargetResolver } from '../../reconciler/resolveTarget';
 import type { ApproverValidator } from './ApproverValidator';
 import {
   assertAuthorIsLauncher,
@@ -38,12 +26,11 @@ import {
 } from './assertLauncher';
 import { findAuthors, type AuthorSource } from './findAuthors';
 import { findQuorumWarning } from '../../domain/gate/quorumWarnings';
-import type { Connection } from '../../domain/pipeline/connected/Connection';
-import { previewApprovalRules } from '../../domain/rules/approval/previewApprovalRules';
-import { isListedTemplate } from '../../domain/pipeline/connected/listedTemplates';
-import { inspectConnectedTemplate } from '../../domain/pipeline/connected/inspectConnectedTemplate';
-import { describeUnsetParameters } from '../../domain/pipeline/connected/preflightConnected';
-import { matchStartRules } from '../../domain/rules/approval/matchStartRules';
+import {
+  inspectConnectedRun,
+  inspectEnvironmentRun,
+  type RunInspection,
+} from './inspectRun';
 
 /** The API server sets these fields on creation. */
 const PLACEHOLDER_METADATA = {
@@ -91,7 +78,7 @@ export async function validateRunStart(
     authorSources: readonly AuthorSource[];
   },
 ): Promise<RunStartValidation> {
-  const { settings, approverValidator } = options;
+  const { settings, approverValidator, targets } = options;
   const { metadata, spec } = workload;
   const { namespace } = metadata;
   const connection = store.connections.get(namespace);
@@ -103,7 +90,6 @@ export async function validateRunStart(
   if (readProblem) throw new ServiceUnavailableError(readProblem);
   const lookup = createTemplateLookup(store, namespace);
   const configMap = findEnvironment(store, namespace);
-  const environment = configMap?.data;
   const termsOptions = {
     connection,
     spec: applySpecDefaults(spec),
@@ -115,59 +101,29 @@ export async function validateRunStart(
     ...known,
     ...(await findAuthors(options, store.name, metadata)),
   ];
-  const resolved = connection
-    ? undefined
-    : await resolveTarget(options.targets, {
-        ...termsOptions,
-        template,
-        environment,
+  const run = { termsOptions, template, lookup };
+  const inspection = connection
+    ? inspectConnectedRun(run, connection)
+    : await inspectEnvironmentRun(run, {
+        targets,
+        configMap,
         credentials,
         authors,
       });
-  const { terms } = resolved ?? computeEffectiveTerms(termsOptions);
-  const targetProblems = resolved?.problems ?? [];
-  const outage = targetProblems.find(
-    ({ code }) => code === CATALOG_UNAVAILABLE,
-  );
-  // A caller can try again. A scheduled run is created anyway, and the controller makes it wait.
-  if (outage && credentials) throw new ServiceUnavailableError(outage.message);
+  const { terms, hasGate, startRules } = inspection;
   const problems = preflight({
     workload: { spec, metadata: { ...metadata, ...PLACEHOLDER_METADATA } },
     template,
-    environment,
+    environment: configMap?.data,
     connection,
     lookup,
     requester: by === undefined ? { kind: 'unknown' } : { kind: 'known', by },
     settings,
   });
-  const { gates, warnings } = inspectTemplate(
-    template,
-    lookup,
-    connection,
-    readSafeSecrets(configMap),
-  );
-  const { parameters } = spec.orchestration;
-  const startRules =
-    connection && template
-      ? matchStartRules({ connection, template, lookup, parameters })
-      : [];
-  const hasGate = gates.length > 0 || startRules.length > 0;
-  const rules = [
-    ...startRules,
-    ...((connection &&
-      template &&
-      previewApprovalRules(connection, template, lookup).rules) ??
-      []),
-  ];
-  const approvers =
-    targetProblems.length > 0
-      ? { problems: outage ? [] : targetProblems, warnings: [] }
-      : await checkApprovers(
-          { hasGate, connection, terms: { ...terms, rules, authors } },
-          approverValidator,
-        );
-  const masks = checkSubmittedMasks(
-    connection && spec.orchestration.parameters,
+  const approvers = await checkApprovers(
+    inspection,
+    authors,
+    approverValidator,
   );
   const reported = problems.map(({ message }) => message);
   const termsWarnings = [
@@ -179,17 +135,14 @@ export async function validateRunStart(
     hasGate,
     ...(startRules.length > 0 && { startGate: withRules(terms, startRules) }),
     authors,
-    problems: [...problems, ...masks.problems, ...approvers.problems],
+    problems: [...problems, ...inspection.problems, ...approvers.problems],
     approverWarnings: approvers.warnings,
     warnings: [
-      ...masks.warnings,
-      ...(connection && template
-        ? describeUnsetParameters(connection, template, lookup, parameters)
-        : []),
+      ...inspection.warnings,
       ...approvers.warnings,
       ...(hasGate ? termsWarnings : []),
       ...new Set(
-        warnings
+        inspection.templateWarnings
           .map(({ message }) => message)
           .filter(message => !reported.includes(message)),
       ),
@@ -197,44 +150,15 @@ export async function validateRunStart(
   };
 }
 
-/** A pipeline applied with `kubectl` was never linted, so the requester learns what may not work as it is written. */
-function inspectTemplate(
-  template: WorkflowTemplate | undefined,
-  lookup: TemplateLookup,
-  connection: Connection | undefined,
-  safeSecrets: readonly string[],
-): { gates: string[]; warnings: LintProblem[] } {
-  const nothing = { gates: [], warnings: [] };
-  if (!template) return nothing;
-  if (connection)
-    return isListedTemplate(connection, {
-      kind: template.kind,
-      name: template.metadata.name,
-    })
-      ? inspectConnectedTemplate(connection, template, lookup)
-      : nothing;
-  return {
-    gates: listPipelineGates(template, lookup),
-    warnings: lintTemplate(template, { lookup, safeSecrets }).filter(
-      ({ rule = '' }) => /^(gate-|replaced-|secret-before-gate$)/.test(rule),
-    ),
-  };
-}
-
 /** Checks that somebody can approve at a workload's gates. Otherwise they would reject at their deadline. */
 async function checkApprovers(
-  {
-    hasGate,
-    terms,
-    connection,
-  }: {
-    hasGate: boolean;
-    terms: GateTerms & { authors: readonly string[] };
-    connection: Connection | undefined;
-  },
+  inspection: RunInspection,
+  authors: readonly string[],
   approverValidator: Pick<ApproverValidator, 'check'>,
 ): Promise<{ problems: Problem[]; warnings: string[] }> {
-  if (!hasGate || terms.mode === 'Policy')
+  const { hasGate, knowsApprovers, rules, approverAdvice } = inspection;
+  const terms = { ...inspection.terms, rules, authors };
+  if (!hasGate || !knowsApprovers || terms.mode === 'Policy')
     return { problems: [], warnings: [] };
   let [check] = await approverValidator.check([terms]);
   // Shortly after the first startup the catalog may still be ingesting, so retry without the cache.
@@ -243,10 +167,7 @@ async function checkApprovers(
   if (!check || check.canBeApproved)
     return { problems: [], warnings: check?.problems ?? [] };
   const reason = check.problems.join(', ') || 'no approvers are named';
-  const advice = connection
-    ? 'Ask an administrator to correct the approvers in agentWorkloads.connectedNamespaces'
-    : "Choose other approvers. If the pipeline's approval floor sets them, ask its owner to change them";
-  const message = `This run could never be approved: ${reason}. ${advice}`;
+  const message = `This run could never be approved: ${reason}. ${approverAdvice}`;
   const field = 'spec.approval.approvers';
   return { problems: [{ code: 'NoApprover', field, message }], warnings: [] };
 }

@@ -10,6 +10,8 @@ export interface Connection {
   approvers: string[];
   requiredApprovals: number;
   approvalRules: ApprovalRule[];
+  /** With a pattern: these settings before the Namespace's owner was put into them. */
+  asConfigured?: Pick<Connection, 'approvers' | 'approvalRules'>;
   /** Replaces the installation's setting. */
   unknownRequester?: 'allow' | 'twoApprovers' | 'refuse';
   /** The templates that can be launched, by name or pattern, with the parameters that launchers may set. `*` stands for all parameters. */

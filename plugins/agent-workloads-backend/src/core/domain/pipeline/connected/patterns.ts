@@ -53,6 +53,11 @@ export function connectByPattern(
   });
 }
 
+/** As in a label selector. */
+export function formatLabel({ label }: ConnectionPattern): string {
+  return label.value === undefined ? label.key : `${label.key}=${label.value}`;
+}
+
 /** The full ref of the group that a Namespace's annotation names. Undefined for a user, or any other text. */
 export function readNamespaceOwner({
   annotations,
@@ -63,15 +68,16 @@ export function readNamespaceOwner({
 }
 
 export function replacePlaceholders(connection: Connection): Connection {
-  const { namespace, owner, artifacts } = connection;
+  const { namespace, owner, artifacts, approvers, approvalRules } = connection;
   const withOwner = (refs: string[]) =>
     refs.includes(OWNER_PLACEHOLDER)
       ? [...new Set(refs.map(ref => (ref === OWNER_PLACEHOLDER ? owner : ref)))]
       : refs;
   return {
     ...connection,
-    approvers: withOwner(connection.approvers),
-    approvalRules: connection.approvalRules.map(rule => ({
+    ...(connection.pattern && { asConfigured: { approvers, approvalRules } }),
+    approvers: withOwner(approvers),
+    approvalRules: approvalRules.map(rule => ({
       ...rule,
       approvers: withOwner(rule.approvers),
     })),

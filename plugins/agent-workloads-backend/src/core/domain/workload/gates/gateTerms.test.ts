@@ -1,6 +1,7 @@
 import { aConnectedNamespace } from '../../../../testUtils/aConnectedNamespace';
 import { aDecision, aGate } from '../../../../testUtils/aGate';
 import type { ApprovalRule } from '../../pipeline/connected/Connection';
+import { replacePlaceholders } from '../../pipeline/connected/patterns';
 import type { GateSite } from '../../run/GateSite';
 import { RUN_KINDS } from '../../run/runKind';
 import { applySpecDefaults } from '../spec';
@@ -347,6 +348,33 @@ describe('a gate that is open', () => {
     expect(getTerms({ ...staging, site: releasing('staging'), open })).toEqual(
       terms,
     );
+  });
+
+  it("takes a Namespace's new owner only where it named the old one", () => {
+    const ownedBy = (owner: string, ...approvalRules: ApprovalRule[]) =>
+      replacePlaceholders(
+        aConnectedNamespace({ pattern: 'jobs-*', owner, approvalRules }),
+      );
+    const rules = [
+      PRODUCTION,
+      { ...PRODUCTION, name: 'own', approvers: ['{owner}'] },
+    ];
+    const before = ownedBy('payments', ...rules);
+    const terms = getTerms({
+      ...staging,
+      site: releasing(undefined),
+      source: { connection: before },
+    });
+    const after = getTerms({
+      ...staging,
+      site: releasing('staging'),
+      open: { terms, configDigest: computeConfigDigest(before) },
+      source: { connection: ownedBy('finance', ...rules) },
+    });
+    expect(after.rules).toEqual([
+      terms.rules?.[0],
+      { ...terms.rules?.[1], approvers: ['finance'] },
+    ]);
   });
 
   it('keeps its votes if a release ignored a computed name', () => {

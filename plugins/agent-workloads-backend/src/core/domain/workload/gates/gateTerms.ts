@@ -63,7 +63,10 @@ export function computeGateTerms(
   if (connection.approvalRules.length === 0) return terms;
   // Matching again would void votes when a value becomes known.
   if (open?.configDigest === computeConfigDigest(connection))
-    return withRules(terms, open.terms.rules ?? []);
+    return withRules(
+      terms,
+      withCurrentOwner(open.terms.rules ?? [], connection),
+    );
   const match = (gateId: string, see = (site: GateSite) => site) =>
     matchApprovalRules(
       connection.approvalRules.filter(
@@ -89,10 +92,13 @@ export function computeGateTerms(
   return withRules(terms, match(id));
 }
 
-/** Changes with the settings that decide which rules apply at a gate, and who approves there. */
+/**
+ * Changes with the settings that decide which rules apply at a gate, and who approves there. A Namespace's owner isn't
+ * among them, or an annotation could make the rules match again, and so get rid of one that applies in doubt.
+ */
 export function computeConfigDigest(connection: Connection): string {
-  const { approvers, requiredApprovals, approvalRules } = connection;
-  const { timedGates, excludedSteps } = connection;
+  const { approvers, approvalRules } = connection.asConfigured ?? connection;
+  const { requiredApprovals, timedGates, excludedSteps } = connection;
   return computeDigest([
     approvers,
     requiredApprovals,
@@ -100,6 +106,16 @@ export function computeConfigDigest(connection: Connection): string {
     timedGates,
     excludedSteps,
   ]).slice(-DIGEST_LENGTH);
+}
+
+function withCurrentOwner(
+  rules: readonly GateRule[],
+  { approvalRules }: Connection,
+): GateRule[] {
+  return rules.map(rule => {
+    const current = approvalRules.find(({ name }) => name === rule.name);
+    return { ...rule, approvers: (current ?? rule).approvers };
+  });
 }
 
 export function withRules(terms: GateTerms, rules: GateRule[]): GateTerms {

@@ -1,0 +1,134 @@
+import {
+  ANNOTATIONS,
+  ARCHIVE_FINALIZER,
+  LABELS,
+  type SetupLine,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  type ClusterStore,
+  type PatternStatus,
+  readNamespaceOwner,
+} from '../../core';
+import { formatSubjectFlag } from './checkRbac';
+
+const ROLE = 'agent-workloads-portal-connected';
+/** Each kind of mistake gets this many lines, and one more that names the rest. */
+const MAX_LINES = 10;
+const MAX_NAMES = 100;
+
+type Namespace = PatternStatus['namespaces'][number];
+
+/** Names the namespaces that match a pattern, but need attention. It reads only caches. */
+export function checkPatternNamespaces(
+  store: ClusterStore,
+  status: PatternStatus,
+  user: string,
+): SetupLine[] {
+  const terminating = status.namespaces.filter(
+    ({ metadata }) => metadata.deletionTimestamp,
+  );
+  const hanging = terminating.filter(each => isHanging(store, each));
+  const leaving = new Set(terminating.map(({ metadata }) => metadata.name));
+  const withoutOwner = status.namespaces.filter(
+    ({ metadata }) =>
+      store.connections.has(metadata.name) &&
+      metadata.annotations?.[ANNOTATIONS.owner] !== undefined &&
+      !readNamespaceOwner(metadata),
+  );
+  return [
+    ...report(
+      status.unbound.filter(name => !leaving.has(name)),
+      name => describeUnbound(name, user),
+    ),
+    ...report(status.environments, name => describeEnvironment(store, name)),
+    ...report(
+      hanging.map(({ metadata }) => metadata.name),
+      describeHanging,
+    ),
+    ...report(
+      withoutOwner.map(({ metadata }) => metadata.name),
+      name => describeOwner(store, name),
+    ),
+  ];
+}
+
+function report(
+  names: readonly string[],
+  describe: (name: string) => SetupLine,
+): SetupLine[] {
+  const sorted = names.toSorted();
+  const lines = sorted.slice(0, MAX_LINES).map(name => {
+    const line = describe(name);
+    return { ...line, what: `${name}: ${line.what}` };
+  });
+  const [next, ...others] = sorted.slice(MAX_LINES);
+  if (next === undefined) return lines;
+  const { what, healthy, warning } = describe(next);
+  const named = [next, ...others].slice(0, MAX_NAMES).join(', ');
+  const unnamed = others.length + 1 - MAX_NAMES;
+  const reason = `The same applies to ${named}${
+    unnamed > 0 ? ` and ${unnamed} more` : ''
+  }`;
+  return [
+    ...lines,
+    { what: `Other namespaces: ${what}`, healthy, warning, reason },
+  ];
+}
+
+/** Kubernetes deletes the RoleBinding too, and the backend then can't remove its finalizers. */
+function isHanging(store: ClusterStore, { metadata, status }: Namespace) {
+  const condition = status?.conditions?.find(
+    ({ type }) => type === 'NamespaceFinalizersRemaining',
+  );
+  if (condition) return condition.message?.includes(ARCHIVE_FINALIZER) ?? false;
+  return store.workloads
+    .list(metadata.name)
+    .some(each => each.metadata.finalizers?.includes(ARCHIVE_FINALIZER));
+}
+
+function describeUnbound(name: string, user: string): SetupLine {
+  return {
+    what: 'RoleBinding',
+    healthy: false,
+    reason: `The namespace has its pattern's label, but ${user} has no permissions there, so nothing is launched, recorded or approved. Bind the ClusterRole ${ROLE}, or remove the label. The backend keeps checking`,
+    cure: [
+      `kubectl -n ${name} create rolebinding ${ROLE} --clusterrole=${ROLE} ${formatSubjectFlag(
+        user,
+      )}`,
+    ],
+  };
+}
+
+function describeEnvironment(store: ClusterStore, name: string): SetupLine {
+  return {
+    what: 'Environment',
+    healthy: false,
+    reason: `Its name matches the pattern ${
+      store.findPattern(name)?.namespace
+    }, so it can't be an environment, and nothing launches there. Narrow the pattern in agentWorkloads.connectedNamespaces. Or, to connect it, give it the pattern's label, and remove the label ${
+      LABELS.environment
+    } and any RoleBinding of the provisioner`,
+  };
+}
+
+function describeHanging(name: string): SetupLine {
+  return {
+    what: 'Deletion',
+    healthy: false,
+    reason: `The namespace is being deleted, but some of its runs still have the finalizer ${ARCHIVE_FINALIZER}. If this lasts, remove it`,
+    cure: [
+      `kubectl get agentworkloads,workflows.argoproj.io -n ${name} -o json | jq --arg name ${ARCHIVE_FINALIZER} '.items[] | select(.metadata.finalizers | index($name)) | .metadata.finalizers -= [$name]' | kubectl replace -f -`,
+    ],
+  };
+}
+
+function describeOwner(store: ClusterStore, name: string): SetupLine {
+  return {
+    what: 'Owner',
+    healthy: true,
+    warning: true,
+    reason: `Its annotation ${ANNOTATIONS.owner} names no group, so ${
+      store.connections.get(name)?.owner
+    } owns it. Use a ref such as group:default/payments`,
+  };
+}

@@ -1,0 +1,145 @@
+import {
+  ANNOTATIONS,
+  ARCHIVE_FINALIZER,
+  LABELS,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { PatternStatus } from '../../core';
+import { InMemoryClusterStore } from '../../testUtils';
+import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
+import { createTestBackend } from '../../testUtils/createTestBackend';
+import { createSetupCheck } from './createSetupCheck';
+
+const aNamespace = (name: string, metadata: object = {}) => ({
+  metadata: {
+    name,
+    namespace: '',
+    uid: name,
+    resourceVersion: '1',
+    creationTimestamp: '2026-11-23T12:00:00Z',
+    ...metadata,
+  },
+});
+const names = (count: number) =>
+  Array.from({ length: count }, (_, index) => `jobs-${index}`);
+
+async function check(
+  connected: string[],
+  status: Partial<PatternStatus> = {},
+  hidden?: string,
+) {
+  const store = new InMemoryClusterStore();
+  store.namespaces = [];
+  store.patterns.push({
+    ...aConnectedNamespace({ namespace: 'jobs-*' }),
+    label: { key: LABELS.connected, value: 'true' },
+    excludedNamespaces: [],
+  });
+  for (const namespace of connected)
+    store.connect(aConnectedNamespace({ namespace, pattern: 'jobs-*' }));
+  store.patternStatus = {
+    namespaces: connected.map(name => aNamespace(name)),
+    unbound: [],
+    environments: [],
+    ...status,
+  };
+  const apiFetch = jest.fn().mockResolvedValue({
+    status: 200,
+    body: { status: { allowed: true, userInfo: { username: 'portal' } } },
+  });
+  const { services } = createTestBackend({ connection: { store, apiFetch } });
+  jest
+    .spyOn(services.policyHealth, 'read')
+    .mockResolvedValue({ engine: 'built-in', healthy: true });
+  jest
+    .spyOn(services.approverValidator, 'check')
+    .mockImplementation(async all =>
+      all.map(() => ({
+        problems: ['Nobody is in the group'],
+        canBeApproved: false,
+      })),
+    );
+  const report = await createSetupCheck(services)({
+    includes: ({ namespace }) => namespace !== hidden,
+  });
+  const lines = report.sections[1]?.lines ?? [];
+  return {
+    calls: apiFetch.mock.calls.length,
+    lines,
+    find: (what: string) => lines.find(line => line.what === what),
+  };
+}
+
+it('makes the same calls and lines for many namespaces as for a few', async () => {
+  const [few, many] = await Promise.all([check(names(5)), check(names(500))]);
+  expect(many.calls).toBe(few.calls);
+  expect(many.lines).toHaveLength(few.lines.length);
+  expect(
+    many.find('The pattern jobs-* connects 500 namespaces')?.reason,
+  ).toContain('the newest 20');
+  expect(
+    many.find('jobs-0 and 19 more of jobs-*: Approvers')?.reason,
+  ).toContain('Nobody is in the group');
+});
+
+it('names each namespace that needs attention', async () => {
+  const { find } = await check(['jobs-unbound', 'jobs-user'], {
+    unbound: ['jobs-unbound', 'jobs-deleted'],
+    environments: ['jobs-agents'],
+    namespaces: [
+      aNamespace('jobs-user', {
+        annotations: { [ANNOTATIONS.owner]: 'user:default/ada' },
+      }),
+      {
+        ...aNamespace('jobs-deleted', {
+          deletionTimestamp: '2026-11-23T13:00:00Z',
+        }),
+        status: {
+          conditions: [
+            {
+              type: 'NamespaceFinalizersRemaining',
+              status: 'True',
+              message: `${ARCHIVE_FINALIZER} in 2 resource instances`,
+            },
+          ],
+        },
+      },
+    ],
+  });
+  expect(find('jobs-unbound: RoleBinding')?.cure?.[0]).toContain(
+    '-n jobs-unbound create rolebinding',
+  );
+  expect(find('jobs-agents: Environment')?.reason).toContain(
+    'nothing launches',
+  );
+  expect(find('jobs-user: Owner')?.reason).toContain(
+    'group:default/platform owns it',
+  );
+  expect(find('jobs-deleted: Deletion')?.cure?.[0]).toContain(
+    '-n jobs-deleted',
+  );
+  expect(find('jobs-deleted: RoleBinding')).toBeUndefined();
+});
+
+it('counts those that have no line', async () => {
+  const { find } = await check([], { unbound: names(150) });
+  expect(find('Other namespaces: RoleBinding')?.reason).toMatch(/and 40 more$/);
+});
+
+it('says which role is missing', async () => {
+  const { find } = await check([], { problem: 'namespaces is forbidden' });
+  expect(
+    find('The backend can watch the namespaces of its patterns'),
+  ).toMatchObject({
+    healthy: false,
+    cure: [expect.stringContaining('connected-patterns.yaml')],
+  });
+});
+
+it("names no namespace to somebody who can't see them all", async () => {
+  const status = {
+    environments: ['jobs-x'],
+    namespaces: [aNamespace('jobs-x')],
+  };
+  const { lines } = await check([], status, 'jobs-x');
+  expect(lines).toEqual([{ what: 'Everything', healthy: false }]);
+});

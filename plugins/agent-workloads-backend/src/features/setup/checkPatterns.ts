@@ -1,0 +1,154 @@
+import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  type ClusterStore,
+  type Connection,
+  type ConnectionPattern,
+  type CoreServices,
+  formatLabel,
+  getErrorMessage,
+  getNamespaceState,
+  NAMESPACE_PLACEHOLDER,
+  type PatternStatus,
+} from '../../core';
+import { skippedCheck } from '../provisioning';
+import { checkApprovalRules } from './checkApprovalRules';
+import { checkApprovers, checkArtifacts } from './checkConnectedNamespaces';
+import { checkLaunchers } from './checkLaunchers';
+import { checkListedTemplates } from './checkListedTemplates';
+import { checkPatternNamespaces } from './checkPatternNamespaces';
+import { checkRollbacks } from './checkRollbacks';
+import { checkStartLocks } from './checkStartLocks';
+
+/** The newest namespaces are those that somebody is setting up. */
+const MAX_NAMESPACES = 20;
+
+interface Context {
+  services: CoreServices;
+  store: ClusterStore;
+  /** The backend's Kubernetes user. */
+  user: string;
+}
+
+/** Checks a cluster's patterns without a request to it, however many namespaces they connect. */
+export async function checkPatterns(context: Context): Promise<SetupLine[]> {
+  const { store, user } = context;
+  if (store.patterns.length === 0) return [];
+  const status = store.getPatternStatus();
+  const what = 'The backend can watch the namespaces of its patterns';
+  if (status.problem)
+    return [
+      {
+        what,
+        healthy: false,
+        reason: `${status.problem}. Patterns need the ClusterRole agent-workloads-portal-patterns, bound to ${user}`,
+        cure: ['kubectl apply -f install/connected-patterns.yaml'],
+      },
+    ];
+  if (!store.patternsSynced)
+    return [skippedCheck("the cluster hasn't listed them yet", what)];
+  const patterns = await Promise.all(
+    store.patterns.map(pattern => checkPattern(context, pattern, status)),
+  );
+  return [...patterns.flat(), ...checkPatternNamespaces(store, status, user)];
+}
+
+async function checkPattern(
+  context: Context,
+  pattern: ConnectionPattern,
+  { namespaces }: PatternStatus,
+): Promise<SetupLine[]> {
+  const { store } = context;
+  const name = pattern.namespace;
+  const connected = namespaces
+    .toSorted((a, b) =>
+      b.metadata.creationTimestamp.localeCompare(a.metadata.creationTimestamp),
+    )
+    .flatMap(({ metadata }) => store.connections.get(metadata.name) ?? [])
+    .filter(connection => connection.pattern === name);
+  const sample = connected
+    .filter(({ namespace }) => getNamespaceState(store, namespace) === 'synced')
+    .slice(0, MAX_NAMESPACES);
+  const findings = await Promise.all(
+    sample.map((connection, index) =>
+      checkNamespace(context, connection, index === 0),
+    ),
+  );
+  const count = connected.length;
+  const summary: SetupLine = {
+    what: `The pattern ${name} connects ${count} ${
+      count === 1 ? 'namespace' : 'namespaces'
+    }`,
+    healthy: true,
+    ...(count === 0 && {
+      note: true,
+      reason: `A matching namespace is connected once it has the label ${formatLabel(
+        pattern,
+      )}`,
+    }),
+    ...(count > MAX_NAMESPACES && {
+      note: true,
+      reason: `This page checks the templates and approvers of the newest ${MAX_NAMESPACES}. The launch form checks them in every namespace`,
+    }),
+  };
+  return [
+    summary,
+    ...checkPrefix(pattern),
+    ...mergeFindings(name, findings.flat()),
+  ];
+}
+
+interface Finding {
+  namespace: string;
+  line: SetupLine;
+}
+
+async function checkNamespace(
+  base: Context,
+  connection: Connection,
+  checksFiles: boolean,
+): Promise<Finding[]> {
+  const context = { ...base, connection };
+  const run = (what: string, check: Promise<SetupLine[]>) =>
+    check.catch(error => [skippedCheck(getErrorMessage(error), what)]);
+  const results = await Promise.all([
+    run('Approvers', checkApprovers(context)),
+    run('Approval rules', checkApprovalRules(context)),
+    // The namespaces share a bucket.
+    checksFiles ? run('Files', checkArtifacts(context)) : [],
+    run('Templates', checkListedTemplates(context)),
+    run('Launchers', checkLaunchers(context)),
+    run('Rollbacks', checkRollbacks(context)),
+    run('Locks', checkStartLocks(context)),
+  ]);
+  const { namespace } = connection;
+  return results.flat().map(line => ({ namespace, line }));
+}
+
+/** A mistake in the entry shows in each of its namespaces, but takes one line. */
+function mergeFindings(pattern: string, findings: Finding[]): SetupLine[] {
+  const merged = new Map<string, { line: SetupLine; namespaces: string[] }>();
+  for (const { namespace, line } of findings) {
+    const key = JSON.stringify(line);
+    const { namespaces = [] } = merged.get(key) ?? {};
+    merged.set(key, { line, namespaces: [...namespaces, namespace] });
+  }
+  return [...merged.values()].map(({ line, namespaces }) => {
+    const where =
+      namespaces.length > 3
+        ? `${namespaces[0]} and ${namespaces.length - 1} more of ${pattern}`
+        : namespaces.join(', ');
+    return { ...line, what: `${where}: ${line.what}` };
+  });
+}
+
+function checkPrefix({ namespace, artifacts }: ConnectionPattern): SetupLine[] {
+  if (!artifacts || artifacts.prefix.includes(NAMESPACE_PLACEHOLDER)) return [];
+  return [
+    {
+      what: `${namespace}: The namespaces share one artifact prefix`,
+      healthy: true,
+      warning: true,
+      reason: `A Workflow in one of them can name another's file, which Backstage then shows. Put ${NAMESPACE_PLACEHOLDER} into artifacts.prefix, and the namespace into Argo's keyFormat`,
+    },
+  ];
+}
