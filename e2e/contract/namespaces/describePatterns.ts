@@ -111,7 +111,7 @@ export function describePatterns(
     it('follows the label and the owner, also the second time', async () => {
       const name = await make('late', {});
       const expected = ['first'];
-      for (const owner of ['payments', 'finance']) {
+      const connectAndLeave = async (owner: string) => {
         expect(store.watches(name)).toBe(false);
         await edit(name, { labels: CONSENT });
         await expect
@@ -126,7 +126,9 @@ export function describePatterns(
         await expect.poll(() => listTemplates(name), WAIT).toEqual([]);
         await addTemplate(name, owner);
         expected.push(owner);
-      }
+      };
+      await connectAndLeave('payments');
+      await connectAndLeave('finance');
     });
 
     it('never takes a matching name for an environment', async () => {

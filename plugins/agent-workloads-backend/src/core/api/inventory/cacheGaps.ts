@@ -61,7 +61,7 @@ export function findNamespaceGaps(
   visible: AllowedNamespaces,
 ): Gap[] {
   const caches = Object.entries(watched);
-  return store.namespaces.flatMap(namespace => {
+  const gaps = store.namespaces.flatMap(namespace => {
     const problems = caches.flatMap(([kind, cache]) => {
       const problem = cache.getNamespaceProblem(namespace);
       return problem ? [`${kind}: ${problem}`] : [];
@@ -71,6 +71,10 @@ export function findNamespaceGaps(
       ? [{ ...gap, message: problems.join('; ') }]
       : [];
   });
+  if (store.patternsSynced) return gaps;
+  const message =
+    "The backend hasn't listed the namespaces that its patterns connect. If this continues, ask an administrator to check the Setup page";
+  return [...gaps, { cluster: store.name, message }];
 }
 
 /** What a list of pipelines or environments may lack. */
