@@ -8,12 +8,35 @@ export type Provider = 'github' | 'gitlab';
 
 const TOKEN = 'only-for-tests';
 
+type TextField =
+  | 'base'
+  | 'base_tree'
+  | 'body'
+  | 'branch'
+  | 'commit_message'
+  | 'content'
+  | 'description'
+  | 'head'
+  | 'message'
+  | 'ref'
+  | 'sha'
+  | 'source_branch'
+  | 'target_branch';
+
+/** The fields of all operations. Each has some of them. */
+interface Body extends Record<TextField, string> {
+  encoding: BufferEncoding;
+  /** The entries of a new tree, or the tree of a new commit. */
+  tree: Parameters<GitRepository['writeTree']>[1] & string;
+  parents: [string];
+  actions: Array<{ action: string; file_path: string; content: string }>;
+}
+
 interface Call {
   /** The method and the path below the repository, e.g. `POST /git/trees`. */
   route: string;
   query: URLSearchParams;
-  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- the bodies of a dozen operations
-  body: any;
+  body: Body;
   /** The address of the repository in the API. */
   api: string;
 }
@@ -75,7 +98,7 @@ function answerAsGitHub(
       };
     case 'POST /pulls': {
       const number = git.pullRequests.push({
-        branch: body.head.split(':').at(-1),
+        branch: body.head.replace(/.*:/, ''),
         base: body.base,
         description: body.body,
       });
@@ -128,7 +151,7 @@ function answerAsGitLab(
       return { output: git.git(['branch', body.branch, body.ref]) };
     case 'POST /repository/commits': {
       const entries = body.actions.map(
-        ({ action, file_path: path, content }: Call['body']) => {
+        ({ action, file_path: path, content }) => {
           if (
             (action === 'create') ===
             Boolean(git.resolve(`${body.branch}:${path}`))

@@ -461,7 +461,7 @@ export const PAGES: Shown[] = [
     name: 'batches',
     ...asRita,
     path: own('/batches'),
-    answer: { path: '/batches', json: { items: [BATCH] } },
+    answer: { path: '/batches*', json: { items: [BATCH] } },
     says: BATCH.objective,
   },
   {
