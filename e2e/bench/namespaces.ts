@@ -16,6 +16,7 @@ import {
 } from './backend';
 import { checkLimit } from './checkLimit';
 import { PATTERN, RUNS_EACH, toNamespace } from './manyTeams';
+import { measurePageBytes, PAGES } from './measurePageBytes';
 import { measureHeap } from './teamBackend';
 
 const FEW = 20;
@@ -213,7 +214,8 @@ async function measure(count: number) {
     await sleep(SETTLE_MS);
     const idle = await measureIdle(backend);
     const setupCalls = await countSetupCalls(backend);
-    return { failures, idle, setupCalls, heap: measureHeap() };
+    const bytes = await measurePageBytes(backend.url);
+    return { failures, idle, setupCalls, bytes, heap: measureHeap() };
   } finally {
     await backend?.stop();
     cluster.kill();
@@ -260,6 +262,8 @@ async function main(): Promise<void> {
   compare('Kubernetes calls in an idle minute', 2, ({ idle }) => idle.calls);
   compare('SQL statements in an idle minute', 2, ({ idle }) => idle.statements);
   compare('calls of one visit to Setup', 2, ({ setupCalls }) => setupCalls);
+  for (const page of PAGES)
+    compare(`bytes for ${page}`, 2, ({ bytes }) => bytes[page]);
 
   const { busy, idle, wasImporting, importSeconds } = many.failures;
   console.log(

@@ -52,6 +52,7 @@ export async function startOperator(
   return {
     services,
     history: services.history,
+    url: backend.url,
     /** A call's `token` is the entity ref of its user. */
     api: new AgentWorkloadsClient({
       discoveryApi: { getBaseUrl: async () => backend.url },
