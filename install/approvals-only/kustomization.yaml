@@ -1,5 +1,5 @@
 # Installs ../approvals without what only agents need: the service account that creates namespaces, and the roles for
-# pods, S3 buckets and kubectl users. Releases ship it as approvals.yaml. Guide: docs/how-to/add-approvals.md.
+# S3 buckets and kubectl users. Releases ship it as approvals.yaml. Guide: docs/how-to/add-approvals.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -7,7 +7,7 @@ resources:
   - token.yaml
 patches:
   - target:
-      name: agent-workloads-(provisioner.*|portal-api-server|portal-object-store|workflow|viewer|launcher)
+      name: agent-workloads-(provisioner.*|portal-api-server|portal-object-store|viewer|launcher)
     patch: |
       $patch: delete
       kind: Any

@@ -148,18 +148,32 @@ spec:
         object.subjects.map(s, s.kind == 'ServiceAccount' ?
         'system:serviceaccount:' + s.?namespace.orValue(request.namespace) + ':' + s.name :
         s.kind == 'User' ? string(s.name) : '')
+    # The namespace that the request is about, as it was before.
+    - name: target
+      expression: >-
+        !variables.isNamespace ? dyn(namespaceObject) : oldObject != null ? dyn(oldObject) : dyn(object)
+    # The policy in ../argo-namespaces.yaml takes over in a namespace that is being created. Only that file's role has the
+    # verb bind without the made-up verb beside it, so a wildcard doesn't lift this policy.
+    - name: isBeingCreated
+      expression: >-
+        variables.target != null &&
+        variables.target.metadata.?labels[?'agent-workloads.io/being-created'].orValue('') == 'true' &&
+        !variables.target.metadata.?labels[?variables.label].hasValue() &&
+        ['bind', 'bind-unchecked'].all(verb, (verb == 'bind') ==
+        authorizer.group('rbac.authorization.k8s.io').resource('clusterroles')
+        .name('agent-workloads-provisioner-new-namespace').check(verb).allowed())
   validations:
     - expression: '!variables.portal'
       reason: Forbidden
       message: the account that provisions must be another than the portal's own, which ends gates
     - expression: >-
-        !variables.isNamespace || oldObject == null ||
+        variables.isBeingCreated || !variables.isNamespace || oldObject == null ||
         oldObject.metadata.?labels[?variables.label].orValue('') == 'true'
       reason: Forbidden
       messageExpression: >-
         'the provisioner touches no namespace that is not labelled ' + variables.label + '=true already'
     - expression: >-
-        !variables.isNamespace || object == null ||
+        variables.isBeingCreated || !variables.isNamespace || object == null ||
         (object.metadata.?labels[?variables.label].orValue('') == 'true' &&
         object.metadata.?labels[?variables.enforce].orValue('') == 'restricted')
       reason: Forbidden
@@ -175,7 +189,7 @@ spec:
       messageExpression: >-
         'the provisioner sets ' + variables.version + ' to latest, or to v1.25 or later'
     - expression: >-
-        variables.isNamespace || (namespaceObject != null &&
+        variables.isBeingCreated || variables.isNamespace || (namespaceObject != null &&
         namespaceObject.metadata.?labels[?variables.label].orValue('') == 'true')
       reason: Forbidden
       messageExpression: >-
@@ -183,6 +197,7 @@ spec:
     # Whoever has the backend's roles can resume a Workflow that waits for approval. So the provisioner may bind them
     # only to the backend, and not to itself or anybody else.
     - expression: >-
+        variables.isBeingCreated ||
         !variables.isBinding || object == null || !has(object.subjects) || variables.boundUsers.all(user,
         object.roleRef.name in ['agent-workloads-portal-environment', 'agent-workloads-portal-object-store'] ?
         user == variables.portalUser :

@@ -5,7 +5,7 @@ kind: Component
 patches:
   - target:
       kind: (Cluster)?RoleBinding
-      name: agent-workloads-(provisioner|portal(-api-server|-cluster-templates|-connected|-everywhere|-object-store|-retry)?)
+      name: agent-workloads-(argo-namespaces|provisioner|portal(-api-server|-cluster-templates|-connected|-everywhere|-object-store|-retry)?)
     patch: |
       - op: replace
         path: /subjects
@@ -51,6 +51,12 @@ replacements:
         fieldPaths:
           - spec.variables.[name=portalUser].expression
         options: { delimiter: "'", index: 1 }
+      - select:
+          kind: ValidatingAdmissionPolicy
+          name: agent-workloads-argo-namespaces
+        fieldPaths:
+          - spec.variables.[name=portalUser].expression
+        options: { delimiter: "'", index: 1 }
   - source:
       kind: ConfigMap
       name: agent-workloads-identities
@@ -66,4 +72,13 @@ replacements:
         fieldPaths:
           - spec.matchConditions.[name=provisioner].expression
           - spec.variables.[name=provisionerUser].expression
+        options: { delimiter: "'", index: 1 }
+      - select:
+          { kind: ClusterRoleBinding, name: agent-workloads-argo-namespaces }
+        fieldPaths: [subjects.0.name]
+      - select:
+          kind: ValidatingAdmissionPolicy
+          name: agent-workloads-argo-namespaces
+        fieldPaths:
+          - spec.matchConditions.[name=provisioner].expression
         options: { delimiter: "'", index: 1 }

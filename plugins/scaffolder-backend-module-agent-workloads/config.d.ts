@@ -75,7 +75,7 @@ export interface Config {
          * here: `secrets.<service>: config:<name>` refers to an entry of
          * `agentWorkloads.provisioning.secrets`.
          */
-        values: { [value: string]: unknown };
+        values?: { [value: string]: unknown };
       }>;
     };
   };

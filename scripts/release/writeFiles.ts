@@ -23,6 +23,7 @@ export function writeFiles(): void {
   for (const [name, folder] of Object.entries(MANIFESTS))
     writeFileSync(`${FOLDER}/${name}`, renderManifest(folder));
   for (const name of [
+    'argo-namespaces.yaml',
     'connected-namespace.yaml',
     'connected-patterns.yaml',
     'connected-retry.yaml',

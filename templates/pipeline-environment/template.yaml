@@ -21,6 +21,7 @@ spec:
         changeHeading: Change environment
         basisField: basis
         fixedFields: [pipeline]
+        argoNamespaceAfter: pipeline
         folds:
           - { title: Details, fields: [namespace, description, system, readerGroup] }
           - { title: Limits, fields: [cpu, memory, pods, storage, runUsd, runTokens, monthUsd] }

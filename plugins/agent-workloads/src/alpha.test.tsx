@@ -53,6 +53,8 @@ describe('the plugin in the new frontend system', () => {
   it('names its fields as templates do', () => {
     const names = Object.values(fields).map(({ name }) => name);
     expect(names.sort()).toEqual([
+      'AgentWorkloadArgoNamespaceDelivery',
+      'AgentWorkloadArgoNamespaceName',
       'AgentWorkloadChanges',
       'AgentWorkloadClusterPicker',
       'AgentWorkloadDraft',

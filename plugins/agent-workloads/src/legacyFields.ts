@@ -9,6 +9,8 @@ import {
   clusterPicker,
   draft,
   entityPicker,
+  argoNamespaceDelivery,
+  argoNamespaceName,
   environmentPicker,
   environmentValue,
   repository,
@@ -174,3 +176,17 @@ export const AgentWorkloadRepository = provide(repository);
  * @public
  */
 export const AgentWorkloadForm = provide(form);
+/**
+ * A scaffolder field for the name of a new Argo namespace, which must fit a pattern of the cluster.
+ *
+ * @public
+ */
+export const AgentWorkloadArgoNamespaceName = provide(argoNamespaceName);
+/**
+ * A scaffolder field for an Argo namespace's delivery. It offers `apply` only if that can work.
+ *
+ * @public
+ */
+export const AgentWorkloadArgoNamespaceDelivery = provide(
+  argoNamespaceDelivery,
+);

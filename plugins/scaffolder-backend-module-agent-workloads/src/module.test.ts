@@ -49,6 +49,8 @@ describe('the scaffolder module', () => {
       'kubernetes:apply',
       'argo:workflow-template:apply',
       'agent-workload:approval',
+      'agent-workload:argo-namespace:apply',
+      'agent-workload:argo-namespace:prepare',
       'agent-workload:environment:delete',
       'agent-workload:environment:values',
       'agent-workload:launch',

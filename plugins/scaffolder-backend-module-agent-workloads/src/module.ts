@@ -11,12 +11,14 @@ import {
 import { AgentWorkloadsClient } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   createApplyAction,
+  createApplyArgoNamespaceAction,
   createApplyTemplateAction,
   createApprovalAction,
   createDeleteEnvironmentAction,
   createEnvironmentValuesAction,
   createLaunchAction,
   createPipelineValuesAction,
+  createPrepareArgoNamespaceAction,
   createPullRequestAction,
   createShowManifestsAction,
   createTestEnvironmentAction,
@@ -83,6 +85,12 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
             keepsFiles: keepsFiles(config),
             repeatsSteps: repeatsSteps(config) || !supportsTaskRecovery(),
             readEarlierRuns: taskId => readEarlierRuns(database, taskId),
+          }),
+          createApplyArgoNamespaceAction(backend),
+          createPrepareArgoNamespaceAction({
+            ...backend,
+            config,
+            reader: services.reader,
           }),
           createDeleteEnvironmentAction(backend),
           createEnvironmentValuesAction({

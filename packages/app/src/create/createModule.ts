@@ -30,6 +30,7 @@ export const createModule = createFrontendModule({
       params: {
         component: NextStepOutputs,
         templateRefs: [
+          'template:default/argo-namespace',
           'template:default/new-pipeline',
           'template:default/pipeline-environment',
         ],

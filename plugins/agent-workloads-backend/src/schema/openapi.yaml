@@ -472,6 +472,32 @@ paths:
           description: "The runs, model cost and gate outcomes of the seven days."
           content: { application/json: { schema: { $ref: '#/components/schemas/Insights' } } }
         default: { $ref: '#/components/responses/Error' }
+  /clusters/{cluster}/argo-namespaces/plan:
+    parameters: [*cluster]
+    post:
+      operationId: planArgoNamespace
+      tags: [Manifests]
+      summary: Preview an Argo namespace
+      description: Returns the manifests of a new namespace for a team's Argo workflows. Its name must fit a pattern in `connectedNamespaces`, and must not be taken. Changes nothing, and needs no provisioner.
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ArgoNamespaceRequest' } } } }
+      responses:
+        '200':
+          description: The manifests, and whether the caller can apply them.
+          content: { application/json: { schema: { $ref: '#/components/schemas/ArgoNamespacePlan' } } }
+        default: { $ref: '#/components/responses/Error' }
+  /clusters/{cluster}/argo-namespaces:
+    parameters: [*cluster]
+    post:
+      operationId: createArgoNamespace
+      tags: [Manifests]
+      summary: Create an Argo namespace
+      description: Applies the manifests of the preview, and waits up to 30 seconds until the namespace is connected. After a failure, the same request finishes the namespace. The name of a finished one is refused with 409.
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ArgoNamespaceRequest' } } } }
+      responses:
+        '200':
+          description: The namespace is finished, and the provisioner has no access to it.
+          content: { application/json: { schema: { $ref: '#/components/schemas/ArgoNamespaceResult' } } }
+        default: { $ref: '#/components/responses/Error' }
   /clusters/{cluster}/manifests/plan:
     parameters: [*cluster]
     post:
@@ -1611,6 +1637,7 @@ components:
             properties:
               namespace: { type: string, description: The name of the connected namespace. }
               skippedAt: { type: string, format: date-time, description: When a run was last skipped there. }
+        namespacePatterns: { type: array, items: { type: string }, description: "The cluster's patterns in `connectedNamespaces`, such as `jobs-*`. The name of an Argo namespace must fit one. Absent if the caller may not view any namespace." }
         newNamespaces: { type: array, items: { type: string }, description: 'The name patterns allowed for new namespaces, such as `team-*`. `*` matches any characters.' }
         sharedServices: { type: array, items: { type: string }, description: "The services that administrators provide for all environments in this cluster, so that an environment needn't install its own: `s3`, `postgres`, `browserless` or `litellm`." }
         offerInstall: { type: boolean, description: "Whether the form for creating an environment offers to install services, such as S3 storage or PostgreSQL, in the environment's namespace. It doesn't restrict what the API accepts." }
@@ -1634,6 +1661,33 @@ components:
         engine: { type: string, description: 'The policy engine in use, such as `built-in` for the embedded OPA, or `opa` for an OPA server.' }
         healthy: { type: boolean, description: True if the policy engine responded to the latest health check. }
         message: { type: string, description: Why the policy engine is unhealthy. }
+    ArgoNamespaceRequest:
+      type: object
+      description: A new namespace for a team's own Argo workflows.
+      required: [namespace, title, owner]
+      additionalProperties: false
+      properties:
+        namespace: { type: string, pattern: '^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$', description: "The namespace's name, which must fit a pattern in `connectedNamespaces`." }
+        title: { type: string, minLength: 1, maxLength: 100, description: The name that people know the namespace by. }
+        owner: { type: string, maxLength: 253, description: 'The entity ref of the group that owns the namespace, such as `group:default/payments`.' }
+        group: { type: string, maxLength: 253, pattern: '^(?!system:)\S(.*\S)?$', description: "A Kubernetes group that gets the ClusterRole `edit` in the namespace. It can't start with `system:`." }
+    ArgoNamespacePlan:
+      type: object
+      description: The manifests of a new Argo namespace. The objects inside it have no `metadata.namespace`.
+      required: [namespace, base, team, unfinished]
+      properties:
+        namespace: { type: object, additionalProperties: true, description: The manifest of the Namespace itself. }
+        base: { type: array, items: { type: object, additionalProperties: true }, description: The objects that are the same in all Argo namespaces of the cluster. }
+        team: { type: array, items: { type: object, additionalProperties: true }, description: "The team's RoleBinding, and the example WorkflowTemplate." }
+        unfinished: { type: boolean, description: 'True if an earlier attempt for this owner created the namespace, but failed to finish it.' }
+        applyProblem: { type: string, description: "Why the caller can't have Backstage create the namespace. Absent if they can." }
+    ArgoNamespaceResult:
+      type: object
+      description: An Argo namespace that was created.
+      required: [connected, example]
+      properties:
+        connected: { type: boolean, description: False if the backend didn't connect the namespace in time. The Setup page says why. }
+        example: { type: string, description: The name of the example WorkflowTemplate in the namespace. }
     ObjectKey:
       type: object
       description: Identifies a Kubernetes object within a cluster.

@@ -364,6 +364,12 @@ export type ObjectKey = Schemas['ObjectKey'];
  * @public
  */
 export type ManifestRequest = Schemas['ManifestRequest'];
+/** A new namespace for a team's own Argo workflows. @public */
+export type ArgoNamespaceRequest = Schemas['ArgoNamespaceRequest'];
+/** The manifests of a new Argo namespace. @public */
+export type ArgoNamespacePlan = Schemas['ArgoNamespacePlan'];
+/** An Argo namespace that was created. @public */
+export type ArgoNamespaceResult = Schemas['ArgoNamespaceResult'];
 /** The result of planning or applying manifests, with an outcome for each object. @public */
 export type ManifestResult = Schemas['ManifestResult'];
 /** The result of planning or applying one object. @public */

@@ -513,6 +513,52 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/clusters/{cluster}/argo-namespaces/plan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Preview an Argo namespace
+         * @description Returns the manifests of a new namespace for a team's Argo workflows. Its name must fit a pattern in `connectedNamespaces`, and must not be taken. Changes nothing, and needs no provisioner.
+         */
+        post: operations["planArgoNamespace"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/clusters/{cluster}/argo-namespaces": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Create an Argo namespace
+         * @description Applies the manifests of the preview, and waits up to 30 seconds until the namespace is connected. After a failure, the same request finishes the namespace. The name of a finished one is refused with 409.
+         */
+        post: operations["createArgoNamespace"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/clusters/{cluster}/manifests/plan": {
         parameters: {
             query?: never;
@@ -1868,6 +1914,8 @@ export interface components {
                  */
                 skippedAt: string;
             }[];
+            /** @description The cluster's patterns in `connectedNamespaces`, such as `jobs-*`. The name of an Argo namespace must fit one. Absent if the caller may not view any namespace. */
+            namespacePatterns?: string[];
             /** @description The name patterns allowed for new namespaces, such as `team-*`. `*` matches any characters. */
             newNamespaces?: string[];
             /** @description The services that administrators provide for all environments in this cluster, so that an environment needn't install its own: `s3`, `postgres`, `browserless` or `litellm`. */
@@ -1902,6 +1950,43 @@ export interface components {
             healthy: boolean;
             /** @description Why the policy engine is unhealthy. */
             message?: string;
+        };
+        /** @description A new namespace for a team's own Argo workflows. */
+        ArgoNamespaceRequest: {
+            /** @description The namespace's name, which must fit a pattern in `connectedNamespaces`. */
+            namespace: string;
+            /** @description The name that people know the namespace by. */
+            title: string;
+            /** @description The entity ref of the group that owns the namespace, such as `group:default/payments`. */
+            owner: string;
+            /** @description A Kubernetes group that gets the ClusterRole `edit` in the namespace. It can't start with `system:`. */
+            group?: string;
+        };
+        /** @description The manifests of a new Argo namespace. The objects inside it have no `metadata.namespace`. */
+        ArgoNamespacePlan: {
+            /** @description The manifest of the Namespace itself. */
+            namespace: {
+                [key: string]: unknown;
+            };
+            /** @description The objects that are the same in all Argo namespaces of the cluster. */
+            base: {
+                [key: string]: unknown;
+            }[];
+            /** @description The team's RoleBinding, and the example WorkflowTemplate. */
+            team: {
+                [key: string]: unknown;
+            }[];
+            /** @description True if an earlier attempt for this owner created the namespace, but failed to finish it. */
+            unfinished: boolean;
+            /** @description Why the caller can't have Backstage create the namespace. Absent if they can. */
+            applyProblem?: string;
+        };
+        /** @description An Argo namespace that was created. */
+        ArgoNamespaceResult: {
+            /** @description False if the backend didn't connect the namespace in time. The Setup page says why. */
+            connected: boolean;
+            /** @description The name of the example WorkflowTemplate in the namespace. */
+            example: string;
         };
         /** @description Identifies a Kubernetes object within a cluster. */
         ObjectKey: {
@@ -5753,6 +5838,62 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Insights"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    planArgoNamespace: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ArgoNamespaceRequest"];
+            };
+        };
+        responses: {
+            /** @description The manifests, and whether the caller can apply them. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ArgoNamespacePlan"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    createArgoNamespace: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ArgoNamespaceRequest"];
+            };
+        };
+        responses: {
+            /** @description The namespace is finished, and the provisioner has no access to it. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ArgoNamespaceResult"];
                 };
             };
             default: components["responses"]["Error"];

@@ -36,6 +36,9 @@ import type {
   ListPipelinesQuery,
   ListSchedulesQuery,
   ListWorkloadsQuery,
+  ArgoNamespacePlan,
+  ArgoNamespaceRequest,
+  ArgoNamespaceResult,
   ManifestRequest,
   ManifestResult,
   ObjectKey,
@@ -334,6 +337,26 @@ export class AgentWorkloadsClient {
     const input = { path: { cluster }, body };
     const route = '/clusters/{cluster}/manifests/plan';
     return this.#json('post', route, input, options);
+  }
+
+  /** The manifests of a new namespace for a team's Argo workflows. Fails if its name is taken, or fits no pattern. */
+  planArgoNamespace(
+    cluster: string,
+    body: ArgoNamespaceRequest,
+    options?: RequestOptions,
+  ): Promise<ArgoNamespacePlan> {
+    const route = '/clusters/{cluster}/argo-namespaces/plan';
+    return this.#json('post', route, { path: { cluster }, body }, options);
+  }
+
+  /** Creates a namespace for a team's Argo workflows, and waits until it is connected. */
+  createArgoNamespace(
+    cluster: string,
+    body: ArgoNamespaceRequest,
+    options?: RequestOptions,
+  ): Promise<ArgoNamespaceResult> {
+    const route = '/clusters/{cluster}/argo-namespaces';
+    return this.#json('post', route, { path: { cluster }, body }, options);
   }
 
   /** Applies manifests with server-side apply. `complete` is false in the result if an object failed. */

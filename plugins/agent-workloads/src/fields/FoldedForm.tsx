@@ -7,6 +7,7 @@ import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { RefText } from '../shared/components/RefText';
 import { useText } from '../shared/hooks/useText';
 import { isEqual } from '../shared/isEqual';
+import { ArgoNamespaceLink } from './ArgoNamespaceLink';
 import { ExplicitChoice } from './ExplicitChoice';
 import { type FormSources, isChange, readLinkedValues } from './fieldProps';
 import { findForbiddenChanges, isApplied } from './findForbiddenChanges';
@@ -19,6 +20,7 @@ type Options = FormSources & {
   heading?: string;
   changeHeading?: string;
   fixedFields?: string[];
+  argoNamespaceAfter?: string;
   folds?: Array<{ title: string; fields: string[] }>;
 };
 type Props = FieldExtensionComponentProps<FormField['formData'], Options>;
@@ -84,6 +86,9 @@ export const FoldedForm = (props: Props) => {
         <ExplicitChoice field={field}>{renderInput}</ExplicitChoice>
       ) : (
         renderInput(field)
+      )}
+      {field.path === options.argoNamespaceAfter && (
+        <ArgoNamespaceLink {...linked} />
       )}
       {problems.has(field.path) && <Problem text={problems.get(field.path)} />}
     </div>

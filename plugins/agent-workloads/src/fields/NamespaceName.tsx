@@ -23,7 +23,7 @@ import { useNamespaceCheck } from './useNamespaceCheck';
 import { useReveal } from './Fold';
 import { useSuggestedName } from './useSuggestedName';
 
-const TONES: Record<NamespaceCheck['state'], Tone> = {
+export const TONES: Record<NamespaceCheck['state'], Tone> = {
   free: 'ok',
   again: 'waiting',
   taken: 'failed',

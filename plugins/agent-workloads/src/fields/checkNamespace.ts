@@ -33,7 +33,7 @@ export const MAX_LENGTH = 63;
 const LABEL = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 const RESERVED = /^(kube-|default$)/;
 /** Other errors say nothing about the name. */
-const REJECTION_STATUSES = [400, 403, 409, 422];
+export const REJECTION_STATUSES = [400, 403, 409, 422];
 
 /** Why a name is invalid in every cluster. */
 export function getNamespaceNameProblem(

@@ -1,4 +1,6 @@
 import { makeFieldSchema } from '@backstage/plugin-scaffolder-react';
+import { ArgoNamespaceDelivery } from './ArgoNamespaceDelivery';
+import { ArgoNamespaceName } from './ArgoNamespaceName';
 import { ChangesField } from './ChangesField';
 import { ClusterPicker } from './ClusterPicker';
 import { DraftField } from './DraftField';
@@ -20,6 +22,7 @@ import { ServicePicker } from './ServicePicker';
 import { SummaryField } from './SummaryField';
 import { UrlsField } from './UrlsField';
 import {
+  validateArgoNamespaceName,
   validateChanges,
   validateNames,
   validateNamespaceName,
@@ -145,6 +148,23 @@ export const namespaceName = {
     uiOptions: linkedFieldOptions('cluster', 'owner', 'title', 'basis'),
   }),
 };
+export const argoNamespaceName = {
+  name: 'AgentWorkloadArgoNamespaceName',
+  component: ArgoNamespaceName,
+  validation: validateArgoNamespaceName,
+  schema: makeFieldSchema({
+    output: z => z.string(),
+    uiOptions: linkedFieldOptions('cluster', 'owner', 'title'),
+  }),
+};
+export const argoNamespaceDelivery = {
+  name: 'AgentWorkloadArgoNamespaceDelivery',
+  component: ArgoNamespaceDelivery,
+  schema: makeFieldSchema({
+    output: z => z.string(),
+    uiOptions: linkedFieldOptions('cluster', 'namespace', 'owner'),
+  }),
+};
 export const entityPicker = {
   name: 'AgentWorkloadEntityPicker',
   component: EntityField,
@@ -244,6 +264,12 @@ export const form = {
           .array(z.string())
           .describe(
             'Fields that are hidden in a change. Their radio buttons start without a selection',
+          )
+          .optional(),
+        argoNamespaceAfter: z
+          .string()
+          .describe(
+            'The field below which a link offers the form for an Argo namespace',
           )
           .optional(),
         folds: z

@@ -25,6 +25,8 @@ export const formFields = [
   extension('parameter', 'parameter'),
   extension('parameters', 'parameters'),
   extension('namespace-name', 'namespaceName'),
+  extension('argo-namespace-name', 'argoNamespaceName'),
+  extension('argo-namespace-delivery', 'argoNamespaceDelivery'),
   extension('entity', 'entityPicker'),
   extension('urls', 'urls'),
   extension('changes', 'changes'),

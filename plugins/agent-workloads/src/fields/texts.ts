@@ -185,6 +185,11 @@ export const fieldMessages = {
       'This namespace already exists. If you continue, the manifests are applied to it again.',
     taken:
       'The environment “{{detail}}” already has this name. Choose another, or change that environment.',
+    unfinished:
+      'An earlier attempt left this namespace unfinished. Create it again to finish it.',
+    noPattern:
+      'Backstage can’t connect new namespaces in “{{cluster}}” yet. Ask an administrator to add a pattern, such as jobs-*, to agentWorkloads.connectedNamespaces.',
+    argo: 'For ordinary Argo workflows, create an Argo namespace',
     refused: 'Can’t create this namespace: {{detail}}',
     unknown:
       'Couldn’t check this name: {{detail}} It’s checked again before anything is applied.',

@@ -11,6 +11,7 @@ import { getParameterValue } from '../form/getParameterValue';
 import { formatProblem } from '../form/formatProblem';
 import type { Text } from '../shared/hooks/useText';
 import { agentWorkloadsTranslationRef } from '../translation';
+import { checkArgoNamespace } from './checkArgoNamespace';
 import {
   checkNamespace,
   MAX_LENGTH,
@@ -122,6 +123,17 @@ export const validateNamespaceName = createValidator<string>(
     const { state, detail = '' } = await checkNamespace(api, request);
     return state === 'taken' || state === 'refused'
       ? [t(`fields.namespace.${state}`, { detail })]
+      : [];
+  },
+);
+
+/** Refuses the name of an Argo namespace that is taken, or fits no pattern. */
+export const validateArgoNamespaceName = createValidator<string>(
+  async (namespace, { api, t, linked }) => {
+    const { state, detail = '' } =
+      (await checkArgoNamespace(api, { ...linked, namespace })) ?? {};
+    return state === 'refused'
+      ? [t('fields.namespace.refused', { detail })]
       : [];
   },
 );

@@ -9,3 +9,5 @@ export * from './showManifests';
 export * from './testEnvironment';
 export * from './wait';
 export { createPullRequestAction } from './pullRequest';
+export { createApplyArgoNamespaceAction } from './applyArgoNamespace';
+export { createPrepareArgoNamespaceAction } from './prepareArgoNamespace';

@@ -1,6 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { mkdir, rm, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
 import {
   resolveSafeChildPath,
   type UrlReaderService,
@@ -15,6 +13,7 @@ import { createFileFilter } from '../gitops/locateFolder';
 import { preparePullRequest } from '../gitops/preparePullRequest';
 import { readRepository, type Files } from '../gitops/readRepository';
 import { resolveRepository } from '../gitops/resolveRepository';
+import { SOURCE_PATH, writeFolder } from '../gitops/writeFolder';
 import {
   createExamples,
   withReadableErrors,
@@ -22,7 +21,6 @@ import {
 } from '../support';
 
 const ID = 'agent-workload:pull-request:prepare';
-const SOURCE_PATH = 'pull-request';
 /** These become parts of paths and of the branch's name. */
 const DNS_LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
@@ -31,16 +29,6 @@ async function readFolder(workspacePath: string, path: string): Promise<Files> {
     resolveSafeChildPath(workspacePath, path),
   );
   return new Map(files.map(file => [file.path, file.content.toString()]));
-}
-
-async function writeFolder(workspacePath: string, files: Files): Promise<void> {
-  const folder = resolveSafeChildPath(workspacePath, SOURCE_PATH);
-  await rm(folder, { recursive: true, force: true });
-  for (const [path, text] of files) {
-    const file = resolveSafeChildPath(folder, path);
-    await mkdir(dirname(file), { recursive: true });
-    await writeFile(file, text);
-  }
 }
 
 /** Compares rendered manifests with a GitOps repository. Backstage's own actions then open the pull request. */

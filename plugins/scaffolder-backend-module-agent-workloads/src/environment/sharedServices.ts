@@ -18,7 +18,10 @@ export function readSharedServices(config: Config): SharedServices {
       throw new Error(
         `Invalid config: ${PATH}[${index}] is the second one for cluster ${cluster}; put all of its values into one`,
       );
-    shared.set(cluster, entry.getConfig('values').get<JsonObject>());
+    shared.set(
+      cluster,
+      entry.getOptionalConfig('values')?.get<JsonObject>() ?? {},
+    );
   }
   return shared;
 }

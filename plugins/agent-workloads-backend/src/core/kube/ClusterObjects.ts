@@ -140,6 +140,7 @@ export interface ClusterObjects {
     verb: string;
     group: string;
     resource: string;
+    name?: string;
     namespace: string;
   }): Promise<boolean | undefined>;
 }

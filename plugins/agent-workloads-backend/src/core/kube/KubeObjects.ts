@@ -113,6 +113,7 @@ export class KubeObjects extends KubeApi implements ClusterObjects {
     verb: string;
     group: string;
     resource: string;
+    name?: string;
     namespace: string;
   }): Promise<boolean | undefined> {
     const answer = await this.#requestOptional<{

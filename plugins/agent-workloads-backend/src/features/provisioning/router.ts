@@ -1,6 +1,7 @@
 import type { Router } from 'express';
 import type { JsonObject } from '@backstage/types';
 import type {
+  ArgoNamespaceRequest,
   ManifestRequest,
   ManifestResult,
   ObjectKey,
@@ -11,6 +12,10 @@ import {
   parseObjectRefParams,
   type RouteHelpers,
 } from '../../core';
+import {
+  createArgoNamespace,
+  planArgoNamespace,
+} from './argoNamespaces/operations';
 import { findProvisioning } from './createProvisioning';
 import { getEnvironment } from './environments/getEnvironment';
 import {
@@ -68,6 +73,28 @@ export function addProvisioningRoutes(
     );
   addManifestRoute('plan', planManifests);
   addManifestRoute('apply', applyManifests);
+
+  router.post(
+    '/clusters/:cluster/argo-namespaces/plan',
+    readAsUser((req, caller) =>
+      planArgoNamespace(as(caller), req.params.cluster ?? '', req.body),
+    ),
+  );
+
+  router.post(
+    '/clusters/:cluster/argo-namespaces',
+    mutate(req => {
+      const { cluster = '' } = req.params;
+      const request: ArgoNamespaceRequest = req.body;
+      return {
+        eventId: 'argo-namespace-create',
+        severityLevel: 'high',
+        meta: { ...request },
+        act: caller => createArgoNamespace(as(caller), cluster, request),
+        resultMeta: ({ connected }) => ({ connected }),
+      };
+    }),
+  );
 
   router.post(
     '/clusters/:cluster/manifests/status',

@@ -1,3 +1,4 @@
+import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import type { CallerKind } from './callers';
 import {
   aLaunch,
@@ -80,6 +81,20 @@ const manifests = {
     ],
   },
 };
+const argoNamespace = ({ store }: BusyPortal): Call => {
+  const connection = aConnectedNamespace({ namespace: 'jobs-a' });
+  store.patterns.push({
+    ...connection,
+    namespace: 'jobs-*',
+    label: { key: 'connected' },
+    excludedNamespaces: [],
+  });
+  store.network.missing.add('jobs-a');
+  // No watch connects it here.
+  store.connections.set('jobs-a', connection);
+  store.namespaces = [...new Set([...store.namespaces, 'jobs-a'])];
+  return { body: { namespace: 'jobs-a', title: 'A', owner: 'platform' } };
+};
 const schedule = { path: { name: 'nightly' } };
 const run =
   (name: string, parts: Call = {}) =>
@@ -116,6 +131,8 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
   }),
   getEnvironmentTrial: anyone(['environment.read']),
   startEnvironmentTrial: users(['environment.read', 'manifest.apply']),
+  planArgoNamespace: users(['environment.read'], argoNamespace),
+  createArgoNamespace: users(['manifest.apply'], argoNamespace),
   planManifests: users(['manifest.apply'], manifests),
   applyManifests: users(['manifest.apply'], manifests),
   readManifestStatus: users(['manifest.apply'], {

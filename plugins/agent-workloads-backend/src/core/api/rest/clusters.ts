@@ -69,6 +69,11 @@ export function addClusterRoutes(
           ...(!visible.isDenied && {
             defaultApprovers: [...settings.defaultApprovers],
           }),
+          ...(!visible.isDenied && {
+            namespacePatterns: clusters
+              .get(view.name)
+              ?.patterns.map(({ namespace }) => namespace),
+          }),
           newNamespaces: clusterClients.some(
             ({ store, provisioner }) => provisioner && store.name === view.name,
           )

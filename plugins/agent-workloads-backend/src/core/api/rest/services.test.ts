@@ -11,6 +11,7 @@ const LAUNCH = {
   objective: 'Compare prices',
   pipeline: { name: 'visual-analysis-template' },
 };
+const ARGO_NAMESPACE = { namespace: 'jobs-a', title: 'A', owner: 'platform' };
 const TIMING = { schedule: '@daily' };
 const MANIFESTS = { manifests: [{ apiVersion: 'v1', kind: 'ConfigMap' }] };
 
@@ -31,6 +32,8 @@ const BODIES: Record<string, object> = {
   takeOffer: { workflowUid: 'u', nodeId: 'n', id: '1' },
   changeRule: { rule: 'small', change: 'remove' },
   retryRun: { attempt: 1 },
+  planArgoNamespace: ARGO_NAMESPACE,
+  createArgoNamespace: ARGO_NAMESPACE,
   planManifests: MANIFESTS,
   applyManifests: MANIFESTS,
   readManifestStatus: { objects: [] },

@@ -119,7 +119,7 @@ export class InMemoryObjects implements ClusterObjects {
     const before = this.stored.get(idOf(kind, at));
     if (!before) throw refusal(404, 'not found');
     const { metadata, data } = patch as {
-      metadata?: { annotations?: object };
+      metadata?: { labels?: object; annotations?: object };
       data?: object;
     };
     return this.put({
@@ -127,6 +127,9 @@ export class InMemoryObjects implements ClusterObjects {
       ...(data && { data: { ...(before.data ?? {}), ...data } }),
       metadata: {
         ...before.metadata,
+        ...(metadata?.labels && {
+          labels: merged(before.metadata.labels, metadata.labels),
+        }),
         annotations: merged(before.metadata.annotations, metadata?.annotations),
       },
     });
