@@ -18,6 +18,8 @@ nav:
   - Launch:
       - how-to/connect-a-namespace.md
       - how-to/connect-many-namespaces.md
+      - tutorial/argo-namespace.md
+      - how-to/create-argo-namespaces.md
       - how-to/self-service-job.md
       - how-to/control-runs.md
       - how-to/schedules.md

@@ -52,6 +52,7 @@ describe('GET /clusters and /pipelines', () => {
     expect((await get('/clusters')).body.items).toEqual([
       {
         name: 'embedded',
+        namespacePatterns: [],
         newNamespaces: [],
         defaultApprovers: ['group:default/risk'],
         sharedServices: [],
