@@ -80,8 +80,7 @@ const untilListed = (namespace: string, name: string) =>
     `${namespace}/${name} can be launched`,
     async () => {
       const { items } = await petra.client.listPipelines({
-        cluster: CLUSTER,
-        namespace,
+        query: { cluster: CLUSTER, namespace },
       });
       return items.find(
         each => each.name === name && each.problems.length === 0,

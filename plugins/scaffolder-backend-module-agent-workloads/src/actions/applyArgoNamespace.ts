@@ -58,10 +58,10 @@ export const createApplyArgoNamespaceAction = (backend: BackendOptions) =>
           });
           const pipeline = await poll(
             async () => {
-              const { items } = await api.listPipelines(
-                { cluster, namespace },
-                await getInitiatorOptions(backend, ctx),
-              );
+              const { items } = await api.listPipelines({
+                ...(await getInitiatorOptions(backend, ctx)),
+                query: { cluster, namespace, name: example },
+              });
               return items.find(({ name }) => name === example);
             },
             ctx,
