@@ -82,7 +82,10 @@ const manifests = {
   },
 };
 const argoNamespace = ({ store }: BusyPortal): Call => {
-  const connection = aConnectedNamespace({ namespace: 'jobs-a' });
+  const connection = aConnectedNamespace({
+    namespace: 'jobs-a',
+    pattern: 'jobs-*',
+  });
   store.patterns.push({
     ...connection,
     namespace: 'jobs-*',

@@ -66,7 +66,9 @@ it('consents only in the last write, finishes after a failure, and then refuses 
   expect(Object.keys(readLabels() ?? {})).not.toContain('acme.io/argo');
   expect((await post('', { owner: 'others' })).status).toBe(409);
 
-  api.store.connect(aConnectedNamespace({ namespace: NAME }));
+  api.store.connect(
+    aConnectedNamespace({ namespace: NAME, pattern: 'jobs-*' }),
+  );
   expect((await post('')).body).toEqual({
     connected: true,
     example: 'example',
