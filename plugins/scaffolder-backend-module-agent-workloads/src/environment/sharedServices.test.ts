@@ -27,9 +27,7 @@ describe('readSharedServices', () => {
     );
   });
 
-  it('refuses an entry without values', () => {
-    expect(() => read([{ cluster: 'production' }])).toThrow(
-      /sharedServices\[0\]\.values/,
-    );
+  it('accepts an entry without values, which only names a repository', () => {
+    expect(read([{ cluster: 'production' }]).get('production')).toEqual({});
   });
 });
