@@ -45,7 +45,7 @@ test('Give a team a namespace for its Argo workflows', async ({ page }) => {
   await docs.select('Approvals', 'link');
   await expect(page).toHaveURL(/\/approvals$/);
   await open(page, `/agent-workloads/approvals?q=${run.split('/').at(-1)}`);
-  await page.locator(`a[href*="${run}"]`).first().click();
+  await docs.select('Close the books', 'link');
   await docs.select('Approve');
   await expect(page.getByText(/^Approved/).first()).toBeVisible();
   await open(page, run);

@@ -10,7 +10,8 @@ export function ArgoNamespaceLink({ title, owner, cluster }: LinkedValues) {
   const link = useTemplateLink('argo-namespace', { title, owner, cluster });
   return link ? (
     <Typography variant="body2" paragraph>
-      <Link to={link} underline="always">
+      {/* Without a reload, the scaffolder keeps all answers, such as the name of the environment. */}
+      <Link to={link} underline="always" reloadDocument>
         {t('fields.namespace.argo')}
       </Link>
     </Typography>
