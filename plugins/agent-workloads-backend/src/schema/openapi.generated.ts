@@ -6206,14 +6206,14 @@ export const spec = {
         "description": "An Argo namespace that was created.",
         "required": [
           "connected",
-          "example"
+          "exampleName"
         ],
         "properties": {
           "connected": {
             "type": "boolean",
             "description": "False if the backend didn't connect the namespace in time. The Setup page says why."
           },
-          "example": {
+          "exampleName": {
             "type": "string",
             "description": "The name of the example WorkflowTemplate in the namespace."
           }

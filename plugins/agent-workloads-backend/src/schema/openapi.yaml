@@ -1684,10 +1684,10 @@ components:
     ArgoNamespaceResult:
       type: object
       description: An Argo namespace that was created.
-      required: [connected, example]
+      required: [connected, exampleName]
       properties:
         connected: { type: boolean, description: False if the backend didn't connect the namespace in time. The Setup page says why. }
-        example: { type: string, description: The name of the example WorkflowTemplate in the namespace. }
+        exampleName: { type: string, description: The name of the example WorkflowTemplate in the namespace. }
     ObjectKey:
       type: object
       description: Identifies a Kubernetes object within a cluster.

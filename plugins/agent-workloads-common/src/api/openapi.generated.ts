@@ -1986,7 +1986,7 @@ export interface components {
             /** @description False if the backend didn't connect the namespace in time. The Setup page says why. */
             connected: boolean;
             /** @description The name of the example WorkflowTemplate in the namespace. */
-            example: string;
+            exampleName: string;
         };
         /** @description Identifies a Kubernetes object within a cluster. */
         ObjectKey: {

@@ -1,3 +1,5 @@
+import { catalogApiRef } from '@backstage/plugin-catalog-react';
+import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
 import { signalApiRef } from '@backstage/plugin-signals-react';
 import {
   type FieldExtensionComponentProps,
@@ -94,6 +96,7 @@ export async function renderForm(
     <TestApiProvider
       apis={[
         [agentWorkloadsApiRef, api],
+        [catalogApiRef, catalogApiMock()],
         [signalApiRef, new FakeSignals()],
         [
           scaffolderApiRef,

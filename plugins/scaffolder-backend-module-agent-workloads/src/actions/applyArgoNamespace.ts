@@ -47,7 +47,7 @@ export const createApplyArgoNamespaceAction = (backend: BackendOptions) =>
           const { api } = backend;
           const { cluster, namespace } = ctx.input;
           // A task that recovers from a crash must not be refused its own namespace.
-          const { connected, example } = await ctx.checkpoint({
+          const { connected, exampleName: example } = await ctx.checkpoint({
             key: 'create',
             fn: async () =>
               api.createArgoNamespace(

@@ -71,7 +71,7 @@ it('consents only in the last write, finishes after a failure, and then refuses 
   );
   expect((await post('')).body).toEqual({
     connected: true,
-    example: 'example',
+    exampleName: 'example',
   });
   expect(readLabels()).toMatchObject({
     'acme.io/argo': 'true',

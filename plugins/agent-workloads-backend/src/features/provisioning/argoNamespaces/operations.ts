@@ -213,6 +213,6 @@ export async function createArgoNamespace(
   }
   return {
     connected: await waitUntilConnected(store, namespace, context.clock),
-    example: EXAMPLE_TEMPLATE,
+    exampleName: EXAMPLE_TEMPLATE,
   };
 }
