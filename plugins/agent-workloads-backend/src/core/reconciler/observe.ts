@@ -290,9 +290,15 @@ async function checkStart(
     workload.metadata.namespace,
     spec.orchestration.workflowTemplateRef,
   );
+  // The backend checked the owner when it sealed the request. The Namespace may have got another one since.
+  const keepsOwner =
+    observed.requester.kind === 'known' &&
+    observed.connection?.pattern !== undefined;
   const problems = [
     ...checkStoppedBeforeStart(stop, attempt, observed.stops),
-    ...preflight({ ...observed, workload, readProblem }),
+    ...preflight({ ...observed, workload, readProblem }).filter(
+      ({ code }) => code !== 'OwnerNotAllowed' || !keepsOwner,
+    ),
     ...repeated.problems,
   ];
   const recheckStartAt = new Date(now.getTime() + START_RETRY_MS);

@@ -246,6 +246,11 @@ export class AuthorizedStops {
     if (!cluster) return;
     const store = getClusterOrThrow(this.#options.clusters, cluster);
     if (!isReachable(store) || !store.workloads.synced) return;
+    if (store.findPattern(namespace) && !store.patternsSynced) return;
+    if (store.findPattern(namespace) && !store.watches(namespace))
+      throw new InputError(
+        `The namespace ${namespace} of cluster "${cluster}" isn't connected, so Backstage can't stop its runs. Check its name and its label, or use argo terminate`,
+      );
     const workloads = store.workloads.list(namespace);
     const names = [
       ...[

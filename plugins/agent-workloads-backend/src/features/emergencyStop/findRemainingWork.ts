@@ -18,12 +18,13 @@ import {
   type WorkloadResource,
 } from '../../core';
 import { isProgressing } from './isProgressing';
+import { listDisconnectedRuns } from './listDisconnectedRuns';
 
 const MAX_CONCURRENT_POD_LISTS = 8;
 
 export type RemainingWorkOptions = Pick<
   CoreServices,
-  'clusterClients' | 'execution' | 'liveWorkloads'
+  'clusterClients' | 'execution' | 'history' | 'liveWorkloads'
 > & { registry: StopRegistry };
 
 /** Something that may still run. If it has a `resource`, only those who may read that workload see it. */
@@ -56,13 +57,23 @@ export async function findRemainingWork(
     const reason = getErrorMessage(error);
     return [{ message: `Can't tell whether actions are running: ${reason}` }];
   });
-  const notStopped = [
+  const disconnected = await listDisconnectedRuns(options, stop).catch(
+    error => {
+      const reason = getErrorMessage(error);
+      return [
+        {
+          message: `Can't tell whether runs continue in disconnected namespaces: ${reason}`,
+        },
+      ];
+    },
+  );
+  const unknown = [
     ...unconfirmedClusters,
     ...unreadableNamespaces,
-    ...actions,
+    ...disconnected,
   ];
-  const areAllPodsKnown =
-    unconfirmedClusters.length === 0 && unreadableNamespaces.length === 0;
+  const notStopped = [...unknown, ...actions];
+  const areAllPodsKnown = unknown.length === 0;
   return {
     isDraining:
       workloads.some(hasActiveRun) || pods.length > 0 || notStopped.length > 0,

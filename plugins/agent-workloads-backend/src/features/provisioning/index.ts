@@ -9,3 +9,4 @@ export {
   checkOutdated,
   listNamespacesWithKeptSecrets,
 } from './environments/checkOutdated';
+export { CREATING_LABEL } from './argoNamespaces/writeArgoNamespace';

@@ -38,7 +38,10 @@ export function toLiveSchedule(
       cluster: store.name,
       namespace,
       name,
-      owner: summarizeWorkloadTemplate(schedule).owner,
+      // As for its runs, the namespace's owner replaces the one in the schedule.
+      owner:
+        store.connections.get(namespace)?.owner.toLowerCase() ??
+        summarizeWorkloadTemplate(schedule).owner,
       requester: requester?.by,
     },
   };

@@ -9,6 +9,7 @@ import {
   type PatternStatus,
   readNamespaceOwner,
 } from '../../core';
+import { CREATING_LABEL } from '../provisioning';
 import { formatSubjectFlag } from './checkRbac';
 
 const ROLE = 'agent-workloads-portal-connected';
@@ -35,7 +36,15 @@ export function checkPatternNamespaces(
       metadata.annotations?.[ANNOTATIONS.owner] !== undefined &&
       !readNamespaceOwner(metadata),
   );
+  const unfinished = status.namespaces.filter(
+    ({ metadata }) =>
+      metadata.labels?.[CREATING_LABEL] && !leaving.has(metadata.name),
+  );
   return [
+    ...report(
+      unfinished.map(({ metadata }) => metadata.name),
+      describeUnfinished,
+    ),
     ...report(
       status.unbound.filter(name => !leaving.has(name)),
       name => describeUnbound(name, user),
@@ -84,6 +93,16 @@ function isHanging(store: ClusterStore, { metadata, status }: Namespace) {
   return store.workloads
     .list(metadata.name)
     .some(each => each.metadata.finalizers?.includes(ARCHIVE_FINALIZER));
+}
+
+function describeUnfinished(): SetupLine {
+  return {
+    what: 'Creation',
+    healthy: true,
+    warning: true,
+    reason:
+      "Backstage hasn't finished creating the namespace. If this lasts, submit the Argo namespace form again with the same name and owner, or delete the namespace",
+  };
 }
 
 function describeUnbound(name: string, user: string): SetupLine {

@@ -1,4 +1,7 @@
-import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  ANNOTATIONS,
+  type SetupLine,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   type ClusterStore,
   type Connection,
@@ -111,6 +114,7 @@ async function checkNamespace(
   const run = (what: string, check: Promise<SetupLine[]>) =>
     check.catch(error => [skippedCheck(getErrorMessage(error), what)]);
   const results = await Promise.all([
+    run('Owner', checkOwner(context)),
     run('Approvers', checkApprovers(context)),
     run('Approval rules', checkApprovalRules(context)),
     // The namespaces share a bucket.
@@ -122,6 +126,23 @@ async function checkNamespace(
   ]);
   const { namespace } = connection;
   return results.flat().map(line => ({ namespace, line }));
+}
+
+/** The backend doesn't fall back then, or a catalog that lags behind would hand a team's gates to somebody else. */
+async function checkOwner({
+  services,
+  store,
+  connection: { namespace, owner },
+}: Context & { connection: Connection }): Promise<SetupLine[]> {
+  if (store.findPattern(namespace)?.owner === owner) return [];
+  if ((await services.members.expandToUsers([owner])).get(owner)) return [];
+  return [
+    {
+      what: 'Owner',
+      healthy: false,
+      reason: `The Namespace's annotation ${ANNOTATIONS.owner} names ${owner}, which is not in the catalog. Correct the annotation, or add the group`,
+    },
+  ];
 }
 
 /** A mistake in the entry shows in each of its namespaces, but takes one line. */

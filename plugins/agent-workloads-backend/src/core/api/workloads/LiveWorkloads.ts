@@ -1,4 +1,4 @@
-import { ServiceUnavailableError } from '@backstage/errors';
+import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
 import {
   ANNOTATIONS,
   isFinalPhase,
@@ -145,6 +145,10 @@ export class LiveWorkloads {
     const store = getClusterOrThrow(this.#clusters, ref.cluster);
     if (store.writeProblem)
       throw new ServiceUnavailableError(store.writeProblem);
+    if (store.findPattern(ref.namespace) && !store.watches(ref.namespace))
+      throw new NotFoundError(
+        `The namespace ${ref.namespace} isn't connected, so Backstage can't change its workloads. Give it its pattern's label, or use Argo`,
+      );
     const workload = store.watches(ref.namespace)
       ? await store.readWorkload(ref)
       : undefined;

@@ -56,6 +56,7 @@ export function buildRunControls(
         stored.spec.orchestration.workflowTemplateRef,
         caller.person,
       )) ??
+    describeNewOwner(live) ??
     describeMissingPipeline(live);
   const runAgain = findStartDenial(
     evaluateRunAgain(stored, requests, attempt, live.retry),
@@ -87,6 +88,15 @@ export function buildRunControls(
       ...(remove && { delete: remove }),
     },
   };
+}
+
+/** A workload keeps its owner, so its next attempt would belong to a team that has left the namespace. */
+function describeNewOwner({ store, stored }: LiveWorkload): string | undefined {
+  const { metadata, spec } = stored;
+  const owner = store.connections.get(metadata.namespace)?.owner;
+  return owner && spec.owner && spec.owner.toLowerCase() !== owner.toLowerCase()
+    ? `This workload belongs to ${spec.owner}, but its namespace now belongs to ${owner}. Launch a new workload`
+    : undefined;
 }
 
 /** The permissions that an action with this outcome requires. */

@@ -167,6 +167,8 @@ export class PatternWatches {
     // With another uid, the watch missed a deletion. The new namespace shares nothing with the old one.
     if (this.#uids.has(name) && (!connection || this.#uids.get(name) !== uid))
       this.#disconnect(name);
+    // The runs that were left when it was disconnected can end now.
+    else if (isDeleted && findPattern(name)) onNamespaceChange(name);
     if (!connection || connections.get(name)?.owner === connection.owner)
       return;
     connections.set(name, { ...connection, namespaceUid: uid });

@@ -87,8 +87,10 @@ function buildExample(title: string): ArgoNamespaceObject {
           name: 'main',
           container: {
             image: 'busybox:1.37',
-            command: ['echo'],
-            args: ['{{workflow.parameters.message}}'],
+            command: ['sh', '-c', 'echo "$MESSAGE"'],
+            env: [
+              { name: 'MESSAGE', value: '{{workflow.parameters.message}}' },
+            ],
           },
         },
       ],

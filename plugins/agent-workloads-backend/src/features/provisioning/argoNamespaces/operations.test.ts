@@ -22,6 +22,17 @@ beforeAll(async () => {
 });
 afterAll(() => api.stop());
 beforeEach(() => {
+  jest
+    .spyOn(api.services.members, 'expandToUsers')
+    .mockImplementation(
+      async refs =>
+        new Map(
+          refs.map(ref => [
+            ref,
+            ref.endsWith('/typo') ? undefined : new Set<string>(),
+          ]),
+        ),
+    );
   objects.stored.clear();
   objects.allowed = () => true;
   api.store.patterns.splice(0, Infinity, {
@@ -39,6 +50,7 @@ it('says what to do without a pattern', async () => {
 it.each([
   [{ namespace: 'team-a' }, 'Choose one like jobs-*'],
   [{ owner: 'user:default/ada' }, 'must be a group'],
+  [{ owner: 'typo' }, 'The catalog has no group group:default/typo'],
   [{ group: 'system:authenticated' }, 'group'],
 ])('refuses %j', async (values, message) => {
   expect(await post('', values)).toMatchObject({

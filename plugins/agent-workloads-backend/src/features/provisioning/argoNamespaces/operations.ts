@@ -51,6 +51,10 @@ function completeValues(
       `No namespace can be connected in the cluster ${store.name} yet. An administrator must add a pattern, such as jobs-*, to agentWorkloads.connectedNamespaces: docs/how-to/connect-many-namespaces.md`,
     );
   const pattern = store.findPattern(namespace);
+  if (!pattern && store.connections.has(namespace))
+    throw new InputError(
+      `The namespace ${namespace} has an entry of its own in agentWorkloads.connectedNamespaces. Choose another name`,
+    );
   if (!pattern)
     throw new InputError(
       `The name ${namespace} is reserved, or fits no pattern of the cluster ${
@@ -194,6 +198,11 @@ export async function createArgoNamespace(
     [{ cluster, namespace }],
   );
   const values = completeValues(context, store, request);
+  const { owner } = values;
+  if (!(await context.members.expandToUsers([owner], true)).get(owner))
+    throw new InputError(
+      `The catalog has no group ${owner}. Choose another owner`,
+    );
   const exists = await checkName(store, values);
   try {
     const creator = await findCreator(context, cluster);
@@ -205,9 +214,11 @@ export async function createArgoNamespace(
     });
   } catch (error) {
     if (!(error instanceof KubeApiError)) throw error;
-    const Failure =
-      error.statusCode === 409 ? ConflictError : ServiceUnavailableError;
-    throw new Failure(
+    if (error.statusCode === 409)
+      throw new ConflictError(
+        `Somebody else has just created or changed the namespace ${namespace}. Submit the form again to see whether it is finished`,
+      );
+    throw new ServiceUnavailableError(
       `Can't finish the namespace ${namespace}: ${error.message}. When that is fixed, submit the same form again`,
     );
   }

@@ -61,6 +61,7 @@ function matchTemplate(
   { templates, hasTemplate, isComplete }: GateSite,
 ): Match | undefined {
   const found = findMatchingPattern(patterns, templates);
+  if (found === '*') return { reason: 'it covers every template' };
   if (found) return { reason: `the template is ${found}` };
   if (!hasTemplate) return inDoubt('the run references no template');
   return isComplete ? undefined : inDoubt("the gate's template is unknown");

@@ -1,0 +1,40 @@
+import {
+  type CoreServices,
+  covers,
+  isExternalRun,
+  type StoredStop,
+  type WorkloadResource,
+} from '../../core';
+
+/**
+ * The launched runs that were active when their namespace lost its pattern's label. Only the archive knows them, and the
+ * backend writes nothing there any more.
+ */
+export async function listDisconnectedRuns(
+  { clusterClients, history }: Pick<CoreServices, 'clusterClients' | 'history'>,
+  stop: StoredStop,
+): Promise<Array<{ resource: WorkloadResource; message: string }>> {
+  const found = [];
+  for (const { store } of clusterClients) {
+    if (store.patterns.length === 0) continue;
+    const { name: cluster } = store;
+    for (const workload of await history.listUnfinishedNames(cluster)) {
+      const { namespace, name } = workload;
+      if (store.watches(namespace) || !store.findPattern(namespace)) continue;
+      const records = await history.listUnfinished({ cluster, workload });
+      const record = records.find(
+        each =>
+          !isExternalRun(each) &&
+          each.status.phase !== 'Suspended' &&
+          covers(stop, { cluster, namespace, pipeline: each.pipeline.name }),
+      );
+      if (!record) continue;
+      const { owner, requester } = record;
+      found.push({
+        resource: { cluster, namespace, name, owner, requester },
+        message: `The workload ${name} may still run, because its namespace ${namespace} isn't connected. Give the namespace its label again, which ends the run, or use argo terminate`,
+      });
+    }
+  }
+  return found;
+}
