@@ -70,12 +70,15 @@ async function check(
 }
 
 it('makes the same calls and lines for many namespaces as for a few', async () => {
-  const [few, many] = await Promise.all([check(names(5)), check(names(500))]);
+  const [few, many] = await Promise.all([check(names(25)), check(names(500))]);
   expect(many.calls).toBe(few.calls);
   expect(many.lines).toHaveLength(few.lines.length);
-  expect(
-    many.find('The pattern jobs-* connects 500 namespaces')?.reason,
-  ).toContain('the newest 20');
+  expect(many.find('The pattern jobs-* connects 500 namespaces')?.healthy).toBe(
+    true,
+  );
+  expect(many.find('jobs-*: Older namespaces')?.reason).toContain(
+    'the newest 20',
+  );
   expect(
     many.find('jobs-0 and 19 more of jobs-*: Approvers')?.reason,
   ).toContain('Nobody is in the group');

@@ -88,13 +88,16 @@ async function checkPattern(
         pattern,
       )}`,
     }),
-    ...(count > MAX_NAMESPACES && {
-      note: true,
-      reason: `This page checks the templates and approvers of the newest ${MAX_NAMESPACES}. The launch form checks them in every namespace`,
-    }),
+  };
+  const unchecked: SetupLine = {
+    what: `${name}: Older namespaces`,
+    healthy: true,
+    note: true,
+    reason: `This page checks the templates and approvers of the newest ${MAX_NAMESPACES}. The launch form checks them in every namespace`,
   };
   return [
     summary,
+    ...(count > MAX_NAMESPACES ? [unchecked] : []),
     ...checkPrefix(pattern),
     ...mergeFindings(name, findings.flat()),
   ];
