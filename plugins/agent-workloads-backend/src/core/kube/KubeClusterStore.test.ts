@@ -544,3 +544,54 @@ describe("a run's file with an attachment", () => {
     },
   );
 });
+
+it("checks a pattern's namespace again after a 403, and holds up no other", async () => {
+  const unbound = new Set<string>();
+  const reviews: string[] = [];
+  const items = ['jobs-a', 'jobs-b'].map(name => ({
+    metadata: { name, uid: name, resourceVersion: '1', labels: { argo: '' } },
+  }));
+  const pattern = {
+    ...aConnectedNamespace({ namespace: 'jobs-*' }),
+    label: { key: 'argo' },
+    excludedNamespaces: [],
+  };
+  const { store, close } = await anApi(
+    ({ path, query, body }) => {
+      if (query.has('watch')) return () => {};
+      if (path.endsWith('/kube-system'))
+        return [200, { metadata: { uid: 'cluster' } }];
+      if (path.endsWith('/selfsubjectaccessreviews')) {
+        const { namespace } = Object(body.spec).resourceAttributes;
+        reviews.push(namespace);
+        return [201, { status: { allowed: !unbound.has(namespace) } }];
+      }
+      if (path.includes('/jobs-a/')) return [403, status(403)];
+      const metadata = { resourceVersion: '1' };
+      return [
+        200,
+        { metadata, items: path === '/api/v1/namespaces' ? items : [] },
+      ];
+    },
+    { patterns: [pattern] },
+  );
+  try {
+    store.start();
+    await until(
+      () => store.workloads.hasSynced('jobs-a') && reviews.length === 2,
+    );
+    unbound.add('jobs-a');
+    await expect(
+      store.readWorkload({ namespace: 'jobs-a', name: 'run' }),
+    ).rejects.toThrow();
+    await until(() => !store.workloads.hasSynced('jobs-a'));
+    expect(store.getPatternStatus().unbound).toEqual(['jobs-a']);
+    expect(store.workloads.getNamespaceProblem('jobs-a')).toContain(
+      'RoleBinding',
+    );
+    expect(store.workloads.hasSynced('jobs-b')).toBe(true);
+    expect(reviews.filter(name => name === 'jobs-b')).toHaveLength(1);
+  } finally {
+    await close();
+  }
+});
