@@ -7,8 +7,8 @@ import {
 } from '../../core';
 
 /**
- * The launched runs that were active when their namespace lost its pattern's label. Only the archive knows them, and the
- * backend writes nothing there any more.
+ * The launched runs that hadn't ended when their namespace lost its pattern's label. Only the archive knows them. One that
+ * waited at a gate counts too, because its duration may have passed, or somebody may have resumed it.
  */
 export async function listDisconnectedRuns(
   { clusterClients, history }: Pick<CoreServices, 'clusterClients' | 'history'>,
@@ -25,14 +25,13 @@ export async function listDisconnectedRuns(
       const record = records.find(
         each =>
           !isExternalRun(each) &&
-          each.status.phase !== 'Suspended' &&
           covers(stop, { cluster, namespace, pipeline: each.pipeline.name }),
       );
       if (!record) continue;
       const { owner, requester } = record;
       found.push({
         resource: { cluster, namespace, name, owner, requester },
-        message: `The workload ${name} may still run, because its namespace ${namespace} isn't connected. Give the namespace its label again, which ends the run, or use argo terminate`,
+        message: `The workload ${name} may still run, because its namespace ${namespace} isn't connected. Give the namespace its label again, so that the stop reaches it, or use argo terminate`,
       });
     }
   }

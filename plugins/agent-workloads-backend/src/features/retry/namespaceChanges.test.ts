@@ -27,8 +27,10 @@ it('starts a launch that was accepted just before the owner changed', async () =
 });
 
 it("doesn't call a run stopped whose namespace has lost its label", async () => {
-  const job = await startJob({ connection: BY_PATTERN });
-  await job.run({ build: 'Running' });
+  const tasks = ['build', 'approve', 'deploy'];
+  const job = await startJob({ connection: BY_PATTERN, tasks });
+  await job.run({ build: 'Succeeded', approve: 'Running' });
+  expect(job.status().phase).toBe('Suspended');
   job.store.patterns.push({
     ...aConnectedNamespace({ namespace: 'de*' }),
     label: { key: 'connected' },
