@@ -89,6 +89,7 @@ export const KINDS = {
       cluster: true,
       generation: true,
     },
+    CronWorkflow: { short: ['cwf', 'cronwf'], generation: true },
     WorkflowTaskResult: { generation: true },
   }),
 };
