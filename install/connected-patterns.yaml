@@ -1,6 +1,6 @@
 # Lets the backend find the namespaces that a pattern connects, and follow them with one watch for each kind. It can then
-# read every Workflow and WorkflowTemplate in the cluster. Writes and logs still need connected-namespace.yaml in each
-# namespace. Guide: docs/how-to/connect-many-namespaces.md.
+# read every Workflow, WorkflowTemplate and CronWorkflow in the cluster. Writes and logs still need
+# connected-namespace.yaml in each namespace. Guide: docs/how-to/connect-many-namespaces.md.
 #   kubectl apply -f connected-patterns.yaml
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -13,7 +13,7 @@ rules:
     resources: [namespaces]
     verbs: [list, watch]
   - apiGroups: [argoproj.io]
-    resources: [workflows, workflowtemplates]
+    resources: [workflows, workflowtemplates, cronworkflows]
     verbs: [list, watch]
   - apiGroups: [agent-workloads.io]
     resources: [agentworkloads, agentworkloadschedules]

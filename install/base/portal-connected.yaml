@@ -27,6 +27,10 @@ rules:
   - apiGroups: [argoproj.io]
     resources: [workflowtemplates]
     verbs: [list, watch]
+  # With showAllRuns, Backstage lists the CronWorkflows, and tells their owner when one stops working.
+  - apiGroups: [argoproj.io]
+    resources: [cronworkflows]
+    verbs: [list, watch]
   # Lets Backstage show a step's log for as long as its pod exists.
   - apiGroups: ['']
     resources: [pods/log]

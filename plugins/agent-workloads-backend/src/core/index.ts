@@ -408,6 +408,12 @@ export type {
   ArgoNode,
 } from './domain/argo/types';
 export { withCurrentFloors } from './domain/workload/gates/withCurrentFloors';
+export {
+  type CronWorkflow,
+  isCronEnabled,
+  listCronSchedules,
+  listCronTimes,
+} from './domain/argo/cronWorkflow';
 export { getEffectiveSpec } from './domain/argo/effectiveSpec';
 export { listFailuresAfterDecision } from './domain/run/listFailuresAfterDecision';
 export { formatStepNames } from './domain/formatStepNames';
@@ -507,6 +513,7 @@ export { StopRegistry } from './kube/StopRegistry';
 export { takeLastLines } from './kube/TailStream';
 export { KubeApiError, formatKubeApiError } from './kube/errors';
 export type { ApiServerEndpoints, WorkflowPod } from './kube/KubeNetworkReader';
+export { type CronProblem, findCronProblem } from './kube/findCronProblem';
 export { getNamespaceState } from './kube/getNamespaceState';
 export { isAwaitingAccess } from './kube/isAwaitingAccess';
 export { KINDS, type KindInfo, namespacedKind } from './kube/kinds';

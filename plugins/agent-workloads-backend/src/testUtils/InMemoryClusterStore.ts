@@ -32,6 +32,7 @@ import { InMemoryNetwork } from './InMemoryNetwork';
 import { InMemorySchedules } from './InMemorySchedules';
 import { applyJsonPatch } from './jsonPatch';
 import { TEST_PLACE } from './testSealer';
+import type { CronWorkflow } from '../core/domain/argo/cronWorkflow';
 import type { Connection } from '../core/domain/pipeline/connected/Connection';
 import {
   type ConnectionPattern,
@@ -57,6 +58,7 @@ export class InMemoryClusterStore implements ClusterStore {
   readonly workloads = new InMemoryCache<AgentWorkload>();
   readonly workflows = new InMemoryCache<Workflow>();
   readonly externalWorkflows = new InMemoryCache<Workflow>();
+  readonly cronWorkflows = new InMemoryCache<CronWorkflow>();
   readonly connections = new Map<string, Connection>();
   readonly patterns: ConnectionPattern[] = [];
   patternsSynced = true;
@@ -500,6 +502,7 @@ export class InMemoryClusterStore implements ClusterStore {
     const caches: Record<string, unknown> = {
       AgentWorkload: this.workloads,
       Workflow: isExternal ? this.externalWorkflows : this.workflows,
+      CronWorkflow: this.cronWorkflows,
       WorkflowTemplate: this.templates,
       ClusterWorkflowTemplate: this.clusterTemplates,
       ConfigMap: this.environments,

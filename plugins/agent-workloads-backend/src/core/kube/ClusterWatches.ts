@@ -166,14 +166,16 @@ export class ClusterWatches {
     return this.#addPatterns(cache, kind) ?? cache;
   }
 
-  /** Watches a kind only in the connected namespaces. */
+  /** Watches a kind only in the connected namespaces, or in those that need it. */
   connected<T extends { metadata: ObjectMeta }>(
     kind: KindInfo,
     createFilter: (connection: Connection) => CacheFilter<T>,
+    isNeeded: (connection: Connection) => boolean = () => true,
   ): ConnectedWatch<T> {
     const cache = new MultiNamespaceCache<T>(undefined, this.#exact);
     const reflectors = new Map<string, Reflector<T>>();
     for (const [namespace, connection] of this.#exact) {
+      if (!isNeeded(connection)) continue;
       const reflector = this.#createReflector(
         kind,
         namespace,
@@ -183,7 +185,9 @@ export class ClusterWatches {
       reflectors.set(namespace, reflector);
       this.#staticWatches.push(reflector);
     }
-    const combined = this.#addPatterns(cache, kind, createFilter);
+    const combined = this.#options.patterns?.some(isNeeded)
+      ? this.#addPatterns(cache, kind, createFilter)
+      : undefined;
     return {
       cache: combined ?? cache,
       evict: ref =>

@@ -7,6 +7,8 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError } from '@backstage/errors';
 import type { KubeEvent } from '../domain/argo/pods/KubeEvent';
+import type { CronWorkflow } from '../domain/argo/cronWorkflow';
+import { isRecord } from '../domain/isRecord';
 import type { RunFile } from '../domain/contract/runFiles';
 import type { Workflow, WorkflowTemplate } from '../domain/argo/types';
 import {
@@ -81,6 +83,8 @@ export class KubeClusterStore {
   readonly workflows: ObjectCache<Workflow>;
   /** Other Workflows of connected namespaces, from their first gate, or with `showAllRuns` their start, until their end is recorded. */
   readonly externalWorkflows: ObjectCache<Workflow>;
+  /** Only of connections with `showAllRuns`. An older role can't read them, so nothing else may wait for this cache. */
+  readonly cronWorkflows: ObjectCache<CronWorkflow>;
   readonly templates: ObjectCache<WorkflowTemplate>;
   /** Only if config allows ClusterWorkflowTemplates in environments. */
   readonly clusterTemplates?: ObjectCache<WorkflowTemplate>;
@@ -129,6 +133,13 @@ export class KubeClusterStore {
     this.#externalWatch = external;
     this.externalWorkflows = this.#withOffloadedNodes(external.cache);
     evictRecordedWorkflows(this);
+    this.cronWorkflows = watches.connected<CronWorkflow>(
+      KINDS.cronWorkflows,
+      ({ showAllRuns }) =>
+        (cron, isDeleted) =>
+          showAllRuns === true && !isDeleted && isRecord(cron.spec),
+      ({ showAllRuns }) => showAllRuns === true,
+    ).cache;
     this.templates = watches.namespaced(KINDS.templates);
     this.environments = watches.namespaced(KINDS.environments);
     this.schedules = new KubeScheduleStore(

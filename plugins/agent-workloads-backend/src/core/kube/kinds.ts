@@ -18,7 +18,7 @@ export interface KindInfo {
   /** Replaces `labelSelector` in lists. The watch still reports the objects that it leaves out. */
   listLabelSelector?: string;
   fieldSelector?: string;
-  /** Clusters lack it until their administrator applies `install/base` again. */
+  /** The backend can't read it until an administrator applies the current roles and CRDs. */
   isNew?: boolean;
 }
 
@@ -47,6 +47,10 @@ export const KINDS = {
     listLabelSelector: `!${LABELS.workloadUid},workflows.argoproj.io/completed!=true`,
   },
   templates: namespacedKind(ARGO_API_VERSION, 'WorkflowTemplate'),
+  cronWorkflows: {
+    ...namespacedKind(ARGO_API_VERSION, 'CronWorkflow'),
+    isNew: true,
+  },
   clusterTemplates: clusterScopedKind(
     ARGO_API_VERSION,
     'ClusterWorkflowTemplate',

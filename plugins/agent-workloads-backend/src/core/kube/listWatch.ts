@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { hasStatus, KubeApiError, type KubeStatus } from './errors';
 import type { KubeHttp } from './KubeHttp';
-import { buildResourcePath, type KindInfo } from './kinds';
+import { buildResourcePath, KINDS, type KindInfo } from './kinds';
 import type { ListWatch, WatchEvent } from './WatchLoop';
 import { compactForCache } from './compactForCache';
 
@@ -105,10 +105,15 @@ export function listWatch<T extends { metadata: ObjectMeta }>(
 }
 
 /** A new kind needs the CRD and the roles of the current `install/base`. */
-function explainOldInstall(error: unknown, { kind }: KindInfo): unknown {
-  return hasStatus(error, 403, 404)
-    ? new Error(
-        `The cluster does not offer the resource ${kind} yet. Ask a cluster administrator to apply install/base again`,
-      )
-    : error;
+function explainOldInstall(error: unknown, info: KindInfo): unknown {
+  if (!hasStatus(error, 403, 404)) return error;
+  if (info !== KINDS.cronWorkflows)
+    return new Error(
+      `The cluster does not offer the resource ${info.kind} yet. Ask a cluster administrator to apply install/base again`,
+    );
+  return new Error(
+    hasStatus(error, 403)
+      ? "The backend isn't allowed to read CronWorkflows. The Setup page says what an administrator must apply"
+      : "The cluster doesn't have Argo's CRD for CronWorkflows",
+  );
 }

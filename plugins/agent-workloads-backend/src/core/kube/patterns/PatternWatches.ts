@@ -100,7 +100,7 @@ export class PatternWatches {
   }
 
   findWatchProblem(): string | undefined {
-    return this.problem ?? this.#watches.find(each => each.problem)?.problem;
+    return this.problem ?? this.#required.find(each => each.problem)?.problem;
   }
 
   /** Why the backend must not act in a connected namespace, however current its objects are. */

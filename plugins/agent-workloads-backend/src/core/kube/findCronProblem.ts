@@ -1,0 +1,42 @@
+import {
+  type CronWorkflow,
+  findSubmissionError,
+} from '../domain/argo/cronWorkflow';
+import { findMissingTemplate } from '../domain/argo/templates/findMissingTemplate';
+import type { ClusterStore } from './ClusterStore';
+
+export interface CronProblem {
+  message: string;
+  /** Argo's text can quote values. */
+  isFromArgo: boolean;
+}
+
+/**
+ * Why a CronWorkflow can't start runs. Argo stores an error only at a scheduled time, and never for a CronWorkflow that was
+ * invalid when its controller first saw it. So the backend looks for the templates itself.
+ */
+export function findCronProblem(
+  { templates, connectedClusterTemplates: shared }: ClusterStore,
+  cron: CronWorkflow,
+): CronProblem | undefined {
+  const { namespace } = cron.metadata;
+  const missing = findMissingTemplate(
+    cron.spec.workflowSpec,
+    (name, clusterScope) => {
+      const [cache, ref] = clusterScope
+        ? [shared, { namespace: '', name }]
+        : [templates, { namespace, name }];
+      const isCurrent =
+        cache?.hasSynced(ref.namespace) &&
+        !cache.getNamespaceProblem(ref.namespace);
+      return isCurrent ? cache?.get(ref) ?? 'missing' : 'unknown';
+    },
+  );
+  if (missing)
+    return {
+      message: `The ${missing.kind} ${missing.name} doesn't exist`,
+      isFromArgo: false,
+    };
+  const message = findSubmissionError(cron);
+  return message === undefined ? undefined : { message, isFromArgo: true };
+}
