@@ -35,6 +35,7 @@ import {
   RITA,
   WAITING,
 } from './examples';
+import { foldCronRuns } from './jobRuns';
 import type { OutsideRun } from './outsideRun';
 import { queryPipelines } from './queryPipelines';
 
@@ -239,16 +240,23 @@ class Answers {
     const mine = query.get('waitingForMe');
     const schedule = query.get('schedule');
     const target = query.get('target');
+    const cron = query.get('cronWorkflow');
     const found = this.#workloads.filter(
       each =>
         each.archived === archived &&
         !query.has('kubernetesId') &&
+        (cron === null || each.external?.cronWorkflow === cron) &&
         (target === null || each.target === target) &&
         (schedule === null || each.name.startsWith(`${schedule}-`)) &&
         (mine === null || String(isMine(each)) === mine),
     );
     const waitingForMe = this.#workloads.filter(isMine).length;
-    return { ...pageOf(found, query), counts: { ...counts, waitingForMe } };
+    const isFolded = query.has('groupCronWorkflows') && !archived;
+    return {
+      ...pageOf(isFolded ? foldCronRuns(found) : found, query),
+      total: found.length,
+      counts: { ...counts, waitingForMe },
+    };
   }
 
   #preview(ref: string): unknown {

@@ -8,6 +8,8 @@ import {
 import catalogPlugin from '@backstage/plugin-catalog/alpha';
 import plugin from '../src/alpha';
 import { agentWorkloadsApiRef } from '../src/api';
+import { allWorkloads } from './examples';
+import { listJobRuns } from './jobRuns';
 import { RecordedPortal } from './RecordedPortal';
 import { signedIn } from './signedIn';
 import { anOutsideRun } from './outsideRun';
@@ -21,7 +23,14 @@ const recordedPortal = createFrontendModule({
         defineParams({
           api: agentWorkloadsApiRef,
           deps: {},
-          factory: () => new RecordedPortal({ outsideRun: anOutsideRun() }),
+          factory: () =>
+            new RecordedPortal({
+              workloads: [
+                ...allWorkloads(Date.now()),
+                ...listJobRuns(Date.now()),
+              ],
+              outsideRun: anOutsideRun(),
+            }),
         }),
     }),
   ],

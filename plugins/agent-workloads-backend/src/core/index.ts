@@ -677,3 +677,5 @@ export {
   readNamespaceOwner,
 } from './domain/pipeline/connected/patterns';
 export type { PatternStatus } from './kube/patterns/PatternStatus';
+export { summarizeRunWait } from './api/workloads/showRunWait';
+export { KUBERNETES_ID_LABEL } from './domain/run/kubernetesId';

@@ -2598,6 +2598,15 @@ export const spec = {
             }
           },
           {
+            "name": "groupCronWorkflows",
+            "in": "query",
+            "allowReserved": true,
+            "description": "If true, lists only the newest matching run of each Argo CronWorkflow, with `cronRuns`. Runs that wait at a gate are still listed one by one, and `total` and `counts` still count all workloads. Ignored with `archived`.",
+            "schema": {
+              "type": "boolean"
+            }
+          },
+          {
             "name": "maxTotal",
             "in": "query",
             "allowReserved": true,
@@ -7851,6 +7860,32 @@ export const spec = {
           "standing": {
             "$ref": "#/components/schemas/Standing"
           },
+          "wait": {
+            "$ref": "#/components/schemas/RunWait"
+          },
+          "cronRuns": {
+            "type": "object",
+            "description": "The matching runs of a CronWorkflow that this one stands for, including itself. Only in a list with `groupCronWorkflows`.",
+            "required": [
+              "total",
+              "failures"
+            ],
+            "properties": {
+              "total": {
+                "type": "integer",
+                "description": "The number of these runs."
+              },
+              "failures": {
+                "type": "integer",
+                "description": "How many of them failed, without those that were stopped, rejected or expired."
+              },
+              "failuresSince": {
+                "type": "string",
+                "format": "date-time",
+                "description": "When the oldest of those failures was created. The archive can have earlier ones, because a namespace keeps only a limited number of runs in the cluster."
+              }
+            }
+          },
           "argoPhase": {
             "type": "string",
             "description": "The Argo Workflow's phase, except that it is `Suspended` at a gate, and `Error` if the Workflow was lost."
@@ -7910,6 +7945,64 @@ export const spec = {
           "archived": {
             "type": "boolean",
             "description": "True if this data comes from the archive in the database, and not from the cluster."
+          }
+        }
+      },
+      "RunWait": {
+        "type": "object",
+        "description": "Present while Argo holds a run back. The UI then shows this `state` instead of the run's own. Absent while the run waits at a gate.",
+        "required": [
+          "state"
+        ],
+        "properties": {
+          "state": {
+            "type": "string",
+            "enum": [
+              "Queued",
+              "Paused"
+            ],
+            "description": "`Queued` if the run waits for its turn, and none of its steps is running. `Paused` if somebody suspended the Workflow in Argo."
+          },
+          "reason": {
+            "type": "string",
+            "enum": [
+              "Lock",
+              "Parallelism"
+            ],
+            "description": "What a queued run waits for: a mutex or semaphore, or Argo's limit on the Workflows that run at once, in total or in a namespace."
+          },
+          "lock": {
+            "type": "string",
+            "description": "The name of the mutex or semaphore. In a connected namespace, only with the permission `agentworkload.artifact.read`."
+          },
+          "holders": {
+            "type": "array",
+            "description": "Up to five Workflows that held the lock when Argo last checked it for this run.",
+            "items": {
+              "type": "object",
+              "required": [
+                "namespace",
+                "workflowName"
+              ],
+              "properties": {
+                "namespace": {
+                  "type": "string",
+                  "description": "The Workflow's namespace, in the run's cluster."
+                },
+                "workflowName": {
+                  "type": "string",
+                  "description": "The name of the Argo Workflow."
+                },
+                "name": {
+                  "type": "string",
+                  "description": "The name of its workload. Absent if it has none."
+                }
+              }
+            }
+          },
+          "otherHolders": {
+            "type": "integer",
+            "description": "The number of holders that aren't listed, because there are too many or the caller may not see them."
           }
         }
       },
@@ -13550,6 +13643,9 @@ export const spec = {
               },
               "standing": {
                 "$ref": "#/components/schemas/Standing"
+              },
+              "wait": {
+                "$ref": "#/components/schemas/RunWait"
               },
               "createdAt": {
                 "type": "string",

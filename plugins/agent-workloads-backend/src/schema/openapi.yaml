@@ -713,6 +713,7 @@ paths:
         - { name: limit, in: query, allowReserved: true, description: The maximum number of items on a page., schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
         - { name: archived, in: query, allowReserved: true, description: 'If true, lists the archived workloads whose latest attempt has finished, including deleted ones, instead of the workloads in the clusters.', schema: { type: boolean, default: false } }
         - { name: groupBatches, in: query, allowReserved: true, description: 'If true, lists only one workload of each batch (a set of workloads that run one pipeline for many catalog entities), so that a UI can show the batch as one row. `batches` and `total` in the response still count all workloads.', schema: { type: boolean } }
+        - { name: groupCronWorkflows, in: query, allowReserved: true, description: 'If true, lists only the newest matching run of each Argo CronWorkflow, with `cronRuns`. Runs that wait at a gate are still listed one by one, and `total` and `counts` still count all workloads. Ignored with `archived`.', schema: { type: boolean } }
         - { name: maxTotal, in: query, allowReserved: true, description: 'With `archived`, stops counting the matches at this number, which keeps the request fast in a large archive. Paging still reaches every match. By default, `total` is exact.', schema: { type: integer, minimum: 1, maximum: 1000000 } }
       responses:
         '200':
@@ -2144,6 +2145,15 @@ components:
         phase: { $ref: '#/components/schemas/Phase' }
         state: { $ref: '#/components/schemas/WorkloadState' }
         standing: { $ref: '#/components/schemas/Standing' }
+        wait: { $ref: '#/components/schemas/RunWait' }
+        cronRuns:
+          type: object
+          description: "The matching runs of a CronWorkflow that this one stands for, including itself. Only in a list with `groupCronWorkflows`."
+          required: [total, failures]
+          properties:
+            total: { type: integer, description: The number of these runs. }
+            failures: { type: integer, description: "How many of them failed, without those that were stopped, rejected or expired." }
+            failuresSince: { type: string, format: date-time, description: "When the oldest of those failures was created. The archive can have earlier ones, because a namespace keeps only a limited number of runs in the cluster." }
         argoPhase: { type: string, description: "The Argo Workflow's phase, except that it is `Suspended` at a gate, and `Error` if the Workflow was lost." }
         message: { type: string, description: "An explanation of the workload's state, such as what it is waiting for or why it failed." }
         progress:
@@ -2160,6 +2170,25 @@ components:
         finishedAt: { type: string, format: date-time, description: When the attempt ended. Absent until then. }
         gates: { type: array, description: The gates at which the workload is currently waiting for a decision., items: { $ref: '#/components/schemas/WaitingGate' } }
         archived: { type: boolean, description: 'True if this data comes from the archive in the database, and not from the cluster.' }
+    RunWait:
+      type: object
+      description: "Present while Argo holds a run back. The UI then shows this `state` instead of the run's own. Absent while the run waits at a gate."
+      required: [state]
+      properties:
+        state: { type: string, enum: [Queued, Paused], description: "`Queued` if the run waits for its turn, and none of its steps is running. `Paused` if somebody suspended the Workflow in Argo." }
+        reason: { type: string, enum: [Lock, Parallelism], description: "What a queued run waits for: a mutex or semaphore, or Argo's limit on the Workflows that run at once, in total or in a namespace." }
+        lock: { type: string, description: "The name of the mutex or semaphore. In a connected namespace, only with the permission `agentworkload.artifact.read`." }
+        holders:
+          type: array
+          description: Up to five Workflows that held the lock when Argo last checked it for this run.
+          items:
+            type: object
+            required: [namespace, workflowName]
+            properties:
+              namespace: { type: string, description: "The Workflow's namespace, in the run's cluster." }
+              workflowName: { type: string, description: The name of the Argo Workflow. }
+              name: { type: string, description: The name of its workload. Absent if it has none. }
+        otherHolders: { type: integer, description: "The number of holders that aren't listed, because there are too many or the caller may not see them." }
     WorkloadFilters:
       type: object
       description: The values by which workloads can be filtered. Each list is sorted alphabetically, and has at most `limit` entries. Use `text` to find the others.
@@ -3781,6 +3810,7 @@ components:
             name: { type: string, description: "The name of the workload, in the schedule's namespace." }
             state: { $ref: '#/components/schemas/WorkloadState' }
             standing: { $ref: '#/components/schemas/Standing' }
+            wait: { $ref: '#/components/schemas/RunWait' }
             createdAt: { type: string, format: date-time, description: When the schedule launched the workload. }
         running: { type: integer, description: The number of the schedule's workloads that haven't finished. }
         problem: { type: string, description: "Why the schedule's last run wasn't launched, or why it can't launch any." }

@@ -2603,6 +2603,19 @@ export interface components {
             phase: components["schemas"]["Phase"];
             state: components["schemas"]["WorkloadState"];
             standing?: components["schemas"]["Standing"];
+            wait?: components["schemas"]["RunWait"];
+            /** @description The matching runs of a CronWorkflow that this one stands for, including itself. Only in a list with `groupCronWorkflows`. */
+            cronRuns?: {
+                /** @description The number of these runs. */
+                total: number;
+                /** @description How many of them failed, without those that were stopped, rejected or expired. */
+                failures: number;
+                /**
+                 * Format: date-time
+                 * @description When the oldest of those failures was created. The archive can have earlier ones, because a namespace keeps only a limited number of runs in the cluster.
+                 */
+                failuresSince?: string;
+            };
             /** @description The Argo Workflow's phase, except that it is `Suspended` at a gate, and `Error` if the Workflow was lost. */
             argoPhase?: string;
             /** @description An explanation of the workload's state, such as what it is waiting for or why it failed. */
@@ -2637,6 +2650,32 @@ export interface components {
             gates: components["schemas"]["WaitingGate"][];
             /** @description True if this data comes from the archive in the database, and not from the cluster. */
             archived: boolean;
+        };
+        /** @description Present while Argo holds a run back. The UI then shows this `state` instead of the run's own. Absent while the run waits at a gate. */
+        RunWait: {
+            /**
+             * @description `Queued` if the run waits for its turn, and none of its steps is running. `Paused` if somebody suspended the Workflow in Argo.
+             * @enum {string}
+             */
+            state: "Queued" | "Paused";
+            /**
+             * @description What a queued run waits for: a mutex or semaphore, or Argo's limit on the Workflows that run at once, in total or in a namespace.
+             * @enum {string}
+             */
+            reason?: "Lock" | "Parallelism";
+            /** @description The name of the mutex or semaphore. In a connected namespace, only with the permission `agentworkload.artifact.read`. */
+            lock?: string;
+            /** @description Up to five Workflows that held the lock when Argo last checked it for this run. */
+            holders?: {
+                /** @description The Workflow's namespace, in the run's cluster. */
+                namespace: string;
+                /** @description The name of the Argo Workflow. */
+                workflowName: string;
+                /** @description The name of its workload. Absent if it has none. */
+                name?: string;
+            }[];
+            /** @description The number of holders that aren't listed, because there are too many or the caller may not see them. */
+            otherHolders?: number;
         };
         /** @description The values by which workloads can be filtered. Each list is sorted alphabetically, and has at most `limit` entries. Use `text` to find the others. */
         WorkloadFilters: {
@@ -4802,6 +4841,7 @@ export interface components {
                 name: string;
                 state: components["schemas"]["WorkloadState"];
                 standing?: components["schemas"]["Standing"];
+                wait?: components["schemas"]["RunWait"];
                 /**
                  * Format: date-time
                  * @description When the schedule launched the workload.
@@ -6276,6 +6316,8 @@ export interface operations {
                 archived?: boolean;
                 /** @description If true, lists only one workload of each batch (a set of workloads that run one pipeline for many catalog entities), so that a UI can show the batch as one row. `batches` and `total` in the response still count all workloads. */
                 groupBatches?: boolean;
+                /** @description If true, lists only the newest matching run of each Argo CronWorkflow, with `cronRuns`. Runs that wait at a gate are still listed one by one, and `total` and `counts` still count all workloads. Ignored with `archived`. */
+                groupCronWorkflows?: boolean;
                 /** @description With `archived`, stops counting the matches at this number, which keeps the request fast in a large archive. Paging still reaches every match. By default, `total` is exact. */
                 maxTotal?: number;
             };

@@ -5,6 +5,7 @@ import type {
   WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLiveQuery } from '../shared/hooks/useServerQuery';
+import { isFolded } from '../list/CronRuns';
 import { selectLatestRuns } from '../list/selectLatestRuns';
 import { toEntityRef } from './entityAnnotations';
 import { needsInventory, getScopeQueries } from './entityScope';
@@ -29,6 +30,17 @@ export function usePullRequests(ref: string) {
     ['pull requests', ref],
     (api, options) => api.listPullRequests(ref, options),
     { isAffectedBy: () => false },
+  );
+}
+
+/** True if the row counts the ended runs of this run's CronWorkflow, which would otherwise bury it again. */
+function standsFor(row: WorkloadSummary, run: WorkloadSummary): boolean {
+  return (
+    row.cronRuns !== undefined &&
+    (isFolded(row) || row.finishedAt !== undefined) &&
+    row.cluster === run.cluster &&
+    row.namespace === run.namespace &&
+    row.external?.cronWorkflow === run.external?.cronWorkflow
   );
 }
 
@@ -59,7 +71,7 @@ async function findRuns(
   // Waiting runs may be older than the newest ones, so ask for both.
   const [waiting, newest] = await Promise.all([
     listRuns({ state: ['Suspended'] }),
-    listRuns({}),
+    listRuns({ groupCronWorkflows: true }),
   ]);
   const hasLiveRuns = newest.some(({ items }) => items.length > 0);
   const archived = await listRuns(
@@ -72,7 +84,8 @@ async function findRuns(
   // The history also has the finished attempts of live workloads.
   const past = archived
     .flatMap(({ items }) => items)
-    .filter(run => !live.some(({ uid }) => uid === run.uid));
+    .filter(run => !live.some(({ uid }) => uid === run.uid))
+    .filter(run => !live.some(row => standsFor(row, run)));
   return {
     runs: selectLatestRuns([...live, ...past], limit),
     total: [...newest, ...archived].reduce((sum, { total }) => sum + total, 0),

@@ -32,7 +32,7 @@ export const BatchStates = (props: {
     <ButtonRow gap={4}>
       {findBatch(props.run, props.batches)?.counts.map(
         ({ state, count }, at) => {
-          const run = { ...props.run, standing: state };
+          const run = { ...props.run, standing: state, wait: undefined };
           return (
             <StatusLabel key={at} tone={getRunTone(run)}>
               {t(getStateText(run))} {count}

@@ -3,6 +3,7 @@ import { DividedList } from '../shared/components/DividedList';
 import { RelativeTime } from '../shared/components/Times';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
+import { CronRuns } from './CronRuns';
 import { findRowValues } from './findRowValues';
 import { formatLauncher } from './formatLauncher';
 import { ListRow } from './ListRow';
@@ -59,6 +60,7 @@ export const RunList = ({
                 <RelativeTime at={run.createdAt} short />,
               ]}
             />
+            <CronRuns run={run} />
             <RunProblem run={run} />
           </ListRow>
         );

@@ -8,6 +8,7 @@ import { TruncatedText } from '../shared/components/TruncatedText';
 import { StateLabel } from '../shared/components/PhaseLabel';
 import { splitBudgetLink } from '../shared/format/splitBudgetLink';
 import { getShownState } from '../shared/theme/tone';
+import { WaitReason } from './WaitReason';
 
 /** Who a run is waiting for at each gate, or else its state. */
 export const RunState = ({
@@ -30,8 +31,14 @@ export const RunState = ({
   </div>
 );
 
-/** Why a run failed or can't start. */
+/** Why a run failed, waits or can't start. */
 export const RunProblem = ({ run }: { run: WorkloadSummary }) => {
+  if (run.wait)
+    return (
+      <div style={{ overflowWrap: 'anywhere', whiteSpace: 'normal' }}>
+        <WaitReason cluster={run.cluster} wait={run.wait} />
+      </div>
+    );
   const failure = getShownState(run) === 'Failed' ? run.message : undefined;
   const waiting =
     run.phase === 'Pending' && run.message && splitBudgetLink(run.message).text;

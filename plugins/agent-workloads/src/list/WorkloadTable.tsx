@@ -14,6 +14,7 @@ import { useText } from '../shared/hooks/useText';
 import { type ListSort, toggleSort } from './listFilters';
 import { RowCheckbox, type Selection } from '../shared/components/RowCheckbox';
 import { type BatchCounts, BatchStates, findBatch } from './BatchStates';
+import { CronRuns, isFolded } from './CronRuns';
 import { findRowValues } from './findRowValues';
 import { formatLauncher } from './formatLauncher';
 import { RowFacts } from './RowFacts';
@@ -50,6 +51,8 @@ export const WorkloadTable = (props: {
     return <RunList runs={workloads} batches={batches} inset />;
 
   const isSingle = (run: WorkloadSummary) => !findBatch(run, batches);
+  // Stopping or deleting a folded row would reach only its newest run.
+  const isChoosable = (run: WorkloadSummary) => isSingle(run) && !isFolded(run);
   const getId = findNeededIds(workloads);
   const valuesByRun = findRowValues(workloads);
   const heading = (name: keyof typeof SORT_KEYS) => {
@@ -103,6 +106,7 @@ export const WorkloadTable = (props: {
                 getId(run),
               ]}
             />
+            <CronRuns run={run} />
           </>
         );
       },
@@ -114,12 +118,13 @@ export const WorkloadTable = (props: {
         !isSingle(run) ? (
           <BatchStates run={run} batches={batches} />
         ) : (
-          <div title={run.blocked ? undefined : run.message}>
+          <div title={run.blocked || run.wait ? undefined : run.message}>
             <RunState run={run} links={links} />
             <RunProblem run={run} />
-            {run.progress && run.state === 'Running' && !run.blocked && (
-              <ProgressBar progress={run.progress} run={run} />
-            )}
+            {run.progress &&
+              run.state === 'Running' &&
+              !run.blocked &&
+              !run.wait && <ProgressBar progress={run.progress} run={run} />}
           </div>
         ),
     },
@@ -153,11 +158,11 @@ export const WorkloadTable = (props: {
         <RowCheckbox
           {...selection}
           label={t('control.chooseAll')}
-          ids={workloads.filter(isSingle).map(({ uid }) => uid)}
+          ids={workloads.filter(isChoosable).map(({ uid }) => uid)}
         />
       ),
       render: run =>
-        isSingle(run) && (
+        isChoosable(run) && (
           <RowCheckbox
             {...selection}
             label={t('control.choose', {

@@ -72,6 +72,22 @@ export const listMessages = {
   by: 'by {{person}}',
   scheduled: 'scheduled by {{person}}',
   externalBy: 'Started outside Backstage by {{creator}}, as reported by Argo',
+  cron: {
+    runs: 'Newest of {{number}} runs',
+    failures_one: '{{number}} failure since {{time}}',
+    failures_other: '{{number}} failures since {{time}}',
+  },
+  wait: {
+    paused:
+      'Suspended in Argo. No further step starts until it is resumed there.',
+    parallelism: 'Argo is already running as many workflows as it allows.',
+    lock: 'Waiting for the lock {{lock}}.',
+    unnamedLock: 'Waiting for a lock.',
+    holders: 'Last held by {{holders}}.',
+    moreHolders: 'Last held by {{holders}} and {{number}} more.',
+    hiddenHolders_one: 'Last held by a run that you can’t see here.',
+    hiddenHolders_other: 'Last held by {{count}} runs that you can’t see here.',
+  },
   took: 'took {{duration}}',
   table: 'Workloads',
   total_one: '{{count}} workload',

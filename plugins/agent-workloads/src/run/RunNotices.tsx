@@ -8,6 +8,7 @@ import { GateBanner } from '../gate/GateBanner';
 import { formatGateEnd } from '../gate/gates';
 import { RetryNotice } from '../gate/outcome/RetryNotice';
 import { useDossier } from '../gate/useDossier';
+import { WaitReason } from '../list/WaitReason';
 import { Notice } from '../shared/components/Notice';
 import { QuotingText } from '../shared/components/RefText';
 import { splitBudgetLink } from '../shared/format/splitBudgetLink';
@@ -32,7 +33,8 @@ export const RunNotices = (props: {
   const stopping = workload.conditions.find(
     ({ reason }) => reason === 'Stopping',
   )?.message;
-  const blocked = workload.blocked && (
+  // A step that only waits for a lock needs no warning.
+  const blocked = workload.blocked && workload.wait?.reason !== 'Lock' && (
     <BlockedNotice workload={workload} reason={workload.blocked} />
   );
   return (
@@ -98,6 +100,13 @@ function StateNotice({ workload }: { workload: WorkloadDetail }) {
           );
         })}
       </>
+    );
+  }
+  if (workload.wait) {
+    return (
+      <Notice severity="info" gutterBottom>
+        <WaitReason cluster={workload.cluster} wait={workload.wait} />
+      </Notice>
     );
   }
   if (phase === 'Failed') {

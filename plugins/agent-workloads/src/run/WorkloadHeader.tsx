@@ -51,6 +51,7 @@ export const WorkloadHeader = (props: Props) => {
   const state = workload.gates.some(gate => gate.waitingForMe)
     ? t('common.waitingForYou')
     : t(getStateText(workload));
+  const wait = attempt.attempt === workload.attempt ? workload.wait : undefined;
   const title = headline || workload.name;
   return (
     <PageHeader
@@ -61,9 +62,9 @@ export const WorkloadHeader = (props: Props) => {
       actions={<RunControls workload={workload} attempt={attempt.attempt} />}
     >
       <ButtonRow style={{ marginTop: 6 }}>
-        <StateLabel run={{ ...attempt, target: workload.target }} />
+        <StateLabel run={{ ...attempt, target: workload.target, wait }} />
         <RunFacts {...props} />
-        {attempt.phase === 'Running' && !isRequest(workload) && (
+        {attempt.phase === 'Running' && !wait && !isRequest(workload) && (
           <ProgressBar progress={workload.progress} run={workload} />
         )}
         {workload.attempts.length > 1 && (

@@ -28,6 +28,7 @@ export const commonMessages = {
     Expired: 'Expired',
     Stopped: 'Stopped',
   },
+  wait: { Queued: 'Queued', Paused: 'Paused' },
   nothingToChange: 'Nothing to change',
   nodePhase: {
     NotStarted: 'Not started',

@@ -2,6 +2,7 @@ import { mockBreakpoint } from '@backstage/core-components/testUtils';
 import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { aWorkload } from '../../dev/examples';
+import { listJobRuns } from '../../dev/jobRuns';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
 
 const NOW = Date.now();
@@ -83,6 +84,31 @@ describe('WorkloadsPage', () => {
     );
     await waitFor(() => expect(api.queries.at(-1)?.startedByMe).toBeTruthy());
     expect(api.queries.at(-1)?.cronWorkflow).toBeUndefined();
+  });
+
+  it('shows a CronWorkflow as one row, which leads to its runs', async () => {
+    await renderPages('', { workloads: listJobRuns(NOW) });
+    const link = await screen.findByText('Newest of 25 runs');
+    expect(link.closest('tr')).toHaveTextContent(/25 failures since/);
+    expect(screen.getByText('nightly-backup-400')).toBeInTheDocument();
+    expect(screen.queryByText('poll-queue-995')).toBeNull();
+    await userEvent.click(link);
+    expect(await screen.findByText('poll-queue-995')).toBeInTheDocument();
+  });
+
+  it('says why a run is queued or paused, and links to the holder', async () => {
+    await renderPages('', { workloads: listJobRuns(NOW).slice(0, 3) });
+    const row = await screen.findByRole('row', { name: /deploy-b/ });
+    expect(row).toHaveTextContent(
+      'QueuedWaiting for the lock deploy. Last held by deploy-a.',
+    );
+    expect(within(row).getByRole('link', { name: 'deploy-a' })).toHaveAttribute(
+      'href',
+      '/agent-workloads/embedded/infra/deploy-a',
+    );
+    expect(screen.getByRole('row', { name: /migrate/ })).toHaveTextContent(
+      'PausedSuspended in Argo',
+    );
   });
 
   it('says where runs were skipped', async () => {

@@ -7,6 +7,7 @@ import { ButtonRow } from '../shared/components/ButtonRow';
 import { BulkControls } from './BulkControls';
 import { ClusterNotice } from './ClusterNotice';
 import { LaunchLink } from '../shared/components/LaunchLink';
+import { isFolded } from '../list/CronRuns';
 import { ListFilterBar } from '../list/ListFilterBar';
 import { ListSkeleton } from '../list/ListRow';
 import { NoMatches } from '../list/NoMatches';
@@ -40,10 +41,13 @@ const MAX_HISTORY_TOTAL = 1_000;
 export const WorkloadsPage = () => {
   const t = useText();
   const [filters, setFilters] = useListFilters();
-  // A search finds single workloads, also those of a batch.
+  // A search finds single workloads, also those of a batch or a CronWorkflow.
   const query = useWorkloads(filters, {
     withParameters: true,
     ...(!filters.text && { groupBatches: true }),
+    ...(!filters.text &&
+      !filters.archived &&
+      !filters.cronWorkflow && { groupCronWorkflows: true }),
     ...(filters.archived && { maxTotal: MAX_HISTORY_TOTAL }),
   });
   const clusters = useClusters().data ?? [];
@@ -93,7 +97,9 @@ function PageOfWorkloads(props: {
   }
   return (
     <>
-      <BulkControls runs={page.items.filter(({ uid }) => chosen.has(uid))} />
+      <BulkControls
+        runs={page.items.filter(run => chosen.has(run.uid) && !isFolded(run))}
+      />
       <WorkloadTable
         workloads={page.items}
         batches={page.batches}

@@ -100,10 +100,14 @@ async function setUp(settings: Partial<Connection> = {}) {
       phase: 'Running' | 'Succeeded' | 'Failed' = 'Succeeded',
       cronWorkflow = 'backup',
       spec: object = {},
+      status: object = {},
     ) {
       await clock.advance(MINUTE);
       const at = clock.now().toISOString().replace('.000', '');
-      const labels = { 'workflows.argoproj.io/cron-workflow': cronWorkflow };
+      const labels = {
+        'workflows.argoproj.io/cron-workflow': cronWorkflow,
+        'backstage.io/kubernetes-id': 'shop',
+      };
       store.put<Workflow>({
         apiVersion: 'argoproj.io/v1alpha1',
         kind: 'Workflow',
@@ -124,6 +128,7 @@ async function setUp(settings: Partial<Connection> = {}) {
           phase,
           startedAt: at,
           ...(phase !== 'Running' && { finishedAt: at }),
+          ...status,
         },
       });
       await clock.advance(MINUTE);
@@ -380,4 +385,86 @@ it('says that the Workflow of an ended run was deleted', async () => {
   expect(await isDeleted()).toBeUndefined();
   api.store.remove('Workflow', { namespace: 'demo', name: 'a' });
   expect(await isDeleted()).toBe(true);
+});
+
+it('gives each CronWorkflow one row, although a frequent one exceeds the limit of records', async () => {
+  const { run, start, settle } = await setUp();
+  await start();
+  for (const name of ['nightly', 'a', 'b', 'c', 'd', 'e']) {
+    await run(
+      name,
+      name === 'e' ? 'Succeeded' : 'Failed',
+      name === 'nightly' ? 'backup' : 'poll',
+    );
+    await settle();
+  }
+  const [c] = (await get('/workloads?cronWorkflow=poll&sort=created')).items;
+  const failures = { failures: 2, failuresSince: c.createdAt };
+  const nightly = { objective: 'nightly', cronRuns: { total: 1, failures: 1 } };
+  const folded = '/workloads?groupCronWorkflows=true';
+  for (const query of ['', '&kubernetesId=shop', '&sort=name'])
+    expect(await get(folded + query)).toMatchObject({
+      total: 4,
+      items: [{ objective: 'e', cronRuns: { total: 3, ...failures } }, nightly],
+    });
+  const failed = `${folded}&shown=Failed&limit=1`;
+  const first = await get(failed);
+  expect(first.items).toMatchObject([
+    { objective: 'd', cronRuns: { total: 2, ...failures } },
+  ]);
+  const second = await get(`${failed}&cursor=${first.nextCursor}`);
+  expect(second.items).toMatchObject([nightly]);
+  expect(second.nextCursor).toBeUndefined();
+  expect(await listShown('')).toEqual(['e', 'd', 'c', 'nightly']);
+  expect(await listShown('groupCronWorkflows=true&archived=true')).toHaveLength(
+    6,
+  );
+});
+
+it('records queued and paused runs, and names the holder only to those who may read it', async () => {
+  const { run, start, settle } = await setUp();
+  await start();
+  const mutex = 'demo/Mutex/deploy';
+  await run('holder', 'Running');
+  await run(
+    'queued',
+    'Running',
+    '',
+    {},
+    {
+      phase: 'Pending',
+      message: `Waiting for ${mutex} lock. Lock status: 0/1`,
+      synchronization: {
+        mutex: { waiting: [{ mutex, holder: 'demo/holder' }] },
+      },
+    },
+  );
+  await run('paused', 'Running', '', { suspend: true });
+  await settle();
+  const [holder, paused, queued] = (await get('/workloads?sort=name')).items;
+  expect(paused).toMatchObject({ state: 'Running', wait: { state: 'Paused' } });
+  expect(holder.wait).toBeUndefined();
+  const wait = { state: 'Queued', reason: 'Lock' };
+  expect(queued.state).toBe('Running');
+  expect(queued.wait).toEqual({
+    ...wait,
+    lock: 'deploy',
+    holders: [{ namespace: 'demo', workflowName: 'holder', name: holder.name }],
+  });
+
+  const { callers } = api.services;
+  const resolve = callers.resolve.bind(callers);
+  const restricted = jest
+    .spyOn(callers, 'resolve')
+    .mockImplementation(async (...args) =>
+      Object.assign(await resolve(...args), {
+        readable: {
+          includes: ({ name }: { name: string }) => name !== holder.name,
+        },
+        values: { includes: () => false },
+      }),
+    );
+  const path = `/workloads/embedded/demo/${queued.name}`;
+  expect((await get(path)).wait).toEqual({ ...wait, otherHolders: 1 });
+  restricted.mockRestore();
 });

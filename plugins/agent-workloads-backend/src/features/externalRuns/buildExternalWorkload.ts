@@ -3,6 +3,7 @@ import {
   type Connection,
   createRunMask,
   getExternalWorkloadName,
+  KUBERNETES_ID_LABEL,
   listRunParameters,
   type NewWorkload,
   readArgoTitle,
@@ -25,9 +26,15 @@ export function buildExternalWorkload(
   const creator = email ?? username ?? subject;
   // Argo fills parameters into a title that comes from `workflowMetadata`.
   const mask = createRunMask([], listRunParameters(workflow) ?? []);
+  const copiedLabels = [
+    ...Object.values(TRIGGER_LABELS),
+    ...(workflow.metadata.labels?.[TRIGGER_LABELS.cronWorkflow]
+      ? [KUBERNETES_ID_LABEL]
+      : []),
+  ];
   const labels = Object.fromEntries(
     Object.entries(workflow.metadata.labels ?? {}).filter(([key]) =>
-      Object.values(TRIGGER_LABELS).includes(key),
+      copiedLabels.includes(key),
     ),
   );
   const annotations = {

@@ -11,6 +11,7 @@ import {
   getDisclosure,
   isOutsideEnvironment,
   maskSpec,
+  summarizeRunWait,
   toKubeTimestamp,
   toResourceRef,
   truncateObjective,
@@ -98,6 +99,7 @@ export function toScheduleSummary(
         name: last.name,
         state: last.state,
         ...(last.standing && { standing: last.standing }),
+        ...(last.wait && { wait: last.wait }),
         createdAt: last.createdAt,
       },
     }),
@@ -113,7 +115,7 @@ function chooseLastRun(
   archived: RunResult | undefined,
 ): ScheduleView['lastRun'] {
   return live && live.resource.name >= (archived?.name ?? '')
-    ? { ...live, name: live.resource.name }
+    ? { ...live, name: live.resource.name, wait: summarizeRunWait(live) }
     : archived;
 }
 

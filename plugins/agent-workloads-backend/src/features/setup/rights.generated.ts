@@ -478,6 +478,20 @@ export const PORTAL_RIGHTS = {
       "name": ""
     },
     {
+      "verb": "list",
+      "group": "argoproj.io",
+      "resource": "cronworkflows",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "watch",
+      "group": "argoproj.io",
+      "resource": "cronworkflows",
+      "subresource": "",
+      "name": ""
+    },
+    {
       "verb": "get",
       "group": "",
       "resource": "pods",

@@ -5,6 +5,7 @@ import {
   SHOWN_STATES,
   type ShownState,
   type WorkloadState,
+  type WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /** Meaning of a state for people. It sets colour and icon. */
@@ -36,6 +37,7 @@ export type NodePhase = NodeView['phase'];
 export interface RunStatus {
   state: WorkloadState;
   standing?: string;
+  wait?: WorkloadSummary['wait'];
   target?: string;
 }
 
@@ -47,10 +49,12 @@ export const getShownState = ({ state, standing }: RunStatus): ShownState =>
  * The translation key of a run's state. For a run with a target, "nothing
  * found" reads "nothing to change".
  */
-export const getStateText = (run: RunStatus) =>
-  run.target && getShownState(run) === 'NothingFound'
+export const getStateText = (run: RunStatus) => {
+  if (run.wait) return `common.wait.${run.wait.state}` as const;
+  return run.target && getShownState(run) === 'NothingFound'
     ? 'common.nothingToChange'
     : (`common.state.${getShownState(run)}` as const);
+};
 
 const STATE_TONES: Record<ShownState, Tone> = {
   Pending: 'idle',
@@ -92,10 +96,12 @@ const GATE_TONES: Record<GateState, StepTone> = {
 };
 
 /** An empty result deserves attention, unless it means that a component is already up to date. */
-export const getRunTone = (run: RunStatus): Tone =>
-  getStateText(run) === 'common.nothingToChange'
+export const getRunTone = (run: RunStatus): Tone => {
+  if (run.wait) return 'idle';
+  return getStateText(run) === 'common.nothingToChange'
     ? 'skipped'
     : STATE_TONES[getShownState(run)];
+};
 
 /** The state of a step. A closed gate shows its outcome, because Argo knows only succeeded and failed. */
 export type StepState = {

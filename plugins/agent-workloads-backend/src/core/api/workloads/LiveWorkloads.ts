@@ -47,11 +47,13 @@ import {
 import {
   isExternalRun,
   findSubmitter,
+  getExternalWorkloadName,
   getRunCreationTime,
 } from '../../domain/workload/externalRun';
 import { getRunKind, getArchivedKind } from '../../domain/run/runKind';
 import { readSuspension } from '../../domain/run/start/suspension';
 import { getOriginalAttempt } from '../../domain/run/attempts';
+import { KUBERNETES_ID_LABEL } from '../../domain/run/kubernetesId';
 import { readTrigger } from '../../domain/run/triggerLabels';
 
 const DISCONNECTED_MESSAGE =
@@ -158,6 +160,21 @@ export class LiveWorkloads {
     if (!readable.includes(found.resource))
       throw createWorkloadNotFoundError(ref);
     return found;
+  }
+
+  /** The workload that launched or follows a Workflow, while that Workflow is cached. */
+  findByWorkflow(
+    cluster: string,
+    ref: { namespace: string; name: string },
+  ): LiveWorkload | undefined {
+    const store = this.#clusters.get(cluster);
+    const external = store?.externalWorkflows.get(ref);
+    const name = external
+      ? getExternalWorkloadName(external.metadata)
+      : store?.workflows.get(ref)?.metadata.labels?.[LABELS.workload];
+    return name
+      ? this.find({ cluster, namespace: ref.namespace, name })
+      : undefined;
   }
 
   /** Throws if the workload may exist although the cache does not have it. */
@@ -321,6 +338,7 @@ export class LiveWorkloads {
       ...(!kind.isLaunched && {
         trigger: readTrigger(metadata),
         submitter: findSubmitter(stored),
+        recordedKubernetesId: metadata.labels?.[KUBERNETES_ID_LABEL],
       }),
       nextAttempt: [retry, ...requests].find(
         item => item && item.attempt > attempt,

@@ -24,6 +24,8 @@ export interface WorkloadIndexRow<T> extends SortedRow {
   group: WorkloadGroup<T>;
   /** When its next gate closes, in milliseconds. */
   closesAtMs: number;
+  /** The same for the runs of one CronWorkflow that a list may fold into one row. */
+  cronKey?: string;
 }
 
 /**
@@ -143,6 +145,7 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
     row.group.rows.add(row);
     this.#groups.set(key, row.group);
     row.closesAtMs = closesAtMs;
+    row.cronKey = getCronKey(row.source);
     this.#nextClosingTime = Math.min(this.#nextClosingTime, closesAtMs);
   }
 
@@ -168,6 +171,20 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
     for (const { metadata } of workloads.list())
       changed(metadata.namespace, metadata.name);
   }
+}
+
+/** A run that waits at a gate needs a person, so it keeps its own row. */
+function getCronKey({
+  resource,
+  trigger,
+  state,
+  openGates,
+}: WorkloadSnapshot): string | undefined {
+  return trigger?.cronWorkflow &&
+    state !== 'Suspended' &&
+    openGates.length === 0
+    ? `${resource.cluster}/${resource.namespace}/${trigger.cronWorkflow}`
+    : undefined;
 }
 
 /** Everything that permissions and list counts depend on. */

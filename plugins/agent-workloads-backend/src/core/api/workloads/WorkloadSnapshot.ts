@@ -46,6 +46,8 @@ export interface WorkloadSnapshot {
   /** What started an outside run, and who. Both come from Argo's labels. */
   trigger?: Trigger;
   submitter?: string;
+  /** Of a CronWorkflow's run. Lets a folded row count the ended runs, whose Workflows aren't cached. */
+  recordedKubernetesId?: string;
   /** What approvers wrote when they sent the workload back. */
   feedback?: string;
   /** The attempt that somebody has asked for. */

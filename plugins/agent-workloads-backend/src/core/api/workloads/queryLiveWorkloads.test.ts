@@ -103,3 +103,54 @@ it('counts gates that differ from the others on their own', () => {
   expect(counted()).toBe(1);
   expect(counted(new Date('2026-11-23T12:36:00Z'))).toBe(0);
 });
+
+it("folds a CronWorkflow's runs by namespace, without those at a gate and those that the caller may not read", () => {
+  const { store, liveWorkloads } = waiting(0);
+  const { spec } = aWorkload();
+  const put = (
+    name: string,
+    phase: 'Failed' | 'Suspended',
+    namespace = 'demo',
+    owner = 'group:default/shop',
+  ) =>
+    store.put({
+      ...aWorkload({
+        metadata: {
+          name,
+          namespace,
+          uid: name,
+          labels: { 'workflows.argoproj.io/cron-workflow': 'poll' },
+        },
+        status: { phase },
+      }),
+      spec: {
+        ...spec,
+        owner,
+        orchestration: {
+          ...spec.orchestration,
+          workflowRef: { name, uid: name },
+        },
+      },
+    });
+  put('a-hidden', 'Failed', 'demo', 'group:default/bank');
+  put('b', 'Failed');
+  put('c', 'Failed');
+  put('d-at-gate', 'Suspended');
+  put('e-elsewhere', 'Failed', 'other');
+  const viewer = aViewer();
+  const readable = {
+    includes: ({ owner }: { owner?: string }) => owner === 'group:default/shop',
+    filter: undefined,
+  };
+  const { items, total, cronRuns } = queryLiveWorkloads(
+    liveWorkloads.list,
+    { groupCronWorkflows: true },
+    { ...viewer, caller: { ...viewer.caller, readable } },
+  );
+  expect(items.map(({ uid }) => [uid, cronRuns?.get(uid)?.failures])).toEqual([
+    ['b', 2],
+    ['d-at-gate', undefined],
+    ['e-elsewhere', 1],
+  ]);
+  expect(total).toBe(4);
+});

@@ -19,6 +19,7 @@ import type {
   WorkloadIndex,
   WorkloadIndexRow,
 } from './WorkloadIndex';
+import { countCronRuns, type CronRuns } from './countCronRuns';
 import { paginateRows } from './paginateRows';
 import { hasEndedSince, type WorkloadSnapshot } from './WorkloadSnapshot';
 import { countDecidableGates, type ViewContext } from './workloadViews';
@@ -47,6 +48,8 @@ export function queryLiveWorkloads(
   waitingGates: number;
   counts: WorkloadPage['counts'];
   batches?: WorkloadPage['batches'];
+  /** By the UID of the run that stands for them. */
+  cronRuns?: Map<string, CronRuns>;
 } {
   const { sort = DEFAULT_SORT } = query;
   const { newestFirst, groups } = live.read(context.now);
@@ -94,10 +97,10 @@ export function queryLiveWorkloads(
   function* found() {
     const listed = new Set<string | undefined>();
     for (const row of newestFirst) {
-      const { batch } = row.source;
-      if (!matchingGroups.has(row.group) || listed.has(batch) || !matches(row))
+      const key = getFoldKey(row, query);
+      if (!matchingGroups.has(row.group) || listed.has(key) || !matches(row))
         continue;
-      if (query.groupBatches && batch) listed.add(batch);
+      if (key) listed.add(key);
       yield row;
     }
   }
@@ -105,8 +108,9 @@ export function queryLiveWorkloads(
     sort === DEFAULT_SORT
       ? paginateRows(found(), { ...query, sort, total })
       : paginateRows(
-          Array.from(found(), ({ source, id }) => ({
+          Array.from(found(), ({ source, id, cronKey }) => ({
             source,
+            cronKey,
             id,
             key: getSortKey(source, sort),
           })),
@@ -124,7 +128,19 @@ export function queryLiveWorkloads(
     ...(query.groupBatches && {
       batches: [...batches.values()].filter(isOnPage),
     }),
+    ...(query.groupCronWorkflows && {
+      cronRuns: countCronRuns(page.items, matchingGroups, matches),
+    }),
   };
+}
+
+/** Of the rows with the same key, only the newest is listed. */
+function getFoldKey(
+  { source, cronKey }: WorkloadIndexRow<WorkloadSnapshot>,
+  { groupBatches, groupCronWorkflows }: ListWorkloadsQuery,
+): string | undefined {
+  if (groupCronWorkflows && cronKey) return cronKey;
+  return groupBatches ? source.batch : undefined;
 }
 
 function count<T>(all: Iterable<T>, matches: (item: T) => boolean): number {
@@ -196,8 +212,11 @@ function buildRowFilters(
         me !== undefined && includesRef([me], resource.requester ?? submitter)),
     target && (snapshot => snapshot.target?.() === target),
     kubernetesId &&
-      (({ workflow }) =>
-        workflow !== undefined && readKubernetesId(workflow) === kubernetesId),
+      (({ workflow, recordedKubernetesId }) =>
+        workflow
+          ? readKubernetesId(workflow) === kubernetesId
+          : query.groupCronWorkflows === true &&
+            recordedKubernetesId === kubernetesId),
     createdSince && (({ createdAt }) => createdAt >= createdSince),
     createdUntil && (({ createdAt }) => createdAt <= createdUntil),
     finishedSince && (snapshot => hasEndedSince(snapshot, finishedSince)),

@@ -96,8 +96,17 @@ export async function listWorkloads(
     }));
   };
   if (!query.archived) {
-    const page = queryLiveWorkloads(liveWorkloads.list, query, view);
-    return { ...page, items: await toItems(page.items) };
+    const { cronRuns, ...page } = queryLiveWorkloads(
+      liveWorkloads.list,
+      query,
+      view,
+    );
+    const items = (await toItems(page.items)).map(item =>
+      cronRuns?.has(item.uid)
+        ? { ...item, cronRuns: cronRuns.get(item.uid) }
+        : item,
+    );
+    return { ...page, items };
   }
   const { counts } = queryLiveWorkloads(liveWorkloads.list, {}, view);
   const finishedSince = oneDayBefore(view.now);
@@ -389,6 +398,8 @@ function buildViewContext(
     caller,
     now: clock.now(),
     getTitle: scope => liveWorkloads.getPipelineTitle(scope),
+    findByWorkflow: (cluster, ref) =>
+      liveWorkloads.findByWorkflow(cluster, ref),
     getConnection: ref => findConnection(services, ref),
   };
 }

@@ -23,6 +23,7 @@ import { redactGate, redactGateName } from '../masking/redactViews';
 import type { Disclosure } from '../../domain/run/masking/redactText';
 import { getViewerPermissions } from '../gates/viewer';
 import type { PipelineTitleLookup } from './collectFilterValues';
+import { showRunWait, type WorkflowLookup } from './showRunWait';
 import { toGateView } from './toGateView';
 import type { GateSnapshot, WorkloadSnapshot } from './WorkloadSnapshot';
 import { withoutUndefined } from '../../domain/withoutUndefined';
@@ -42,6 +43,7 @@ export interface ViewContext {
     cluster: string;
     namespace: string;
   }): Connection | undefined;
+  findByWorkflow?: WorkflowLookup;
 }
 
 /** A workload as a row of a list. */
@@ -87,6 +89,7 @@ export function toWorkloadSummary(
       }),
     }),
     ...computeStanding(status),
+    wait: showRunWait(snapshot, { ...context, disclosure }),
     argoPhase: status.argoPhase,
     message: redact(getStatusMessage(snapshot)),
     // The status of a running outside run has none until it reaches a gate.

@@ -1,13 +1,13 @@
 import type { Workflow, WorkflowTemplate } from '../argo/types';
 
-const LABEL = 'backstage.io/kubernetes-id';
+export const KUBERNETES_ID_LABEL = 'backstage.io/kubernetes-id';
 
 /**
  * The label by which Backstage finds an entity's resources. Argo also copies it here from `workflowMetadata`. Anybody
  * can set it, so unlike a target, it only filters lists.
  */
 export function readKubernetesId({ metadata }: Workflow): string | undefined {
-  return metadata.labels?.[LABEL];
+  return metadata.labels?.[KUBERNETES_ID_LABEL];
 }
 
 /** The label that a template gives all its runs, or else its own. */
@@ -15,8 +15,8 @@ export function readTemplateKubernetesId({
   metadata,
   spec,
 }: WorkflowTemplate): string | undefined {
-  const ofRuns: unknown = spec.workflowMetadata?.labels?.[LABEL];
+  const ofRuns: unknown = spec.workflowMetadata?.labels?.[KUBERNETES_ID_LABEL];
   return typeof ofRuns === 'string' && !ofRuns.includes('{{')
     ? ofRuns
-    : metadata.labels?.[LABEL];
+    : metadata.labels?.[KUBERNETES_ID_LABEL];
 }

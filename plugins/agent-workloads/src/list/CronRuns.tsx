@@ -1,0 +1,45 @@
+import { Link } from '@backstage/core-components';
+import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useText } from '../shared/hooks/useText';
+import { RowFacts } from './RowFacts';
+
+/** True if the row stands for several runs of a CronWorkflow. */
+export const isFolded = ({ cronRuns }: WorkloadSummary): boolean =>
+  (cronRuns?.total ?? 0) > 1;
+
+/** Leads to the runs that a CronWorkflow's row stands for, and counts their failures. */
+export const CronRuns = ({ run }: { run: WorkloadSummary }) => {
+  const t = useText();
+  const links = useLinks();
+  const { cronRuns, external } = run;
+  if (!cronRuns || !external?.cronWorkflow || !isFolded(run)) return null;
+  const { total, failures, failuresSince } = cronRuns;
+  const locale = t('common.locale');
+  return (
+    <RowFacts
+      items={[
+        <Link
+          to={links.cronWorkflowRuns(run, external.cronWorkflow)}
+          underline="always"
+        >
+          {t('list.cron.runs', { number: total.toLocaleString(locale) })}
+        </Link>,
+        // Earlier failures may have moved to the history, so the count says how far back it goes.
+        failuresSince && (
+          <strong>
+            {t('list.cron.failures', {
+              count: failures,
+              number: failures.toLocaleString(locale),
+              time: new Date(failuresSince).toLocaleString(locale, {
+                weekday: 'short',
+                hour: 'numeric',
+                minute: '2-digit',
+              }),
+            })}
+          </strong>
+        ),
+      ]}
+    />
+  );
+};
